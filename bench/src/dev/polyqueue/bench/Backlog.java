@@ -20,6 +20,11 @@ enum Backlog {
             WHERE q.name = ? AND g.is_primary
             """;
 
+    private static final String DELETE = """
+            DELETE FROM delivery WHERE group_id IN (
+              SELECT g.group_id FROM consumer_group g JOIN queue q ON q.id = g.queue_id WHERE q.name = ?)
+            """;
+
     /** Where the store keeps messages that were received before. */
     private static final int RECEIVED_BUCKET = -1;
 
@@ -35,6 +40,14 @@ enum Backlog {
 
     String title() {
         return title;
+    }
+
+    static void delete(Server server, String queueName) throws SQLException {
+        try (Connection connection = server.connect();
+                PreparedStatement delete = connection.prepareStatement(DELETE)) {
+            delete.setString(1, queueName);
+            delete.executeUpdate();
+        }
     }
 
     void fill(Server server, String queueName, int messages) throws SQLException {

@@ -1,5 +1,6 @@
 package dev.polyqueue.bench;
 
+import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -44,8 +45,25 @@ public final class Depth {
             for (Backlog backlog : Backlog.values()) {
                 server.checkCount(queues.get(backlog), backlog == Backlog.EMPTY ? 0 : BACKLOG);
             }
+            measureWithOldSnapshot(server, connections, report);
         }
         report.print(Backlog.EMPTY.title());
+    }
+
+    /** As during a backup: the messages are deleted, but PostgreSQL must keep their rows and index entries. */
+    private static void measureWithOldSnapshot(Server server, Connections connections, Report report) throws Exception {
+        String name = "depth-snapshot";
+        String queueUrl = server.createQueue(name);
+        Backlog.WAITING.fill(server, name, BACKLOG);
+        try (Connection snapshot = server.openSnapshot()) {
+            Backlog.delete(server, name);
+            server.settle();
+            for (int i = 0; i < ROUNDS; i++) {
+                report.add("snapshot", measure(server, connections, queueUrl));
+            }
+            snapshot.commit(); // fails if PostgreSQL has ended the transaction meanwhile
+        }
+        server.checkCount(queueUrl, 0);
     }
 
     private static List<Report.Figure> measure(Server server, Connections connections, String queueUrl) {

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Collects figures and prints the best rate and the median of the processor time. */
+/** Collects figures and prints the rate and the processor time over all rounds. */
 final class Report {
 
     private static final List<String> PHASES = List.of("send", "receive", "delete");
@@ -32,33 +32,37 @@ final class Report {
     }
 
     void print(String base) {
-        System.out.printf("%n| queue | phase | msg/s | slower | cpu us/msg | more cpu |%n|---|---|---|---|---|---|%n");
+        System.out.printf(
+                "%n| queue | phase | msg/s | slower | slowest round | cpu us/msg | more cpu |%n|---|---|---|---|---|---|---|%n");
         for (String queue : rounds.keySet()) {
             for (int phase = 0; phase < PHASES.size(); phase++) {
-                double rate = best(queue, phase);
+                double rate = rate(queue, phase);
                 double cpu = cpu(queue, phase);
                 System.out.printf(
                         Locale.ROOT,
-                        "| %s | %s | %.0f | %.2f | %.0f | %.2f |%n",
+                        "| %s | %s | %.0f | %.2f | %.0f | %.0f | %.2f |%n",
                         queue,
                         PHASES.get(phase),
                         rate,
-                        best(base, phase) / rate,
+                        rate(base, phase) / rate,
+                        figures(queue, phase).mapToDouble(Figure::rate).min().orElseThrow(),
                         cpu,
                         cpu / cpu(base, phase));
             }
         }
     }
 
-    /** The best round counts, because other load on the machine can only slow a round down. */
-    private double best(String queue, int phase) {
-        return figures(queue, phase).mapToDouble(Figure::rate).max().orElseThrow();
+    /** All rounds count: the best one or the median would hide pauses that occur only now and then. */
+    private double rate(String queue, int phase) {
+        return 1
+                / figures(queue, phase)
+                        .mapToDouble(figure -> 1 / figure.rate)
+                        .average()
+                        .orElseThrow();
     }
 
     private double cpu(String queue, int phase) {
-        double[] sorted =
-                figures(queue, phase).mapToDouble(Figure::cpu).sorted().toArray();
-        return sorted[sorted.length / 2];
+        return figures(queue, phase).mapToDouble(Figure::cpu).average().orElseThrow();
     }
 
     private Stream<Figure> figures(String queue, int phase) {

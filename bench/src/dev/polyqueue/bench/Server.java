@@ -65,6 +65,18 @@ final class Server implements AutoCloseable {
         return DriverManager.getConnection(postgres.url(), postgres.username(), postgres.password());
     }
 
+    /** Begins a transaction that sees the database as it is now, as pg_dump does. */
+    Connection openSnapshot() throws SQLException {
+        Connection connection = connect();
+        connection.setAutoCommit(false);
+        connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("SET idle_in_transaction_session_timeout = 0");
+            statement.execute("SELECT count(*) FROM queue");
+        }
+        return connection;
+    }
+
     String createQueue(String name) throws IOException, InterruptedException {
         String body = call("CreateQueue", "{\"QueueName\":\"" + name + "\"}");
         return body.substring(body.indexOf("http"), body.lastIndexOf('"'));
