@@ -1,13 +1,10 @@
 package dev.polyqueue.mns;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
+import dev.polyqueue.platform.web.PercentEncoding;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.springframework.util.StringUtils;
 
 /**
  * The query parameters of a request. Names are case-insensitive, because SDKs spell them differently. A plus sign does
@@ -69,19 +66,6 @@ record Query(Map<String, String> parameters) {
      * @throws MnsException if the text is not properly encoded UTF-8
      */
     static String decode(String text) {
-        if (text.indexOf('%') < 0) {
-            return text;
-        }
-        try {
-            // as single bytes, because Spring would replace those that are not UTF-8
-            byte[] bytes =
-                    StringUtils.uriDecode(text, StandardCharsets.ISO_8859_1).getBytes(StandardCharsets.ISO_8859_1);
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
-        } catch (IllegalArgumentException | CharacterCodingException notEncoded) {
-            throw MnsErrors.invalidQueryString();
-        }
+        return PercentEncoding.decode(text, MnsErrors::invalidQueryString);
     }
 }

@@ -1,10 +1,7 @@
 package dev.polyqueue.oci;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
+import dev.polyqueue.platform.web.PercentEncoding;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,25 +62,6 @@ record OciPath(String prefix, String rest) {
     }
 
     private static String decode(String text, boolean plusIsSpace) {
-        if (text.indexOf('%') < 0 && !(plusIsSpace && text.indexOf('+') >= 0)) {
-            return text;
-        }
-        ByteBuffer bytes = ByteBuffer.allocate(text.length() * 3);
-        try {
-            for (int i = 0; i < text.length(); i++) {
-                char c = text.charAt(i);
-                if (c == '%') {
-                    bytes.put((byte) HexFormat.fromHexDigits(text, i + 1, i + 3));
-                    i += 2;
-                } else if (c == '+' && plusIsSpace) {
-                    bytes.put((byte) ' ');
-                } else {
-                    bytes.put(String.valueOf(c).getBytes(StandardCharsets.UTF_8));
-                }
-            }
-            return StandardCharsets.UTF_8.newDecoder().decode(bytes.flip()).toString();
-        } catch (IllegalArgumentException | IndexOutOfBoundsException | CharacterCodingException notEncoded) {
-            throw OciErrors.malformedPath();
-        }
+        return PercentEncoding.decode(plusIsSpace ? text.replace('+', ' ') : text, OciErrors::malformedPath);
     }
 }
