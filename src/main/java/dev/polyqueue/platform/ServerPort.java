@@ -31,8 +31,8 @@ record ServerPort(int number, @Nullable String address) {
             String hint = port.startsWith("tcp:")
                     ? " Kubernetes sets this variable if there is a service called polyqueue. To prevent that, set enableServiceLinks: false in the pod's specification."
                     : "";
-            throw new BadSetting(
-                    "POLYQUEUE_PORT must be a number from 0 to " + MAX_PORT + ", but is \"" + port + "\"." + hint);
+            throw new BadSetting("polyqueue.port (POLYQUEUE_PORT) must be a number from 0 to " + MAX_PORT
+                    + ", but is \"" + port + "\"." + hint);
         }
         return new ServerPort(Integer.parseInt(port), environment.getProperty("server.address"));
     }

@@ -22,7 +22,8 @@ class ServerPortTest {
     void thePortMustBeANumberFrom0To65535(String port) {
         assertThatThrownBy(() -> ServerPort.of(environment(port)))
                 .isInstanceOf(BadSetting.class)
-                .hasMessage("POLYQUEUE_PORT must be a number from 0 to 65535, but is \"" + port + "\".");
+                .hasMessage(
+                        "polyqueue.port (POLYQUEUE_PORT) must be a number from 0 to 65535, but is \"" + port + "\".");
     }
 
     @Test
