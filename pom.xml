@@ -535,6 +535,18 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
+          <!-- for tests that run the server in a process of its own -->
+          <execution>
+            <id>server-class-path</id>
+            <phase>process-test-resources</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputFile>${project.build.directory}/server.classpath</outputFile>
+            </configuration>
+          </execution>
           <execution>
             <id>older-mns-sdk</id>
             <phase>process-test-resources</phase>

@@ -8,12 +8,16 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.logging.Level;
 import java.util.stream.Stream;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.WebElement;
+import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
@@ -23,10 +27,12 @@ import org.openqa.selenium.support.ui.WebDriverWait;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A headless Chromium that records its requests and console errors. */
+/** A headless Chromium that records its requests and console errors. Tests use it one after the other, each in a new tab. */
 public final class Browser implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    private static final Deque<ChromeDriver> IDLE = new ConcurrentLinkedDeque<>();
 
     private final ChromeDriver driver;
 
@@ -34,8 +40,13 @@ public final class Browser implements AutoCloseable {
         this.driver = driver;
     }
 
-    /** Starts the browser. Skips the test if Chromium is not installed. */
+    /** Takes an idle browser, or starts one, which takes seconds. Skips the test if Chromium is not installed. */
     public static Browser start() {
+        ChromeDriver idle = IDLE.poll();
+        return new Browser(idle == null ? launch() : idle);
+    }
+
+    private static ChromeDriver launch() {
         Optional<Path> chromium = program("chromium", "chromium-browser", "google-chrome");
         Optional<Path> chromedriver = program("chromedriver");
         assumeTrue(
@@ -62,7 +73,9 @@ public final class Browser implements AutoCloseable {
                 .usingDriverExecutable(chromedriver.get().toFile())
                 .usingAnyFreePort()
                 .build();
-        return new Browser(new ChromeDriver(service, options));
+        ChromeDriver driver = new ChromeDriver(service, options);
+        Runtime.getRuntime().addShutdownHook(new Thread(driver::quit));
+        return driver;
     }
 
     public ChromeDriver driver() {
@@ -71,7 +84,7 @@ public final class Browser implements AutoCloseable {
 
     /** Waits for a condition by polling. */
     public WebDriverWait await() {
-        return new WebDriverWait(driver, PATIENCE);
+        return new WebDriverWait(driver, PATIENCE, POLL_INTERVAL);
     }
 
     /** Leaves the page and forgets its errors, such as those of requests for a queue that a test has deleted. */
@@ -113,9 +126,17 @@ public final class Browser implements AutoCloseable {
         }
     }
 
+    /** Leaves the browser to the next test, without this one's tab, cookies and logs. */
     @Override
     public void close() {
-        driver.quit();
+        String used = driver.getWindowHandle();
+        String empty = driver.switchTo().newWindow(WindowType.TAB).getWindowHandle();
+        driver.switchTo().window(used).close();
+        driver.switchTo().window(empty);
+        driver.executeCdpCommand("Network.clearBrowserCookies", Map.of());
+        complaints();
+        requests();
+        IDLE.push(driver);
     }
 
     private static Optional<Path> program(String... names) {

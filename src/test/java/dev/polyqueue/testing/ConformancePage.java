@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.io.IOException;
 import java.io.InputStream;
@@ -67,7 +66,7 @@ public final class ConformancePage {
      */
     public static ConformancePage of(String dialect, String title, String legend, String tests) {
         List<Class<?>> types = new ClassFileImporter()
-                .withImportOption(new ImportOption.OnlyIncludeTests()).importPackages(tests).stream()
+                .importPath(Path.of("target", "test-classes", tests.replace('.', '/'))).stream()
                         .filter(type -> type.getSimpleName().endsWith("Test"))
                         .<Class<?>>map(JavaClass::reflect)
                         .toList();

@@ -19,11 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The server in a separate process, for tests that kill it. It runs from the test's class path, so no jar need be built.
+ * The server in a separate process, for tests that kill it. It runs from the compiled classes, so no jar need be built.
  *
  * <p>Its output goes to {@code target/server-process-<n>.log}, and {@link #output()} reads it.
  */
@@ -219,13 +218,14 @@ public final class ServerProcess implements AutoCloseable {
         return command;
     }
 
-    /**
-     * The class path without the test classes. Surefire hides the full one in a manifest, but also sets it as a property.
-     */
+    /** Only the libraries that are in the server's jar, as listed by the build. Those of the tests slow the start down. */
     private static String classPath() {
-        String all = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-        return Stream.of(all.split(File.pathSeparator))
-                .filter(entry -> !entry.endsWith("test-classes"))
-                .collect(Collectors.joining(File.pathSeparator));
+        try {
+            return Path.of("target", "classes")
+                    + File.pathSeparator
+                    + Files.readString(Path.of("target", "server.classpath"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -64,7 +64,7 @@ public final class Clients {
     private static KeyPair newKeys() {
         try {
             KeyPairGenerator rsa = KeyPairGenerator.getInstance("RSA");
-            rsa.initialize(2048);
+            rsa.initialize(1024); // the SDK signs every request, which takes six times as long with 2048 bits
             return rsa.generateKeyPair();
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);
