@@ -11,11 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Keeps the number of messages in flight in a queue below an approximate limit (contract section 5.5). Because counting
- * is expensive, messages are counted only when enough were delivered to come near the limit: see {@link Tally}.
+ * is expensive, their number is estimated in between ({@link Tally}), and receives wait for a count only near the limit.
  */
 final class InFlightLimit {
 
@@ -44,9 +45,13 @@ final class InFlightLimit {
      */
     CompletableFuture<List<Delivery>> receive(Receive receive) {
         Tally tally = tally(receive.group().id());
-        return tally.isDue()
-                ? count(receive, tally).thenCompose(room -> receiveAfterCount(receive, tally))
-                : receiveWithinLimit(receive, tally);
+        if (tally.isDue()) {
+            if (tally.isNearLimit()) {
+                return count(receive, tally).thenCompose(room -> receiveAfterCount(receive, tally));
+            }
+            countInBackground(receive, tally);
+        }
+        return receiveWithinLimit(receive, tally);
     }
 
     private CompletableFuture<List<Delivery>> receiveAfterCount(Receive receive, Tally tally) {
@@ -82,7 +87,14 @@ final class InFlightLimit {
     }
 
     private CompletableFuture<Long> count(Receive receive, Tally tally) {
-        return messages.counts(receive.queue(), receive.group()).thenApply(counts -> tally.restart(counts.inFlight()));
+        return messages.countInFlight(receive.queue(), receive.group()).thenApply(tally::restart);
+    }
+
+    /** If the count fails, it stays due. */
+    private void countInBackground(Receive receive, Tally tally) {
+        if (tally.counting.compareAndSet(false, true)) {
+            var unused = count(receive, tally).whenComplete((room, failure) -> tally.counting.set(false));
+        }
     }
 
     private Tally tally(int groupId) {
@@ -128,6 +140,7 @@ final class InFlightLimit {
 
         private final long limit;
         private final AtomicLong delivered = new AtomicLong();
+        private final AtomicBoolean counting = new AtomicBoolean();
         private volatile long counted;
         private volatile long deliveriesUntilCount;
 
@@ -137,9 +150,14 @@ final class InFlightLimit {
             this.deliveriesUntilCount = Math.min(MAX_BEFORE_FIRST_COUNT, half(limit));
         }
 
-        /** Whether a new count is due before more messages are delivered. */
+        /** Whether a new count is due. */
         boolean isDue() {
             return delivered.get() >= deliveriesUntilCount;
+        }
+
+        /** Whether receives must wait for a count that is due. */
+        boolean isNearLimit() {
+            return room() <= MAX_BETWEEN_COUNTS;
         }
 
         /** How many more messages may be in flight. Zero or negative if the limit is reached. */

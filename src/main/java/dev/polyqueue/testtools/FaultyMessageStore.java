@@ -177,6 +177,13 @@ final class FaultyMessageStore implements MessageStore {
     }
 
     @Override
+    public CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup group) {
+        return duplicates.isEmpty()
+                ? store.countInFlight(queue, group)
+                : count(queue, group, null).thenApply(MessageCounts::inFlight);
+    }
+
+    @Override
     public CompletableFuture<Long> size(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
         return store.size(queue, group, channel);
     }

@@ -60,6 +60,7 @@ class PlansTest {
     /** The index and the columns by which each hot statement finds its rows. */
     private static final Map<String, List<String>> HOT = Map.ofEntries(
             Map.entry("ClaimStatements.CLAIM", List.of("delivery_pkey", "group_id = bucket = ROW(visible_at, id) >=")),
+            Map.entry("QueryStatements.COUNT_IN_FLIGHT", List.of("delivery_pkey", "group_id = bucket = visible_at >")),
             Map.entry("SettleStatements.DELETE", List.of("delivery_pkey", "group_id = bucket = visible_at = id =")),
             Map.entry("SettleStatements.HIDE", List.of("delivery_pkey", "group_id = bucket = visible_at = id =")),
             Map.entry("SettleStatements.FIND_MOVED", List.of("moved_delivery_pkey", "group_id = id =")),

@@ -293,6 +293,11 @@ public final class InMemoryMessageStore implements MessageStore {
     }
 
     @Override
+    public CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup group) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
     public CompletableFuture<Long> size(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
         throw new UnsupportedOperationException();
     }

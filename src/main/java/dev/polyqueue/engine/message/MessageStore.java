@@ -53,6 +53,9 @@ public interface MessageStore {
     /** Counts the messages of a channel, or of the whole group if null. */
     CompletableFuture<MessageCounts> count(Queue queue, ConsumerGroup group, @Nullable Channel channel);
 
+    /** As {@link Messages#countInFlight}. */
+    CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup group);
+
     /** The size of a channel, or of the whole group if null, as in {@link Messages#size}. */
     CompletableFuture<Long> size(Queue queue, ConsumerGroup group, @Nullable Channel channel);
 

@@ -275,6 +275,11 @@ public final class Messages {
         return store.count(queue, group, channel);
     }
 
+    /** Counts only the messages in flight, which can be much cheaper than {@link #counts} if there is a backlog. */
+    public CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup group) {
+        return store.countInFlight(queue, group);
+    }
+
     /**
      * The size of a channel, or of the whole group if null: the bytes of message bodies and of the names and values of
      * user attributes.

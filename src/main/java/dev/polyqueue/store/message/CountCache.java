@@ -4,6 +4,7 @@ import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import dev.polyqueue.engine.time.Clocks;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -25,7 +26,13 @@ final class CountCache {
     private static final long LARGE_GROUP = 20_000;
     private static final int MAX_COUNTS = 10_000;
 
-    private record Key(int groupId, @Nullable Channel channel, boolean size) {}
+    private enum Scope {
+        IN_FLIGHT,
+        ALL,
+        ALL_WITH_SIZE
+    }
+
+    private record Key(int groupId, @Nullable Channel channel, Scope scope) {}
 
     /** @param size bytes, -1 if not asked for */
     private record Count(String account, MessageCounts counts, long size, long validUntil) {
@@ -46,11 +53,17 @@ final class CountCache {
     }
 
     CompletableFuture<MessageCounts> count(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
-        return find(queue, new Key(group.id(), channel, false)).thenApply(Count::counts);
+        return find(queue, new Key(group.id(), channel, Scope.ALL)).thenApply(Count::counts);
+    }
+
+    CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup group) {
+        boolean ownBucket = !queue.isFifo() && queue.settings().bucketing() == Bucketing.NONE;
+        return find(queue, new Key(group.id(), null, ownBucket ? Scope.IN_FLIGHT : Scope.ALL))
+                .thenApply(count -> count.counts.inFlight());
     }
 
     CompletableFuture<Long> size(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
-        return find(queue, new Key(group.id(), channel, true)).thenApply(Count::size);
+        return find(queue, new Key(group.id(), channel, Scope.ALL_WITH_SIZE)).thenApply(Count::size);
     }
 
     private CompletableFuture<Count> find(Queue queue, Key key) {
@@ -78,9 +91,12 @@ final class CountCache {
         long expired = Math.max(1, now - queue.settings().retention().toMillis());
         // Excluding expired messages needs more than the index, so it is done for small groups only.
         boolean exact = before == null || !before.large();
-        MessageCounts counted =
-                QueryStatements.count(connection, queue.isFifo(), key.groupId, key.channel, now, exact ? expired : 0);
-        long size = key.size ? QueryStatements.size(connection, queue.id(), key.groupId, key.channel, expired) : -1;
+        MessageCounts counted = key.scope == Scope.IN_FLIGHT
+                ? new MessageCounts(0, QueryStatements.countInFlight(connection, key.groupId, now, expired), 0)
+                : QueryStatements.count(connection, queue.isFifo(), key.groupId, key.channel, now, exact ? expired : 0);
+        long size = key.scope == Scope.ALL_WITH_SIZE
+                ? QueryStatements.size(connection, queue.id(), key.groupId, key.channel, expired)
+                : -1;
         long cost = System.nanoTime() - startedAt;
         if (counts.size() > MAX_COUNTS) {
             counts.clear();

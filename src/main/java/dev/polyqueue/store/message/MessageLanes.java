@@ -234,6 +234,11 @@ public final class MessageLanes implements MessageStore, AutoCloseable {
     }
 
     @Override
+    public CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup group) {
+        return cache.written(group.id()).thenCompose(written -> counts.countInFlight(queue, group));
+    }
+
+    @Override
     public CompletableFuture<Long> size(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
         return counts.size(queue, group, channel);
     }

@@ -176,6 +176,11 @@ final class QueryStatements {
             FROM delivery WHERE group_id = :groupId AND sent_at > :sentAfter
             """);
 
+    private static final Sql COUNT_IN_FLIGHT = Sql.of("""
+            SELECT count(*) FROM delivery
+            WHERE group_id = :groupId AND bucket = -1 AND visible_at > :now AND sent_at > :sentAfter
+            """);
+
     private static final Sql COUNT_CHANNEL = Sql.of("""
             SELECT count(*) FILTER (WHERE visible_at <= :now),
                    count(*) FILTER (WHERE visible_at > :now AND receive_count > 0),
@@ -328,6 +333,17 @@ final class QueryStatements {
         return count.set("groupId", groupId)
                 .set("now", now)
                 .list(row -> new MessageCounts(row.getLong(1), row.getLong(2), row.getLong(3)))
+                .get(0);
+    }
+
+    /** Counts the messages in flight without reading others. Only for standard queues without priorities or channels. */
+    static long countInFlight(Connection connection, int groupId, long now, long sentAfter) throws SQLException {
+        return COUNT_IN_FLIGHT
+                .on(connection)
+                .set("groupId", groupId)
+                .set("now", now)
+                .set("sentAfter", sentAfter)
+                .list(row -> row.getLong(1))
                 .get(0);
     }
 
