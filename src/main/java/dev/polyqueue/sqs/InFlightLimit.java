@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -22,6 +23,9 @@ final class InFlightLimit {
 
     /** How long a long poll waits before it checks once more whether the limit allows more messages. */
     private static final long PAUSE_MILLIS = 1_000;
+
+    /** Counts that can wait are this many times as far apart as the last one took, to spare the database. */
+    private static final int BACKOFF_FACTOR = 10;
 
     private static final int MAX_TALLIES = 10_000;
 
@@ -86,14 +90,29 @@ final class InFlightLimit {
         });
     }
 
+    /** Backs off first if the last count has reached the limit, because each receive needs a count then. */
     private CompletableFuture<Long> count(Receive receive, Tally tally) {
-        return messages.countInFlight(receive.queue(), receive.group()).thenApply(tally::restart);
+        long backoff = Math.min(tally.backoffMillis(), PAUSE_MILLIS);
+        if (tally.counted < limit || backoff <= 0) {
+            return countNow(receive, tally);
+        }
+        return CompletableFuture.runAsync(() -> {}, CompletableFuture.delayedExecutor(backoff, TimeUnit.MILLISECONDS))
+                .thenCompose(waited -> countNow(receive, tally));
+    }
+
+    private CompletableFuture<Long> countNow(Receive receive, Tally tally) {
+        long start = System.nanoTime();
+        return messages.countInFlight(receive.queue(), receive.group()).thenApply(inFlight -> {
+            long end = System.nanoTime();
+            tally.backoffUntilNanos = end + BACKOFF_FACTOR * (end - start);
+            return tally.restart(inFlight);
+        });
     }
 
     /** If the count fails, it stays due. */
     private void countInBackground(Receive receive, Tally tally) {
-        if (tally.counting.compareAndSet(false, true)) {
-            var unused = count(receive, tally).whenComplete((room, failure) -> tally.counting.set(false));
+        if (tally.backoffMillis() <= 0 && tally.counting.compareAndSet(false, true)) {
+            var unused = countNow(receive, tally).whenComplete((room, failure) -> tally.counting.set(false));
         }
     }
 
@@ -141,6 +160,7 @@ final class InFlightLimit {
         private final long limit;
         private final AtomicLong delivered = new AtomicLong();
         private final AtomicBoolean counting = new AtomicBoolean();
+        private volatile long backoffUntilNanos = System.nanoTime();
         private volatile long counted;
         private volatile long deliveriesUntilCount;
 
@@ -163,6 +183,10 @@ final class InFlightLimit {
         /** How many more messages may be in flight. Zero or negative if the limit is reached. */
         long room() {
             return limit - counted - delivered.get();
+        }
+
+        private long backoffMillis() {
+            return TimeUnit.NANOSECONDS.toMillis(backoffUntilNanos - System.nanoTime());
         }
 
         void add(int deliveries) {

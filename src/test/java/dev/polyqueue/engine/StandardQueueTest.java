@@ -21,6 +21,7 @@ import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import dev.polyqueue.testing.PlainQueue;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -44,6 +45,22 @@ class StandardQueueTest {
     @AfterAll
     static void stop() {
         server.close();
+    }
+
+    @Test
+    void theCountOfMessagesInFlightIsCurrentEvenIfThereAreMany() {
+        int many = 21_000; // other counts are cached above 20,000
+        Queue queue = engine.standard();
+        engine.send(queue, Collections.nCopies(many + 5, "m").toArray(String[]::new));
+        for (int left = many; left > 0; ) {
+            left -= EngineFixture.get(engine.receiving(queue, Math.min(left, 1_000), 3_600_000, 0))
+                    .size();
+        }
+        assertThat(engine.messages.countInFlight(queue, queue.primary()).join()).isEqualTo(many);
+
+        engine.receive(queue, 2);
+
+        assertThat(engine.messages.countInFlight(queue, queue.primary()).join()).isEqualTo(many + 2);
     }
 
     @Test

@@ -1,6 +1,8 @@
 package dev.polyqueue.sqs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
@@ -10,10 +12,10 @@ import dev.polyqueue.engine.message.Messages;
 import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.testing.PlainQueue;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +28,7 @@ class InFlightCountTest {
     private final Queue queue = PlainQueue.of(1, "large");
     private final Messages messages = mock(Messages.class);
     private final InFlightLimit limit = new InFlightLimit(messages, null, null, LIMIT);
-    private final List<CompletableFuture<Long>> counts = new ArrayList<>();
+    private final List<CompletableFuture<Long>> counts = new CopyOnWriteArrayList<>();
 
     @BeforeEach
     void receiveAtOnceAndCountLater() {
@@ -56,8 +58,9 @@ class InFlightCountTest {
         counts.get(0).complete((long) LIMIT);
 
         CompletableFuture<List<Delivery>> overLimit = receive();
+        await().until(() -> counts.size() == 2);
         counts.get(1).complete((long) LIMIT);
-        assertThat(overLimit).isCompletedExceptionally();
+        assertThatThrownBy(overLimit::join).hasMessageContaining("Too many messages have been received");
     }
 
     @Test

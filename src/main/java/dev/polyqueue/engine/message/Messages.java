@@ -275,7 +275,7 @@ public final class Messages {
         return store.count(queue, group, channel);
     }
 
-    /** Counts only the messages in flight, which can be much cheaper than {@link #counts} if there is a backlog. */
+    /** Counts the messages in flight. Unlike {@link #counts}, the result is never cached, even for a large queue. */
     public CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup group) {
         return store.countInFlight(queue, group);
     }

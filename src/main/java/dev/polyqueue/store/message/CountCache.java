@@ -56,9 +56,10 @@ final class CountCache {
         return find(queue, new Key(group.id(), channel, Scope.ALL)).thenApply(Count::counts);
     }
 
+    /** Never cached: an old count would hide the messages that were received since. */
     CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup group) {
         boolean ownBucket = !queue.isFifo() && queue.settings().bucketing() == Bucketing.NONE;
-        return find(queue, new Key(group.id(), null, ownBucket ? Scope.IN_FLIGHT : Scope.ALL))
+        return recount(queue, new Key(group.id(), null, ownBucket ? Scope.IN_FLIGHT : Scope.ALL))
                 .thenApply(count -> count.counts.inFlight());
     }
 
@@ -71,6 +72,10 @@ final class CountCache {
         if (known != null && known.large() && System.nanoTime() - known.validUntil < 0) {
             return CompletableFuture.completedFuture(known);
         }
+        return recount(queue, key);
+    }
+
+    private CompletableFuture<Count> recount(Queue queue, Key key) {
         CompletableFuture<Count> count = waiting.computeIfAbsent(
                 key,
                 missing -> lane.run(connection -> {
