@@ -121,7 +121,7 @@ public final class StartArchive {
         command.addAll(options);
         command.addAll(List.of("-cp", jar, TrainingRun.class.getName()));
         command.addAll(List.of(
-                "--server.port=0",
+                "--polyqueue.port=0", // has a constraint, so the archive gets the validator too
                 "--polyqueue.data-dir=" + scratch.resolve("data"),
                 "--polyqueue.queues=" + Files.writeString(scratch.resolve("queues.yaml"), QUEUES)));
         ProcessBuilder builder = new ProcessBuilder(command);
