@@ -3,6 +3,7 @@ package dev.polyqueue.sqs;
 import dev.polyqueue.platform.web.ApiRequest;
 import dev.polyqueue.platform.web.ApiResponse;
 import dev.polyqueue.platform.web.RequestObserver;
+import dev.polyqueue.sqs.ActionRunner.Exchange;
 import dev.polyqueue.sqs.protocol.JsonProtocol;
 import dev.polyqueue.sqs.protocol.Member;
 import dev.polyqueue.sqs.protocol.Protocol;

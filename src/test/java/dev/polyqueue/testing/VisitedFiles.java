@@ -37,7 +37,10 @@ public final class VisitedFiles implements ClassFileTransformer {
 
     /** Called at the beginning of every method. */
     public static void visit(String type) {
-        VISITED.add(type);
+        // The thread that listens to other servers runs no request, but wakes up so often that it is in every sample
+        if (!Thread.currentThread().getName().equals("listen")) {
+            VISITED.add(type);
+        }
     }
 
     public static void main(String[] args) throws Exception {
@@ -46,7 +49,9 @@ public final class VisitedFiles implements ClassFileTransformer {
         Set<String> always = null;
         for (int i = 0; i < WARM; i++) { // what is in each of them is no work in the background
             VISITED.clear();
-            call(url, "SendMessage", "{\"QueueUrl\":\"q\",\"MessageBody\":\"hello\"}");
+            for (int sent = 0; sent < 2; sent++) { // the second waits for what the first does after its response
+                call(url, "SendMessage", "{\"QueueUrl\":\"q\",\"MessageBody\":\"hello\"}");
+            }
             Set<String> files = new LinkedHashSet<>();
             synchronized (VISITED) {
                 VISITED.forEach(type -> files.add(type.replaceAll("\\$.*", "")));
