@@ -1,6 +1,7 @@
 package dev.polyqueue.platform;
 
 import dev.polyqueue.engine.bulk.BulkTasks;
+import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.MessageStore;
 import dev.polyqueue.engine.message.Messages;
@@ -22,6 +23,7 @@ import dev.polyqueue.engine.topic.PushSender;
 import dev.polyqueue.engine.topic.PushStore;
 import dev.polyqueue.engine.topic.TopicCache;
 import dev.polyqueue.engine.topic.Topics;
+import dev.polyqueue.platform.settings.PolyqueueSettings;
 import java.time.InstantSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
@@ -44,6 +46,11 @@ import org.springframework.context.annotation.Import;
     Publisher.class
 })
 public class EngineConfiguration {
+
+    @Bean
+    MemoryBudget memoryBudget(PolyqueueSettings settings) {
+        return new MemoryBudget(settings.memoryBudgetBytes());
+    }
 
     @Bean
     SteadyClock steadyClock() {

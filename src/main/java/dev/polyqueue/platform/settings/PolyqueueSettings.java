@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.settings;
 
+import dev.polyqueue.engine.message.MemoryBudget;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.nio.file.InvalidPathException;
@@ -30,6 +31,8 @@ import org.springframework.util.unit.DataSize;
  * @param testTools whether the test tools below {@code /_polyqueue/} are on. Everyone who can reach the port can use them. By
  *     default, they are on with the bundled PostgreSQL, unless requests must be signed, and off with a database of your own
  * @param historySize memory for the history of messages, which the test tools show. The oldest events are dropped first
+ * @param memoryBudget how many bytes of messages the server holds at once, in requests and responses. Beyond that, receives return
+ *     fewer messages and requests are throttled. By default, an eighth of the heap; at least {@code 8MB}
  * @param tls the server's certificate
  * @param cluster how nodes on one database work together
  */
@@ -44,6 +47,7 @@ public record PolyqueueSettings(
         @DefaultValue List<String> allowedHosts,
         @Nullable Boolean testTools,
         @DefaultValue("64MB") DataSize historySize,
+        @Nullable DataSize memoryBudget,
         @DefaultValue Database database,
         @DefaultValue TlsSettings tls,
         @DefaultValue Cluster cluster) {
@@ -52,7 +56,7 @@ public record PolyqueueSettings(
 
     /**
      * @param notifications whether servers wake each other's receivers through LISTEN and NOTIFY. If {@code false}, they poll for
-     *     messages twice a second, and a server asks the database for each message even if it is the only one
+     *     messages twice a second, as they do behind a connection pooler in transaction mode
      */
     public record Cluster(@DefaultValue("true") boolean notifications) {}
 
@@ -64,6 +68,10 @@ public record PolyqueueSettings(
      * @param user the database user, if the URL does not contain it
      * @param password the password of that user, if the URL does not contain it
      * @param patience how long to wait at startup for a database that does not respond
+     * @param timeout how long a request waits for the database. A connection that stays silent for longer is replaced
+     * @param idleTransactionTimeout how long a server that freezes in the middle of a transaction keeps its locks
+     * @param lockTimeout how long a transaction waits for a lock before it makes way for other queues and tries again
+     * @param writers the number of threads that send, receive and delete messages in batches. Each queue always uses the same one
      */
     public record Database(
             @Nullable String url,
@@ -71,7 +79,21 @@ public record PolyqueueSettings(
             @Nullable String password,
 
             @Name("wait") @DefaultValue("60s") @DurationMin(message = "must not be negative")
-            Duration patience) {
+            Duration patience,
+
+            @DefaultValue("15s") @DurationMin(seconds = 1, message = "must be at least 1s")
+            Duration timeout,
+
+            @DefaultValue("10s") @DurationMin(seconds = 1, message = "must be at least 1s")
+            Duration idleTransactionTimeout,
+
+            @DefaultValue("300ms") @DurationMin(millis = 1, message = "must be at least 1ms")
+            Duration lockTimeout,
+
+            @DefaultValue("1")
+            @Min(value = 1, message = "must be at least {value}")
+            @Max(value = 4, message = "must be at most {value}")
+            int writers) {
 
         /** Refuses a user or a password without the URL of a database. */
         public Database {
@@ -105,6 +127,9 @@ public record PolyqueueSettings(
         if (dataDir.isBlank() || path(dataDir).toString().isEmpty()) {
             throw new BadSetting("polyqueue.data-dir must not be empty");
         }
+        if (memoryBudget != null && memoryBudget.toBytes() < MemoryBudget.MIN_BYTES) {
+            throw new BadSetting("polyqueue.memory-budget must be at least 8MB");
+        }
     }
 
     /** Reads the settings before any beans exist, since the database starts first. */
@@ -114,6 +139,13 @@ public record PolyqueueSettings(
 
     public boolean hasTestTools() {
         return testTools == null ? !database.isGiven() : testTools;
+    }
+
+    /** The budget for messages in memory, in bytes. */
+    public long memoryBudgetBytes() {
+        return memoryBudget == null
+                ? Math.max(MemoryBudget.MIN_BYTES, Runtime.getRuntime().maxMemory() / 8)
+                : memoryBudget.toBytes();
     }
 
     public Path dataDirectory() {
