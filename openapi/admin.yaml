@@ -1968,7 +1968,7 @@ components:
             redrive: {$ref: '#/components/schemas/Redrive'}
     Server:
       type: object
-      required: [version, now, started, problems, servers, waitingConsumers, lanes, databaseVersion, databaseSize, tables]
+      required: [version, now, started, problems, servers, waitingConsumers, executors, databaseVersion, databaseSize, tables]
       properties:
         version: {type: string}
         now: {type: string, format: date-time}
@@ -1980,7 +1980,7 @@ components:
             type: object
             required: [about, text]
             properties:
-              about: {type: string, enum: [database, oldestTransaction, tables, lanes]}
+              about: {type: string, enum: [database, oldestTransaction, tables, executors]}
               text: {type: string, description: 'What is wrong, what it leads to and what to do'}
         servers:
           type: array
@@ -1992,20 +1992,20 @@ components:
               address: {type: string}
               since: {type: string, format: date-time}
         waitingConsumers: {type: integer, description: Requests that wait for messages on this server}
-        lanes:
+        executors:
           type: array
-          description: Calls of one kind, which share statements and commits. All numbers but `waiting` are since the start
+          description: The threads that run requests in batches, which share statements and a commit. All numbers but `waiting` are since the start
           items:
             type: object
-            required: [name, waiting, calls, batches, seconds, failed, refused]
+            required: [name, waiting, requests, batches, seconds, failed, refused]
             properties:
               name: {type: string}
               waiting: {type: integer}
-              calls: {type: integer}
+              requests: {type: integer}
               batches: {type: integer}
               seconds: {type: number, description: How long the batches took}
               failed: {type: integer, description: Batches}
-              refused: {type: integer, description: Calls that were refused because too many waited}
+              refused: {type: integer, description: Requests that were refused because too many waited}
         databaseVersion: {type: string}
         databaseSize: {type: integer, description: In bytes}
         oldestTransaction:

@@ -36,10 +36,10 @@ groups:
           summary: One of 100 {{ $labels.action }} requests takes more than {{ $value | humanizeDuration }} on {{ $labels.instance }}
 
       - alert: PolyqueueRequestsRefused
-        expr: sum by (instance, lane) (increase(polyqueue_lane_refused_calls_total[5m])) > 0
+        expr: sum by (instance, executor) (increase(polyqueue_batch_refused_requests_total[5m])) > 0
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.instance }} refuses requests, because its database is slower than its clients ({{ $labels.lane }})'
+          summary: '{{ $labels.instance }} refuses requests, because its database is slower than its clients ({{ $labels.executor }})'
 
       - alert: PolyqueueRequestsDenied
         expr: sum by (instance, dialect) (increase(polyqueue_requests_seconds_count{outcome="denied"}[10m])) > 20

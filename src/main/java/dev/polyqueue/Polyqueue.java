@@ -29,7 +29,6 @@ import dev.polyqueue.queuefile.QueueFiles;
 import dev.polyqueue.sqs.SqsConfiguration;
 import dev.polyqueue.sqs.SqsKeys;
 import dev.polyqueue.sqs.queuefile.SqsPart;
-import dev.polyqueue.store.StoreConfiguration;
 import dev.polyqueue.store.account.AccountConfiguration;
 import dev.polyqueue.store.cluster.ClusterConfiguration;
 import dev.polyqueue.store.queue.ManagementConfiguration;
@@ -46,7 +45,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
-/** The server. Imports the configuration class of each part by name; there is no component scan. */
+/** The server. Imports the configuration class of each part by name. */
 @Configuration(proxyBeanMethods = false)
 @Import({
     PlatformConfiguration.class,
@@ -54,7 +53,6 @@ import org.springframework.context.annotation.Import;
     QueueFileConfiguration.class,
     EngineConfiguration.class,
     ClusterConfiguration.class,
-    StoreConfiguration.class,
     ManagementConfiguration.class,
     RedriveConfiguration.class,
     TopicConfiguration.class,

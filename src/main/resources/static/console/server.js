@@ -5,15 +5,13 @@ import { Clock, count, duration, rate, Rates, size } from './format.js';
 
 const { div, h1, h2, li, p, section, small, span, table, tbody, td, th, thead, tr, ul } = tags;
 
-/** What the calls in each lane do. */
-const LANES = {
-  write: 'Send, delete, change visibility', 'fifo-send': 'Send to FIFO queues', 'fifo-settle': 'Delete, change visibility in FIFO queues',
-  claim: 'Receive', 'fifo-claim': 'Receive from FIFO queues', 'claim-write': 'Write down what was received from memory',
-  look: 'Look for messages that become visible', count: 'Count messages', search: 'Search in this console',
-  attempt: 'Repeat a receive from a FIFO queue', housework: 'Purge, move dead letters',
-};
-
-const ORDER = Object.keys(LANES);
+/** What a batch executor does, by its name. */
+function purpose(name) {
+  if (name.endsWith('-retry')) {
+    return 'Try again what has met a lock or an error';
+  }
+  return name.startsWith('push') ? 'Publish to topics' : 'Send, receive, delete, change visibility';
+}
 
 /** How the server and its database are, and what would be normal. */
 export class ServerScreen extends Component {
@@ -34,8 +32,8 @@ export class ServerScreen extends Component {
     try {
       const server = await get('/server');
       this.clock.set(server.now);
-      this.rates.add(Object.fromEntries(server.lanes.flatMap(({ name, calls, batches, seconds, failed, refused }) =>
-        Object.entries({ calls, batches, seconds, bad: failed + refused }).map(([figure, value]) => [`${name} ${figure}`, value]))));
+      this.rates.add(Object.fromEntries(server.executors.flatMap(({ name, requests, batches, seconds, failed, refused }) =>
+        Object.entries({ requests, batches, seconds, bad: failed + refused }).map(([figure, value]) => [`${name} ${figure}`, value]))));
       this.setState({ server, failure: undefined });
     } catch (failure) {
       this.setState({ failure: failure.message });
@@ -53,7 +51,7 @@ export class ServerScreen extends Component {
           h1('Server'),
           small(`Polyqueue ${version} · started `, when(started, `${this.clock.since(started)} ago`), ` · PostgreSQL ${databaseVersion}, ${size(databaseSize)}`))),
       problems.length > 0 && ul({ class: 'problems', role: 'alert' }, problems.map(({ text }) => li({ key: text, class: 'notice' }, mark('dead'), span(text)))),
-      div({ class: 'settings wide-settings' }, this.figures(server), this.lanes(server.lanes), this.tables(server.tables)),
+      div({ class: 'settings wide-settings' }, this.figures(server), this.executors(server.executors), this.tables(server.tables)),
     ];
   }
 
@@ -62,7 +60,7 @@ export class ServerScreen extends Component {
     const dead = tables.reduce((sum, each) => sum + each.dead, 0);
     return table({ class: 'figures' }, tbody(
       figure('Servers on this database', count(servers.length),
-        servers.length === 1 ? 'Alone, it delivers messages from memory' : servers.map(({ address, since }) => `${address ?? 'local'} for ${this.clock.since(since)}`).join(', ')),
+        servers.length === 1 ? 'Any number can share it. Those behind a connection pooler in transaction mode are not listed' : servers.map(({ address, since }) => `${address ?? 'local'} for ${this.clock.since(since)}`).join(', ')),
       figure('Waiting consumers', count(waitingConsumers), 'Long polls on this server. Thousands are fine, as they hold no thread'),
       figure('Oldest transaction', oldest ? duration(oldest.seconds) : 'None',
         [oldest?.seconds >= 10 && `${oldest.client || 'A client'} (${oldest.owner}). `, 'Normal: seconds. PostgreSQL keeps deleted messages until it ends'],
@@ -70,23 +68,23 @@ export class ServerScreen extends Component {
       figure('Deleted rows', count(dead), 'Normal: up to some 100,000 with much traffic. Vacuum removes them', isBad('tables'))));
   }
 
-  lanes(lanes) {
+  executors(executors) {
     const of = (name, figure) => this.rates.of(`${name} ${figure}`);
-    const used = lanes.filter(({ calls, waiting }) => calls + waiting > 0)
-      .sort((one, other) => ORDER.indexOf(one.name) - ORDER.indexOf(other.name));
+    const used = executors.filter(({ requests, waiting }) => requests + waiting > 0)
+      .sort((one, other) => other.requests - one.requests);
     return section(
-      h2('Lanes'),
-      p({ class: 'note' }, 'Calls of one kind share a statement and a commit. Normal: few wait, and a batch takes some milliseconds.',
-        used.length < lanes.length && ' Lanes without calls since the start are left out.'),
+      h2('Batch executors'),
+      p({ class: 'note' }, 'Requests that wait together share statements and a commit. Normal: few wait, and a batch takes some milliseconds.',
+        used.length < executors.length && ' Executors without requests since the start are left out.'),
       used.length > 0 && table(
-        thead(tr(th('Lane'), th({ class: 'number' }, 'Waiting'), th({ class: 'number' }, 'Calls/s'), th({ class: 'number' }, 'Batch'),
+        thead(tr(th('Executor'), th({ class: 'number' }, 'Waiting'), th({ class: 'number' }, 'Requests/s'), th({ class: 'number' }, 'Batch'),
           th({ class: 'number wide' }, 'Failed'), th({ class: 'number wide' }, 'Refused'))),
         tbody(used.map(({ name, waiting, failed, refused }) => {
           const isBad = of(name, 'bad') > 0;
           return tr({ key: name },
-            td({ class: 'name' }, name, ' ', small(LANES[name])),
+            td({ class: 'name' }, name, ' ', small(purpose(name))),
             td({ class: `number ${waiting ? '' : 'zero'}` }, count(waiting)),
-            td({ class: 'number' }, of(name, 'calls') > 0 && rate(of(name, 'calls'))),
+            td({ class: 'number' }, of(name, 'requests') > 0 && rate(of(name, 'requests'))),
             td({ class: 'number' }, of(name, 'batches') > 0 && `${rate(1000 * of(name, 'seconds') / of(name, 'batches'))} ms`),
             td({ class: `number wide ${isBad ? 'alarm' : failed ? '' : 'zero'}` }, count(failed)),
             td({ class: `number wide ${isBad ? 'alarm' : refused ? '' : 'zero'}` }, count(refused)));

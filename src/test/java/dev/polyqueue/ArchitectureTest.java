@@ -23,6 +23,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import dev.polyqueue.platform.DialectUrl;
+import java.sql.Connection;
 import java.time.Clock;
 import java.time.InstantSource;
 import java.util.Date;
@@ -32,20 +33,29 @@ import java.util.Date;
 class ArchitectureTest {
 
     @ArchTest
-    static final ArchRule ENGINE_IS_PLAIN_JAVA = noClasses()
+    static final ArchRule ENGINE_KNOWS_NO_HTTP = noClasses()
             .that()
             .resideInAPackage("dev.polyqueue.engine..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
-                    "org.springframework..",
-                    "jakarta..",
-                    "java.sql..",
-                    "javax.sql..",
-                    "org.postgresql..",
-                    "org.hibernate..",
-                    "tools.jackson..")
-            .allowEmptyShould(true);
+                    "org.springframework.web..",
+                    "org.springframework.http..",
+                    "jakarta.servlet..",
+                    "io.netty..",
+                    "java.net.http..",
+                    "tools.jackson..");
+
+    @ArchTest
+    static final ArchRule NOBODY_COMMITS_BY_HAND = noClasses().should().callMethod(Connection.class, "commit");
+
+    @ArchTest
+    static final ArchRule ONLY_THE_LISTENER_AND_THE_DATABASE_WIRING_HOLD_CONNECTIONS = noClasses()
+            .that()
+            .resideOutsideOfPackages("dev.polyqueue.platform.database..", "dev.polyqueue.platform.postgres..")
+            .and(not(nameMatching(".*\\.NotifiedWakeups.*")))
+            .should()
+            .callMethodWhere(target(owner(type(Connection.class))));
 
     @ArchTest
     static final ArchRule ENGINE_DEPENDS_ON_NO_OTHER_PACKAGE_OF_POLYQUEUE = noClasses()
@@ -129,7 +139,8 @@ class ArchitectureTest {
             .and()
             .areTopLevelClasses()
             .and(not(type(Polyqueue.class)))
-            .and(not(nameMatching(".*\\.(Actions|ApiDocument|FilterVisitor|MessageContent|StartArchive)")))
+            .and(not(nameMatching(
+                    ".*\\.(Actions|ApiDocument|FilterVisitor|LingeringSocketFactory|MessageContent|StartArchive)")))
             .should(new ArchCondition<JavaClass>("be used by another package") {
                 @Override
                 public void check(JavaClass type, ConditionEvents events) {
@@ -162,10 +173,13 @@ class ArchitectureTest {
             .allowEmptyShould(true);
 
     @ArchTest
-    static final ArchRule ONLY_THE_STORE_AND_ITS_WIRING_TOUCH_JDBC = noClasses()
+    static final ArchRule ONLY_THE_ENGINE_THE_STORE_AND_THEIR_WIRING_TOUCH_JDBC = noClasses()
             .that()
             .resideOutsideOfPackages(
-                    "dev.polyqueue.store..", "dev.polyqueue.platform.database..", "dev.polyqueue.platform.postgres..")
+                    "dev.polyqueue.engine..",
+                    "dev.polyqueue.store..",
+                    "dev.polyqueue.platform.database..",
+                    "dev.polyqueue.platform.postgres..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("java.sql..", "javax.sql..", "org.postgresql..", "org.springframework.jdbc..");

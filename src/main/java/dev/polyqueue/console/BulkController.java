@@ -4,7 +4,7 @@ import dev.polyqueue.engine.bulk.BulkAction;
 import dev.polyqueue.engine.bulk.BulkResult;
 import dev.polyqueue.engine.bulk.BulkTask;
 import dev.polyqueue.engine.bulk.BulkTasks;
-import dev.polyqueue.engine.message.MessageSearch.Position;
+import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
@@ -61,7 +61,7 @@ class BulkController {
         if (request.messages == null || request.messages.isEmpty() || request.messages.size() > MAX_MESSAGES) {
             throw new InvalidRequest("messages must contain the keys of 1 to " + MAX_MESSAGES + " messages");
         }
-        List<Position> positions = request.messages.stream()
+        List<MessagePosition> positions = request.messages.stream()
                 .map(key -> MessageView.position("The key of a message", key))
                 .distinct()
                 .toList();

@@ -1,16 +1,16 @@
 package dev.polyqueue.console;
 
 import dev.polyqueue.engine.bulk.BulkTasks;
-import dev.polyqueue.engine.message.MessageSearch;
-import dev.polyqueue.engine.message.Messages;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.message.search.MessageSearchService;
 import dev.polyqueue.engine.queue.Queues;
 import dev.polyqueue.engine.redrive.MoveTasks;
 import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.PushSender;
 import dev.polyqueue.engine.topic.Topics;
-import dev.polyqueue.platform.database.DatabaseFigures;
+import dev.polyqueue.platform.database.DatabaseStatistics;
 import dev.polyqueue.platform.database.DatabaseStatus;
 import dev.polyqueue.platform.metrics.DepthCache;
 import dev.polyqueue.platform.metrics.DepthCache.Snapshot;
@@ -101,7 +101,7 @@ public class ConsoleServlets {
             ApplicationContext servlets,
             Receivers receivers,
             MeterRegistry meters,
-            DatabaseFigures database,
+            DatabaseStatistics database,
             DatabaseStatus status,
             Clock clock) {
         long startedAt = Objects.requireNonNull(servlets.getParent()).getStartupDate();
@@ -142,7 +142,7 @@ public class ConsoleServlets {
             QueueCatalog catalog,
             QueueCounts counts,
             Queues queues,
-            Messages messages,
+            MessageService messages,
             MoveTasks tasks,
             BulkTasks bulk,
             Clocks clocks,
@@ -151,7 +151,7 @@ public class ConsoleServlets {
     }
 
     @Bean
-    GroupsController groupsController(QueueCatalog catalog, MessageSearch search, ApiNames apis) {
+    GroupsController groupsController(QueueCatalog catalog, MessageSearchService search, ApiNames apis) {
         return new GroupsController(catalog, search, apis);
     }
 
@@ -163,7 +163,7 @@ public class ConsoleServlets {
     @Bean
     MessagesController messagesController(
             QueueCatalog catalog,
-            MessageSearch search,
+            MessageSearchService search,
             Clocks clocks,
             ApiNames apis,
             ObjectProvider<MessageHistory> history) {
@@ -171,7 +171,7 @@ public class ConsoleServlets {
     }
 
     @Bean
-    MessageSender messageSender(Queues queues, Messages messages, ApiNames apis) {
+    MessageSender messageSender(Queues queues, MessageService messages, ApiNames apis) {
         return new MessageSender(queues, messages, apis);
     }
 
@@ -182,7 +182,7 @@ public class ConsoleServlets {
 
     @Bean
     ReplaceController replaceController(
-            QueueCatalog catalog, MessageSearch search, MessageSender sender, BulkTasks tasks) {
+            QueueCatalog catalog, MessageSearchService search, MessageSender sender, BulkTasks tasks) {
         return new ReplaceController(catalog, search, sender, tasks);
     }
 
@@ -190,7 +190,7 @@ public class ConsoleServlets {
     BulkController bulkController(
             QueueCatalog catalog,
             BulkTasks tasks,
-            MessageSearch search,
+            MessageSearchService search,
             Clocks clocks,
             ApiNames apis,
             @Qualifier(TaskExecutionAutoConfiguration.APPLICATION_TASK_EXECUTOR_BEAN_NAME) Executor executor) {
@@ -199,14 +199,14 @@ public class ConsoleServlets {
 
     @Bean
     TransferController transferController(
-            QueueCatalog catalog, MessageSearch search, MessageSender sender, Clocks clocks, ApiNames apis) {
+            QueueCatalog catalog, MessageSearchService search, MessageSender sender, Clocks clocks, ApiNames apis) {
         return new TransferController(catalog, search, sender, clocks, apis);
     }
 
     @Bean
     MessageGroupsController messageGroupsController(
             QueueCatalog catalog,
-            MessageSearch search,
+            MessageSearchService search,
             Clocks clocks,
             ApiNames apis,
             ObjectProvider<MessageHistory> history) {
@@ -214,7 +214,7 @@ public class ConsoleServlets {
     }
 
     @Bean
-    DeadLettersController deadLettersController(QueueCatalog catalog, MessageSearch search, ApiNames apis) {
+    DeadLettersController deadLettersController(QueueCatalog catalog, MessageSearchService search, ApiNames apis) {
         return new DeadLettersController(catalog, search, apis);
     }
 }

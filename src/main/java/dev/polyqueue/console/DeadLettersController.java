@@ -3,12 +3,12 @@ package dev.polyqueue.console;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.message.Message;
-import dev.polyqueue.engine.message.MessageSearch;
-import dev.polyqueue.engine.message.MessageSearch.Criteria;
-import dev.polyqueue.engine.message.MessageSearch.Found;
-import dev.polyqueue.engine.message.MessageSearch.Order;
-import dev.polyqueue.engine.message.MessageSearch.Position;
-import dev.polyqueue.engine.message.MessageSearch.Step;
+import dev.polyqueue.engine.message.search.FoundMessage;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessageSearchService;
+import dev.polyqueue.engine.message.search.SearchCriteria;
+import dev.polyqueue.engine.message.search.SearchOrder;
+import dev.polyqueue.engine.message.search.SearchPage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.web.ApiNames;
@@ -39,10 +39,10 @@ class DeadLettersController {
     private static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final QueueCatalog catalog;
-    private final MessageSearch search;
+    private final MessageSearchService search;
     private final ApiNames apis;
 
-    DeadLettersController(QueueCatalog catalog, MessageSearch search, ApiNames apis) {
+    DeadLettersController(QueueCatalog catalog, MessageSearchService search, ApiNames apis) {
         this.catalog = catalog;
         this.search = search;
         this.apis = apis;
@@ -90,10 +90,10 @@ class DeadLettersController {
             @RequestParam(required = false) @Nullable String group,
             @RequestParam(required = false) @Nullable String by,
             @RequestParam(required = false) @Nullable String after) {
-        Position start = after == null ? null : MessageView.position("after", after);
+        MessagePosition start = after == null ? null : MessageView.position("after", after);
         Queue queue = catalog.find(reference);
-        Criteria all = MessageFilter.of(Map.of(), apis.of(queue))
-                .reading(Order.NEWEST_FIRST, false)
+        SearchCriteria all = MessageFilter.of(Map.of(), apis.of(queue))
+                .reading(SearchOrder.NEWEST_FIRST, false)
                 .criteria();
         return new Count(queue, QueuesController.group(queue, group), all, by).continueAfter(start);
     }
@@ -104,28 +104,28 @@ class DeadLettersController {
 
         private final Queue queue;
         private final ConsumerGroup group;
-        private final Criteria all;
+        private final SearchCriteria all;
         private final @Nullable String attribute;
         private final long start = System.nanoTime();
         private final Map<Cause, Kind> kinds = new LinkedHashMap<>();
         private final Set<String> attributes = new TreeSet<>();
         private int read;
 
-        Count(Queue queue, ConsumerGroup group, Criteria all, @Nullable String attribute) {
+        Count(Queue queue, ConsumerGroup group, SearchCriteria all, @Nullable String attribute) {
             this.queue = queue;
             this.group = group;
             this.all = all;
             this.attribute = attribute == null || attribute.isEmpty() ? null : attribute;
         }
 
-        CompletableFuture<Page> continueAfter(@Nullable Position position) {
+        CompletableFuture<Page> continueAfter(@Nullable MessagePosition position) {
             return search.next(queue, group, all, position, MAX_PER_STEP).thenComposeAsync(this::add);
         }
 
-        private CompletableFuture<Page> add(Step step) {
-            step.messages().stream().map(Found::message).forEach(this::add);
+        private CompletableFuture<Page> add(SearchPage step) {
+            step.messages().stream().map(FoundMessage::message).forEach(this::add);
             read += step.read();
-            Position end = step.end();
+            MessagePosition end = step.end();
             return end == null || kinds.size() >= MAX_KINDS || System.nanoTime() - start > MAX_NANOS
                     ? CompletableFuture.completedFuture(new Page(
                             List.copyOf(kinds.values()), attributes, read, end == null ? null : MessageView.key(end)))

@@ -1,8 +1,8 @@
 package dev.polyqueue.console;
 
-import dev.polyqueue.engine.message.MessageSearch.Found;
-import dev.polyqueue.engine.message.MessageSearch.Position;
-import dev.polyqueue.engine.message.MessageSearch.Step;
+import dev.polyqueue.engine.message.search.FoundMessage;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.SearchPage;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Map;
@@ -20,19 +20,19 @@ final class Export implements Supplier<CompletableFuture<Optional<byte[]>>> {
     /** Reads the messages after a position, or the first ones. */
     @FunctionalInterface
     interface Source {
-        CompletableFuture<Step> next(@Nullable Position after);
+        CompletableFuture<SearchPage> next(@Nullable MessagePosition after);
     }
 
     private static final JsonMapper JSON = JsonMapper.shared();
 
     private final Source source;
-    private final Function<Found, Optional<MessageView>> view;
+    private final Function<FoundMessage, Optional<MessageView>> view;
     private final Set<Long> written = new HashSet<>();
-    private @Nullable Position position;
+    private @Nullable MessagePosition position;
     private boolean over;
 
     /** @param view the form in which to write a message; empty to leave it out */
-    Export(Source source, Function<Found, Optional<MessageView>> view) {
+    Export(Source source, Function<FoundMessage, Optional<MessageView>> view) {
         this.source = source;
         this.view = view;
     }
@@ -45,9 +45,9 @@ final class Export implements Supplier<CompletableFuture<Optional<byte[]>>> {
                 : source.next(position).thenApplyAsync(this::lines).exceptionally(this::failure);
     }
 
-    private Optional<byte[]> lines(Step step) {
+    private Optional<byte[]> lines(SearchPage step) {
         StringBuilder lines = new StringBuilder();
-        for (Found found : step.messages()) {
+        for (FoundMessage found : step.messages()) {
             Optional<MessageView> message = view.apply(found);
             if (message.isPresent() && written.add(found.message().id())) {
                 lines.append(JSON.writeValueAsString(message.get())).append('\n');

@@ -3,11 +3,11 @@ package dev.polyqueue.console;
 import dev.polyqueue.engine.message.AttributeFilter;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Attributes.Attribute;
-import dev.polyqueue.engine.message.MessageSearch;
-import dev.polyqueue.engine.message.MessageSearch.Criteria;
-import dev.polyqueue.engine.message.MessageSearch.Found;
-import dev.polyqueue.engine.message.MessageSearch.Order;
-import dev.polyqueue.engine.message.MessageSearch.State;
+import dev.polyqueue.engine.message.search.FoundMessage;
+import dev.polyqueue.engine.message.search.MessageSearchService;
+import dev.polyqueue.engine.message.search.MessageState;
+import dev.polyqueue.engine.message.search.SearchCriteria;
+import dev.polyqueue.engine.message.search.SearchOrder;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.web.ApiDescription.GroupActions;
 import dev.polyqueue.platform.web.ApiNames;
@@ -35,14 +35,24 @@ class GroupsController {
 
     private static final int MAX_TRIED = 100;
     private static final String ATTRIBUTE = "attribute.";
-    private static final Criteria LATEST = new Criteria(
-            State.ANY, Order.NEWEST_FIRST, "", List.of(), "", "", "", "", 0, Long.MAX_VALUE, 4 * MessageView.PREVIEW);
+    private static final SearchCriteria LATEST = new SearchCriteria(
+            MessageState.ANY,
+            SearchOrder.NEWEST_FIRST,
+            "",
+            List.of(),
+            "",
+            "",
+            "",
+            "",
+            0,
+            Long.MAX_VALUE,
+            4 * MessageView.PREVIEW);
 
     private final QueueCatalog catalog;
-    private final MessageSearch search;
+    private final MessageSearchService search;
     private final ApiNames apis;
 
-    GroupsController(QueueCatalog catalog, MessageSearch search, ApiNames apis) {
+    GroupsController(QueueCatalog catalog, MessageSearchService search, ApiNames apis) {
         this.catalog = catalog;
         this.search = search;
         this.apis = apis;
@@ -118,7 +128,7 @@ class GroupsController {
         });
     }
 
-    private TriedMessage tried(Queue queue, Found found, AttributeFilter filter) {
+    private TriedMessage tried(Queue queue, FoundMessage found, AttributeFilter filter) {
         MessageView view = MessageView.inList(
                 apis.messageId(queue, found.message().id()),
                 found,

@@ -1,6 +1,6 @@
 package dev.polyqueue.console;
 
-import dev.polyqueue.engine.message.QueueDepths.Depth;
+import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.platform.metrics.MessageEventCounts.Event;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,9 +2,9 @@ package dev.polyqueue.console;
 
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.message.Message;
-import dev.polyqueue.engine.message.MessageSearch.Criteria;
-import dev.polyqueue.engine.message.MessageSearch.Order;
-import dev.polyqueue.engine.message.MessageSearch.State;
+import dev.polyqueue.engine.message.search.MessageState;
+import dev.polyqueue.engine.message.search.SearchCriteria;
+import dev.polyqueue.engine.message.search.SearchOrder;
 import dev.polyqueue.platform.web.ApiDescription;
 import dev.polyqueue.platform.web.InvalidRequest;
 import dev.polyqueue.platform.web.JsonBody;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param exact decides about those that the database has found
  * @param needsBody whether it reads the whole body
  */
-record MessageFilter(Criteria criteria, Predicate<Message> exact, boolean needsBody) {
+record MessageFilter(SearchCriteria criteria, Predicate<Message> exact, boolean needsBody) {
 
     private static final Set<String> OPTIONS = Set.of(
             "api",
@@ -86,7 +86,7 @@ record MessageFilter(Criteria criteria, Predicate<Message> exact, boolean needsB
             }
         }
         String search = parameters.getOrDefault("search", "").strip();
-        Criteria criteria = new Criteria(
+        SearchCriteria criteria = new SearchCriteria(
                 state(parameters.get("state")),
                 order(parameters.get("order")),
                 search,
@@ -102,8 +102,8 @@ record MessageFilter(Criteria criteria, Predicate<Message> exact, boolean needsB
     }
 
     /** The same messages in another order and with their whole bodies, or with no more of them than this filter needs. */
-    MessageFilter reading(Order order, boolean bodies) {
-        Criteria other = new Criteria(
+    MessageFilter reading(SearchOrder order, boolean bodies) {
+        SearchCriteria other = new SearchCriteria(
                 criteria.state(),
                 order,
                 criteria.text(),
@@ -124,20 +124,20 @@ record MessageFilter(Criteria criteria, Predicate<Message> exact, boolean needsB
         return attribute == null ? null : attribute.textOrBase64();
     }
 
-    private static State state(@Nullable String name) {
+    private static MessageState state(@Nullable String name) {
         return switch (name == null ? "" : name) {
-            case "" -> State.ANY;
-            case "visible" -> State.VISIBLE;
-            case "inFlight" -> State.IN_FLIGHT;
-            case "delayed" -> State.DELAYED;
+            case "" -> MessageState.ANY;
+            case "visible" -> MessageState.VISIBLE;
+            case "inFlight" -> MessageState.IN_FLIGHT;
+            case "delayed" -> MessageState.DELAYED;
             default -> throw new InvalidRequest("state must be visible, inFlight or delayed, not " + name);
         };
     }
 
-    private static Order order(@Nullable String order) {
+    private static SearchOrder order(@Nullable String order) {
         return switch (order == null ? "" : order) {
-            case "", "newest" -> Order.NEWEST_FIRST;
-            case "oldest" -> Order.OLDEST_FIRST;
+            case "", "newest" -> SearchOrder.NEWEST_FIRST;
+            case "oldest" -> SearchOrder.OLDEST_FIRST;
             default -> throw new InvalidRequest("order must be newest or oldest, not " + order);
         };
     }

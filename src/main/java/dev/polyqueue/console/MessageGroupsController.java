@@ -1,12 +1,12 @@
 package dev.polyqueue.console;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.polyqueue.engine.message.MessageSearch;
-import dev.polyqueue.engine.message.MessageSearch.Found;
-import dev.polyqueue.engine.message.MessageSearch.GroupOrder;
-import dev.polyqueue.engine.message.MessageSearch.MessageGroup;
-import dev.polyqueue.engine.message.MessageSearch.MessageGroups;
-import dev.polyqueue.engine.message.MessageSearch.State;
+import dev.polyqueue.engine.message.search.FoundMessage;
+import dev.polyqueue.engine.message.search.MessageGroup;
+import dev.polyqueue.engine.message.search.MessageGroupOrder;
+import dev.polyqueue.engine.message.search.MessageGroups;
+import dev.polyqueue.engine.message.search.MessageSearchService;
+import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.platform.web.ApiNames;
@@ -35,7 +35,7 @@ class MessageGroupsController {
     private static final int MAX_HOLDERS = 10_000;
 
     private final QueueCatalog catalog;
-    private final MessageSearch search;
+    private final MessageSearchService search;
     private final Clocks clocks;
     private final ApiNames apis;
     private final @Nullable MessageHistory history;
@@ -47,7 +47,7 @@ class MessageGroupsController {
     /** @param history null if the test tools are off */
     MessageGroupsController(
             QueueCatalog catalog,
-            MessageSearch search,
+            MessageSearchService search,
             Clocks clocks,
             ApiNames apis,
             @Nullable MessageHistory history) {
@@ -113,10 +113,10 @@ class MessageGroupsController {
                 .thenApplyAsync(found -> page(queue, found, limit));
     }
 
-    private static GroupOrder order(String name) {
+    private static MessageGroupOrder order(String name) {
         return switch (name) {
-            case "", "oldest" -> GroupOrder.OLDEST_FIRST;
-            case "received" -> GroupOrder.MOST_RECEIVED_FIRST;
+            case "", "oldest" -> MessageGroupOrder.OLDEST_FIRST;
+            case "received" -> MessageGroupOrder.MOST_RECEIVED_FIRST;
             default -> throw new InvalidRequest("order must be oldest or received, not " + name);
         };
     }
@@ -128,7 +128,7 @@ class MessageGroupsController {
                 queue,
                 groups.stream()
                         .map(MessageGroup::first)
-                        .filter(first -> first.state(now) == State.IN_FLIGHT)
+                        .filter(first -> first.state(now) == MessageState.IN_FLIGHT)
                         .map(MessageGroupsController::receive)
                         .collect(Collectors.toSet()));
         List<GroupView> views = groups.stream()
@@ -139,7 +139,7 @@ class MessageGroupsController {
                                 apis.messageId(queue, group.first().message().id()), group.first(), now),
                         known.get(receive(group.first()))))
                 .toList();
-        long place = groups.size() < limit ? 0 : groups.get(limit - 1).place();
+        long place = groups.size() < limit ? 0 : groups.get(limit - 1).cursor();
         return new Page(
                 views,
                 found.total(),
@@ -148,7 +148,7 @@ class MessageGroupsController {
                 place == 0 ? null : String.valueOf(place));
     }
 
-    private static Receive receive(Found found) {
+    private static Receive receive(FoundMessage found) {
         return new Receive(found.message().id(), found.receiveCount());
     }
 

@@ -2,11 +2,11 @@ package dev.polyqueue.console;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.engine.EngineException.QueueMissing;
-import dev.polyqueue.engine.message.MessageSearch.Position;
-import dev.polyqueue.engine.message.Messages;
-import dev.polyqueue.engine.message.Messages.SentMessage;
-import dev.polyqueue.engine.message.Messages.Shipment;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.SendRequest;
+import dev.polyqueue.engine.message.SentMessage;
+import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.Queues;
@@ -42,10 +42,10 @@ final class MessageSender {
             .build();
 
     private final Queues queues;
-    private final Messages messages;
+    private final MessageService messages;
     private final ApiNames apis;
 
-    MessageSender(Queues queues, Messages messages, ApiNames apis) {
+    MessageSender(Queues queues, MessageService messages, ApiNames apis) {
         this.queues = queues;
         this.messages = messages;
         this.apis = apis;
@@ -95,13 +95,13 @@ final class MessageSender {
      * @throws InvalidRequest if one is not valid. The text is that of the queue's API
      */
     CompletableFuture<List<Sent>> send(QueueKey key, List<OutgoingMessage> outgoing) {
-        return Messages.onCurrentQueue(() -> {
+        return MessageService.onCurrentQueue(() -> {
             Queue queue = queues.find(key).orElseThrow(QueueMissing::new);
             outgoing.forEach(message -> check(queue, message));
-            List<Shipment> shipments = apis.of(queue).shipments(queue, outgoing);
+            List<SendRequest> shipments = apis.of(queue).shipments(queue, outgoing);
             return messages.send(shipments).thenApply(sent -> {
                 List<Sent> results = new ArrayList<>();
-                Shipment first = shipments.get(0); // what other queues got is not reported
+                SendRequest first = shipments.get(0); // what other queues got is not reported
                 for (int i = 0; i < outgoing.size(); i++) {
                     results.add(result(queue, first.queue(), first.messages().get(i), sent.get(i)));
                 }
@@ -151,6 +151,7 @@ final class MessageSender {
         if (sent.dropped()) {
             return new Sent(id, null, false, "No consumer group has a filter that selects this message");
         }
-        return new Sent(id, queue.id() == end.id() ? MessageView.key(Position.of(message, sent)) : null, true, null);
+        return new Sent(
+                id, queue.id() == end.id() ? MessageView.key(MessagePosition.of(message, sent)) : null, true, null);
     }
 }

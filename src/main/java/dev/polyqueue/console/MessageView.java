@@ -3,9 +3,9 @@ package dev.polyqueue.console;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.message.Message;
-import dev.polyqueue.engine.message.MessageSearch.Found;
-import dev.polyqueue.engine.message.MessageSearch.Position;
-import dev.polyqueue.engine.message.MessageSearch.State;
+import dev.polyqueue.engine.message.search.FoundMessage;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.platform.web.InvalidRequest;
 import dev.polyqueue.testtools.EventView;
 import java.nio.ByteBuffer;
@@ -78,12 +78,13 @@ record MessageView(
     }
 
     /** @param now the time of the account */
-    static MessageView inList(String id, Found found, long now) {
+    static MessageView inList(String id, FoundMessage found, long now) {
         return of(id, found, now, PREVIEW, null, null, null);
     }
 
     /** @param now the time of the account */
-    static MessageView complete(String id, Found found, long now, boolean withBody, @Nullable List<EventView> history) {
+    static MessageView complete(
+            String id, FoundMessage found, long now, boolean withBody, @Nullable List<EventView> history) {
         Message message = found.message();
         return of(
                 id,
@@ -102,7 +103,7 @@ record MessageView(
     }
 
     /** A message that is no longer in the queue. */
-    static MessageView gone(String id, Position position, List<EventView> history) {
+    static MessageView gone(String id, MessagePosition position, List<EventView> history) {
         return new MessageView(
                 id,
                 key(position),
@@ -136,7 +137,7 @@ record MessageView(
 
     private static MessageView of(
             String id,
-            Found found,
+            FoundMessage found,
             long now,
             int maxCharacters,
             @Nullable List<AttributeView> attributes,
@@ -166,7 +167,7 @@ record MessageView(
                 history);
     }
 
-    private static String name(State state) {
+    private static String name(MessageState state) {
         return switch (state) {
             case IN_FLIGHT -> "inFlight";
             case DELAYED -> "delayed";
@@ -191,7 +192,7 @@ record MessageView(
     }
 
     /** The form of a position in requests and responses. */
-    static String key(Position position) {
+    static String key(MessagePosition position) {
         String key = position.bucket() + "." + position.visibleAt() + "." + position.id();
         return position.messageGroup().isEmpty()
                 ? key
@@ -202,12 +203,12 @@ record MessageView(
     }
 
     /** @throws InvalidRequest if it has another form */
-    static Position position(String parameter, String key) {
+    static MessagePosition position(String parameter, String key) {
         Matcher parts = KEY.matcher(key);
         if (parts.matches()) {
             try {
                 String group = parts.group(5);
-                return new Position(
+                return new MessagePosition(
                         Integer.parseInt(parts.group(1)),
                         Long.parseLong(parts.group(2)),
                         Long.parseLong(parts.group(3)),

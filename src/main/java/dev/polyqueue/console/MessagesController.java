@@ -1,10 +1,10 @@
 package dev.polyqueue.console;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.polyqueue.engine.message.MessageSearch;
-import dev.polyqueue.engine.message.MessageSearch.Found;
-import dev.polyqueue.engine.message.MessageSearch.Position;
-import dev.polyqueue.engine.message.MessageSearch.Step;
+import dev.polyqueue.engine.message.search.FoundMessage;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessageSearchService;
+import dev.polyqueue.engine.message.search.SearchPage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
@@ -36,7 +36,7 @@ class MessagesController {
     private static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final QueueCatalog catalog;
-    private final MessageSearch search;
+    private final MessageSearchService search;
     private final Clocks clocks;
     private final ApiNames apis;
     private final @Nullable MessageHistory history;
@@ -44,7 +44,7 @@ class MessagesController {
     /** @param history null if the test tools are off */
     MessagesController(
             QueueCatalog catalog,
-            MessageSearch search,
+            MessageSearchService search,
             Clocks clocks,
             ApiNames apis,
             @Nullable MessageHistory history) {
@@ -80,7 +80,7 @@ class MessagesController {
         if (limit < 1 || limit > MAX_PAGE) {
             throw new InvalidRequest("limit must be from 1 to " + MAX_PAGE + ", not " + limit);
         }
-        Position start = after == null ? null : MessageView.position("after", after);
+        MessagePosition start = after == null ? null : MessageView.position("after", after);
         Queue queue = catalog.find(reference);
         MessageFilter filter = MessageFilter.of(parameters, apis.of(queue));
         return new Search(queue, QueuesController.group(queue, group), filter, limit).continueAfter(start);
@@ -97,7 +97,7 @@ class MessagesController {
             @PathVariable("message") String key,
             @RequestParam(required = false) @Nullable String group,
             @RequestParam(defaultValue = "true") boolean body) {
-        Position position = MessageView.position("The key of a message", key);
+        MessagePosition position = MessageView.position("The key of a message", key);
         Queue queue = catalog.find(reference);
         return search.find(queue, QueuesController.group(queue, group), position, body)
                 .thenApply(found -> {
@@ -132,21 +132,21 @@ class MessagesController {
             this.limit = limit;
         }
 
-        CompletableFuture<Page> continueAfter(@Nullable Position position) {
+        CompletableFuture<Page> continueAfter(@Nullable MessagePosition position) {
             return search.next(queue, group, filter.criteria(), position, limit - messages.size())
                     .thenComposeAsync(this::add);
         }
 
-        private CompletableFuture<Page> add(Step step) {
+        private CompletableFuture<Page> add(SearchPage step) {
             long now = clocks.now(queue.account());
-            for (Found found : step.messages()) {
+            for (FoundMessage found : step.messages()) {
                 if (filter.exact().test(found.message())) {
                     messages.add(MessageView.inList(
                             apis.messageId(queue, found.message().id()), found, now));
                 }
             }
             read += step.read();
-            Position end = step.end();
+            MessagePosition end = step.end();
             boolean over = end == null || messages.size() >= limit || System.nanoTime() - start > MAX_NANOS;
             return over
                     ? CompletableFuture.completedFuture(new Page(

@@ -1,6 +1,6 @@
 package dev.polyqueue.console;
 
-import dev.polyqueue.engine.message.QueueDepths.Depth;
+import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.platform.metrics.DepthCache;
 import dev.polyqueue.platform.metrics.DepthCache.Snapshot;
 import dev.polyqueue.platform.metrics.MessageEventCounts;

@@ -2,7 +2,7 @@ package dev.polyqueue.console;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.console.QueueCatalog.Entry;
-import dev.polyqueue.engine.message.QueueDepths.Depth;
+import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import dev.polyqueue.platform.metrics.MessageEventCounts.Event;

@@ -6,8 +6,8 @@ import dev.polyqueue.console.QueueDetails.Group;
 import dev.polyqueue.console.QueueDetails.RedriveView;
 import dev.polyqueue.engine.bulk.BulkTasks;
 import dev.polyqueue.engine.message.MessageCounts;
-import dev.polyqueue.engine.message.Messages;
-import dev.polyqueue.engine.message.QueueDepths.Depth;
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.queue.Account;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Dialect;
@@ -54,7 +54,7 @@ class QueuesController {
     private final QueueCatalog catalog;
     private final QueueCounts counts;
     private final Queues queues;
-    private final Messages messages;
+    private final MessageService messages;
     private final MoveTasks tasks;
     private final BulkTasks bulk;
     private final Clocks clocks;
@@ -64,7 +64,7 @@ class QueuesController {
             QueueCatalog catalog,
             QueueCounts counts,
             Queues queues,
-            Messages messages,
+            MessageService messages,
             MoveTasks tasks,
             BulkTasks bulk,
             Clocks clocks,

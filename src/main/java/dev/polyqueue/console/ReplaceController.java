@@ -5,9 +5,9 @@ import dev.polyqueue.console.MessageSender.Sent;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.bulk.BulkAction;
 import dev.polyqueue.engine.bulk.BulkTasks;
-import dev.polyqueue.engine.message.MessageSearch;
-import dev.polyqueue.engine.message.MessageSearch.Found;
-import dev.polyqueue.engine.message.MessageSearch.Position;
+import dev.polyqueue.engine.message.search.FoundMessage;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessageSearchService;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
@@ -30,11 +30,11 @@ import org.springframework.web.bind.annotation.RestController;
 class ReplaceController {
 
     private final QueueCatalog catalog;
-    private final MessageSearch search;
+    private final MessageSearchService search;
     private final MessageSender sender;
     private final BulkTasks tasks;
 
-    ReplaceController(QueueCatalog catalog, MessageSearch search, MessageSender sender, BulkTasks tasks) {
+    ReplaceController(QueueCatalog catalog, MessageSearchService search, MessageSender sender, BulkTasks tasks) {
         this.catalog = catalog;
         this.search = search;
         this.sender = sender;
@@ -68,10 +68,10 @@ class ReplaceController {
             @RequestParam(required = false) @Nullable String group,
             @RequestParam(defaultValue = "false") boolean toSource,
             @RequestBody Map<String, Object> fields) {
-        Position position = MessageView.position("The key of a message", key);
+        MessagePosition position = MessageView.position("The key of a message", key);
         Queue queue = catalog.findToChange(reference);
         ConsumerGroup chosen = QueuesController.group(queue, group);
-        Found original = search.find(queue, chosen, position, false)
+        FoundMessage original = search.find(queue, chosen, position, false)
                 .join()
                 .filter(found -> found.position().equals(position))
                 .orElseThrow(() -> InvalidRequest.conflict(
@@ -84,7 +84,7 @@ class ReplaceController {
                 sent, destination.name(), sent.stored() ? delete(queue, chosen, position) : Original.kept);
     }
 
-    private static QueueKey source(Queue queue, ConsumerGroup group, Found message) {
+    private static QueueKey source(Queue queue, ConsumerGroup group, FoundMessage message) {
         String source = message.message().deadLetterSource();
         if (source == null && !group.isDeadLetterGroup()) {
             throw new InvalidRequest("The message was never dead-lettered, so it has no queue to return to");
@@ -92,7 +92,7 @@ class ReplaceController {
         return source == null ? queue.key() : queue.key().sibling(source);
     }
 
-    private Original delete(Queue queue, ConsumerGroup group, Position message) {
+    private Original delete(Queue queue, ConsumerGroup group, MessagePosition message) {
         try {
             return tasks.apply(queue, group, BulkAction.DELETE, List.of(message))
                                     .done()

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.console.ServerProblems.Problem;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.time.Clock;
-import dev.polyqueue.platform.database.DatabaseFigures;
-import dev.polyqueue.platform.database.DatabaseFigures.Table;
-import dev.polyqueue.platform.database.DatabaseFigures.Transaction;
-import dev.polyqueue.platform.database.DatabaseFigures.Version;
+import dev.polyqueue.platform.database.DatabaseStatistics;
+import dev.polyqueue.platform.database.DatabaseStatistics.Table;
+import dev.polyqueue.platform.database.DatabaseStatistics.Transaction;
+import dev.polyqueue.platform.database.DatabaseStatistics.Version;
 import dev.polyqueue.platform.database.DatabaseStatus;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
@@ -22,13 +22,13 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class ServerController {
 
-    private static final String LANE = "polyqueue.lane.";
+    private static final String BATCH = "polyqueue.batch.";
 
     private final String version;
     private final long startedAt;
     private final Receivers receivers;
     private final MeterRegistry meters;
-    private final DatabaseFigures database;
+    private final DatabaseStatistics database;
     private final DatabaseStatus status;
     private final Clock clock;
 
@@ -38,7 +38,7 @@ class ServerController {
             long startedAt,
             Receivers receivers,
             MeterRegistry meters,
-            DatabaseFigures database,
+            DatabaseStatistics database,
             DatabaseStatus status,
             Clock clock) {
         this.version = version;
@@ -67,7 +67,7 @@ class ServerController {
             List<Problem> problems,
             List<NodeView> servers,
             int waitingConsumers,
-            List<LaneView> lanes,
+            List<ExecutorView> executors,
             String databaseVersion,
             long databaseSize,
             @Nullable TransactionView oldestTransaction,
@@ -78,12 +78,13 @@ class ServerController {
     record NodeView(@Nullable String address, Instant since) {}
 
     /**
-     * Calls of one kind, which share statements and commits. The numbers are since the start, except {@code waiting}.
+     * A thread that runs requests in batches, which share statements and a commit. The numbers are since the start, except {@code waiting}.
      *
      * @param seconds how long the batches took
-     * @param refused how many calls were refused because too many waited
+     * @param refused how many requests were refused because too many waited
      */
-    record LaneView(String name, long waiting, long calls, long batches, double seconds, long failed, long refused) {}
+    record ExecutorView(
+            String name, long waiting, long requests, long batches, double seconds, long failed, long refused) {}
 
     /** @param process absent if it needs none, because it is prepared */
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -100,8 +101,9 @@ class ServerController {
         Version postgres = database.version();
         Transaction oldest = database.oldestTransaction().orElse(null);
         List<Table> tables = database.tables();
-        List<LaneView> lanes =
-                meters.find(LANE + "waiting").gauges().stream().map(this::lane).toList();
+        List<ExecutorView> executors = meters.find(BATCH + "waiting.requests").gauges().stream()
+                .map(this::executor)
+                .toList();
         List<NodeView> servers = database.servers().stream()
                 .map(server -> new NodeView(server.address(), Instant.ofEpochMilli(server.since())))
                 .toList();
@@ -109,10 +111,10 @@ class ServerController {
                 version,
                 Instant.ofEpochMilli(now),
                 Instant.ofEpochMilli(startedAt),
-                ServerProblems.of(status.explanation(), lanes, oldest, tables, now),
+                ServerProblems.of(status.explanation(), executors, oldest, tables, now),
                 servers.isEmpty() ? List.of(new NodeView(null, Instant.ofEpochMilli(startedAt))) : servers,
                 receivers.waiting(),
-                lanes,
+                executors,
                 postgres.version(),
                 postgres.bytes(),
                 oldest == null
@@ -129,21 +131,22 @@ class ServerController {
                 table.vacuumed() == null ? null : Instant.ofEpochMilli(table.vacuumed()));
     }
 
-    private LaneView lane(Gauge waiting) {
-        String name = waiting.getId().getTag("lane");
-        return new LaneView(
+    private ExecutorView executor(Gauge waiting) {
+        String name = waiting.getId().getTag("executor");
+        return new ExecutorView(
                 String.valueOf(name),
                 (long) waiting.value(),
-                (long) total("calls", name),
-                (long) total("batches", name),
-                total("batch.seconds", name),
-                (long) total("failed.batches", name),
-                (long) total("refused.calls", name));
+                (long) total("requests", name),
+                (long) total("transactions", name),
+                total("seconds", name),
+                (long) total("failed.transactions", name),
+                (long) total("refused.requests", name));
     }
 
-    private double total(String meter, @Nullable String lane) {
-        Meter found =
-                meters.find(LANE + meter).tag("lane", String.valueOf(lane)).meter();
+    private double total(String meter, @Nullable String executor) {
+        Meter found = meters.find(BATCH + meter)
+                .tag("executor", String.valueOf(executor))
+                .meter();
         return found == null ? 0 : found.measure().iterator().next().getValue();
     }
 }

@@ -1,19 +1,19 @@
 package dev.polyqueue.console;
 
-import dev.polyqueue.console.ServerController.LaneView;
-import dev.polyqueue.platform.database.DatabaseFigures.Table;
-import dev.polyqueue.platform.database.DatabaseFigures.Transaction;
+import dev.polyqueue.console.ServerController.ExecutorView;
+import dev.polyqueue.platform.database.DatabaseStatistics.Table;
+import dev.polyqueue.platform.database.DatabaseStatistics.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the figures that are not as they should be. */
+/** Finds the statistics that are not as they should be. */
 final class ServerProblems {
 
     /**
      * A problem.
      *
-     * @param about the field of the response that has the figure
+     * @param about the field of the response that shows it
      * @param text what is wrong, what it leads to and what to do
      */
     record Problem(String about, String text) {}
@@ -25,7 +25,7 @@ final class ServerProblems {
     private static final long MAX_DEAD_ROWS = 1_000_000;
 
     /** As many wait for a tenth of a second, see the throughput in {@code bench}. */
-    private static final long MAX_WAITING_CALLS = 5_000;
+    private static final long MAX_WAITING_REQUESTS = 5_000;
 
     private ServerProblems() {}
 
@@ -34,7 +34,11 @@ final class ServerProblems {
      * @param now epoch milliseconds
      */
     static List<Problem> of(
-            @Nullable String outage, List<LaneView> lanes, @Nullable Transaction oldest, List<Table> tables, long now) {
+            @Nullable String outage,
+            List<ExecutorView> executors,
+            @Nullable Transaction oldest,
+            List<Table> tables,
+            long now) {
         List<Problem> problems = new ArrayList<>();
         if (outage != null) {
             problems.add(new Problem("database", outage));
@@ -50,12 +54,12 @@ final class ServerProblems {
                                 .formatted(table.name(), table.dead())));
             }
         }
-        for (LaneView lane : lanes) {
-            if (lane.waiting() > MAX_WAITING_CALLS) {
+        for (ExecutorView executor : executors) {
+            if (executor.waiting() > MAX_WAITING_REQUESTS) {
                 problems.add(new Problem(
-                        "lanes",
-                        "%,d calls wait in the lane %s. The database is slower than the clients: look at its disk and processor"
-                                .formatted(lane.waiting(), lane.name())));
+                        "executors",
+                        "%,d requests wait for %s. The database is slower than the clients: look at its disk and processor"
+                                .formatted(executor.waiting(), executor.name())));
             }
         }
         return problems;

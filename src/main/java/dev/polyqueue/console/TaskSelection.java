@@ -3,12 +3,12 @@ package dev.polyqueue.console;
 import dev.polyqueue.engine.bulk.BulkAction;
 import dev.polyqueue.engine.bulk.BulkTask;
 import dev.polyqueue.engine.bulk.BulkTasks;
-import dev.polyqueue.engine.message.MessageSearch;
-import dev.polyqueue.engine.message.MessageSearch.Found;
-import dev.polyqueue.engine.message.MessageSearch.Order;
-import dev.polyqueue.engine.message.MessageSearch.Position;
-import dev.polyqueue.engine.message.MessageSearch.State;
-import dev.polyqueue.engine.message.MessageSearch.Step;
+import dev.polyqueue.engine.message.search.FoundMessage;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessageSearchService;
+import dev.polyqueue.engine.message.search.MessageState;
+import dev.polyqueue.engine.message.search.SearchOrder;
+import dev.polyqueue.engine.message.search.SearchPage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
@@ -25,11 +25,11 @@ final class TaskSelection {
     private static final int MAX_PER_STEP = 1_000;
 
     private final BulkTasks tasks;
-    private final MessageSearch search;
+    private final MessageSearchService search;
     private final Clocks clocks;
     private final Executor executor;
 
-    TaskSelection(BulkTasks tasks, MessageSearch search, Clocks clocks, Executor executor) {
+    TaskSelection(BulkTasks tasks, MessageSearchService search, Clocks clocks, Executor executor) {
         this.tasks = tasks;
         this.search = search;
         this.clocks = clocks;
@@ -59,15 +59,15 @@ final class TaskSelection {
     /** False if the task was cancelled. */
     private boolean select(BulkTask task, Queue queue, ConsumerGroup group, MessageFilter filter) {
         long startedAt = clocks.now(queue.account());
-        MessageFilter all = filter.reading(Order.NEWEST_FIRST, false);
-        Position position = null;
+        MessageFilter all = filter.reading(SearchOrder.NEWEST_FIRST, false);
+        MessagePosition position = null;
         do {
-            Step step = search.next(queue, group, all.criteria(), position, MAX_PER_STEP)
+            SearchPage step = search.next(queue, group, all.criteria(), position, MAX_PER_STEP)
                     .join();
-            List<Position> messages = step.messages().stream()
+            List<MessagePosition> messages = step.messages().stream()
                     .filter(found -> filter.exact().test(found.message()))
                     .filter(found -> isWanted(found, task.action(), clocks.now(queue.account()), startedAt))
-                    .map(Found::position)
+                    .map(FoundMessage::position)
                     .toList();
             if (!tasks.select(task, messages)) {
                 return false;
@@ -81,10 +81,10 @@ final class TaskSelection {
      * Messages are read from the last that becomes visible to the first. A receive hides a message, so that it is not read twice, unless
      * it was the first one, which also puts it into another bucket.
      */
-    private static boolean isWanted(Found found, BulkAction action, long now, long startedAt) {
-        State state = found.state(now);
+    private static boolean isWanted(FoundMessage found, BulkAction action, long now, long startedAt) {
+        MessageState state = found.state(now);
         return action == BulkAction.RELEASE
-                ? state != State.VISIBLE
-                : state != State.IN_FLIGHT || found.firstReceivedAt() < startedAt;
+                ? state != MessageState.VISIBLE
+                : state != MessageState.IN_FLIGHT || found.firstReceivedAt() < startedAt;
     }
 }

@@ -6,11 +6,11 @@ import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.PushSender;
 import dev.polyqueue.engine.topic.PushSender.Failure;
-import dev.polyqueue.engine.topic.PushStore.Waiting;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.engine.topic.Topics;
+import dev.polyqueue.engine.topic.WaitingPushes;
 import dev.polyqueue.platform.web.ApiDescription;
 import dev.polyqueue.platform.web.ApiDescription.TopicActions;
 import dev.polyqueue.platform.web.ApiNames;
@@ -148,8 +148,8 @@ class TopicsController {
     CompletableFuture<TopicDetails> show(TopicReference reference) {
         Topic topic = find(reference);
         return topics.waiting(topic).thenApply(all -> {
-            Map<Long, Waiting> waiting =
-                    all.stream().collect(Collectors.toMap(Waiting::subscriptionId, Function.identity()));
+            Map<Long, WaitingPushes> waiting =
+                    all.stream().collect(Collectors.toMap(WaitingPushes::subscriptionId, Function.identity()));
             return new TopicDetails(
                     topic.key().account(),
                     topic.key().region(),
@@ -163,7 +163,7 @@ class TopicsController {
         });
     }
 
-    private SubscriptionView view(Subscription subscription, @Nullable Waiting waiting) {
+    private SubscriptionView view(Subscription subscription, @Nullable WaitingPushes waiting) {
         Failure failure = failure(subscription).orElse(null);
         return new SubscriptionView(
                 subscription.name(),

@@ -3,11 +3,11 @@ package dev.polyqueue.console;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.console.MessageSender.Sent;
 import dev.polyqueue.engine.EngineException;
-import dev.polyqueue.engine.message.MessageSearch;
-import dev.polyqueue.engine.message.MessageSearch.Found;
-import dev.polyqueue.engine.message.MessageSearch.Order;
-import dev.polyqueue.engine.message.MessageSearch.Position;
-import dev.polyqueue.engine.message.MessageSearch.Step;
+import dev.polyqueue.engine.message.search.FoundMessage;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessageSearchService;
+import dev.polyqueue.engine.message.search.SearchOrder;
+import dev.polyqueue.engine.message.search.SearchPage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
@@ -51,12 +51,13 @@ class TransferController {
     private static final int MAX_REFUSALS = 1_000;
 
     private final QueueCatalog catalog;
-    private final MessageSearch search;
+    private final MessageSearchService search;
     private final MessageSender sender;
     private final Clocks clocks;
     private final ApiNames apis;
 
-    TransferController(QueueCatalog catalog, MessageSearch search, MessageSender sender, Clocks clocks, ApiNames apis) {
+    TransferController(
+            QueueCatalog catalog, MessageSearchService search, MessageSender sender, Clocks clocks, ApiNames apis) {
         this.catalog = catalog;
         this.search = search;
         this.sender = sender;
@@ -82,7 +83,7 @@ class TransferController {
         ConsumerGroup chosen = QueuesController.group(queue, group);
         Map<String, String> criteria = new HashMap<>(parameters);
         criteria.remove("messages");
-        MessageFilter filter = MessageFilter.of(criteria, apis.of(queue)).reading(Order.AT_LEAST_ONCE, true);
+        MessageFilter filter = MessageFilter.of(criteria, apis.of(queue)).reading(SearchOrder.AT_LEAST_ONCE, true);
         Export.Source source = messages == null
                 ? after -> search.next(queue, chosen, filter.criteria(), after, MAX_PER_STEP)
                 : selected(queue, chosen, messages);
@@ -97,18 +98,18 @@ class TransferController {
     }
 
     private Export.Source selected(Queue queue, ConsumerGroup group, String keys) {
-        List<Position> positions = Stream.of(keys.split(","))
+        List<MessagePosition> positions = Stream.of(keys.split(","))
                 .map(key -> MessageView.position("The key of a message", key))
                 .toList();
         return after -> {
             int next = after == null ? 0 : positions.indexOf(after) + 1;
-            Position end = next + 1 < positions.size() ? positions.get(next) : null;
+            MessagePosition end = next + 1 < positions.size() ? positions.get(next) : null;
             return search.find(queue, group, positions.get(next), true)
-                    .thenApply(found -> new Step(found.stream().toList(), end, 1));
+                    .thenApply(found -> new SearchPage(found.stream().toList(), end, 1));
         };
     }
 
-    private Optional<MessageView> view(Queue queue, MessageFilter filter, Found found) {
+    private Optional<MessageView> view(Queue queue, MessageFilter filter, FoundMessage found) {
         return filter.exact().test(found.message())
                 ? Optional.of(MessageView.complete(
                         apis.messageId(queue, found.message().id()), found, clocks.now(queue.account()), true, null))

@@ -1,6 +1,7 @@
 package dev.polyqueue.engine;
 
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** A failure that every dialect maps to an error response. It has no stack trace, because it is an answer and not a bug. */
@@ -40,7 +41,7 @@ public abstract sealed class EngineException extends RuntimeException {
         }
     }
 
-    /** Too many calls are already waiting. Nothing was done. */
+    /** Too many calls are already waiting, or their messages use up the memory budget. Nothing was done. */
     public static final class Overloaded extends EngineException {
         public Overloaded() {
             super("too many requests are waiting", null);
@@ -51,6 +52,16 @@ public abstract sealed class EngineException extends RuntimeException {
     public static final class StoreUnavailable extends EngineException {
         public StoreUnavailable(Throwable cause) {
             super("the store is unavailable", cause);
+        }
+
+        /** The failure of a request that comes too late for a server that is shutting down. */
+        public static StoreUnavailable stopping() {
+            return new StoreUnavailable(new IllegalStateException("the server is stopping"));
+        }
+
+        /** The failure of a request that has waited too long for the database. */
+        public static StoreUnavailable timedOut() {
+            return new StoreUnavailable(new TimeoutException("the database did not get to the request in time"));
         }
     }
 }

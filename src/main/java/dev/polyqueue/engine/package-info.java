@@ -1,6 +1,5 @@
 /**
- * The rules of queues in plain Java, without HTTP, SQL or Spring. The dialects call this package; it declares the
- * interfaces that the store implements, such as {@link dev.polyqueue.engine.message.MessageStore}.
+ * Queues, topics and messages, without HTTP. The APIs call the services of these packages, which own the transactions.
  */
 @NullMarked
 package dev.polyqueue.engine;

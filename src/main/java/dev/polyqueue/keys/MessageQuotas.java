@@ -1,6 +1,6 @@
 package dev.polyqueue.keys;
 
-import dev.polyqueue.engine.message.QueueDepths.Depth;
+import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.Queues;
 import dev.polyqueue.platform.metrics.DepthCache;

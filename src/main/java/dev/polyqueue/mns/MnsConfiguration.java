@@ -1,6 +1,6 @@
 package dev.polyqueue.mns;
 
-import dev.polyqueue.engine.message.Messages;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.ReceiptHandles;
 import dev.polyqueue.engine.queue.AccountStore;
 import dev.polyqueue.engine.queue.Queues;
@@ -34,7 +34,7 @@ public class MnsConfiguration {
     @Bean(ROUTES)
     Routes routes(
             Queues queues,
-            Messages messages,
+            MessageService messages,
             Topics topics,
             Publisher publisher,
             AccountStore accounts,

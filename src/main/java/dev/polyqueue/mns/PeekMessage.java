@@ -1,6 +1,6 @@
 package dev.polyqueue.mns;
 
-import dev.polyqueue.engine.message.Messages;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queues;
 import java.util.concurrent.CompletableFuture;
@@ -9,9 +9,9 @@ import java.util.concurrent.CompletableFuture;
 final class PeekMessage {
 
     private final Queues queues;
-    private final Messages messages;
+    private final MessageService messages;
 
-    PeekMessage(Queues queues, Messages messages) {
+    PeekMessage(Queues queues, MessageService messages) {
         this.queues = queues;
         this.messages = messages;
     }

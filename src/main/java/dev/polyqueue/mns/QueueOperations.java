@@ -1,7 +1,7 @@
 package dev.polyqueue.mns;
 
 import dev.polyqueue.engine.message.MessageCounts;
-import dev.polyqueue.engine.message.Messages;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
@@ -22,10 +22,10 @@ final class QueueOperations {
     private static final int MAX_ATTEMPTS = 5;
 
     private final Queues queues;
-    private final Messages messages;
+    private final MessageService messages;
     private final boolean strictRetention;
 
-    QueueOperations(Queues queues, Messages messages, boolean strictRetention) {
+    QueueOperations(Queues queues, MessageService messages, boolean strictRetention) {
         this.queues = queues;
         this.messages = messages;
         this.strictRetention = strictRetention;

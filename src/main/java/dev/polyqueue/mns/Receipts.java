@@ -1,6 +1,6 @@
 package dev.polyqueue.mns;
 
-import dev.polyqueue.engine.message.Messages;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptHandles;
 import dev.polyqueue.engine.message.ReceiptRule;
@@ -22,13 +22,13 @@ final class Receipts {
     private static final String PREFIX = "1-";
     private static final Pattern FORM = Pattern.compile("[0-9]+-[A-Za-z0-9_=+/-]+");
 
-    private final Messages messages;
+    private final MessageService messages;
     private final ReceiptHandles handles;
     private final Clocks clocks;
     private final boolean strict;
 
     /** @param strict whether only the latest receipt of a message is valid */
-    Receipts(Messages messages, ReceiptHandles handles, Clocks clocks, boolean strict) {
+    Receipts(MessageService messages, ReceiptHandles handles, Clocks clocks, boolean strict) {
         this.messages = messages;
         this.handles = handles;
         this.clocks = clocks;

@@ -1,7 +1,7 @@
 package dev.polyqueue.mns;
 
 import dev.polyqueue.engine.message.Delivery;
-import dev.polyqueue.engine.message.Messages;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.VisibilityChange;
@@ -15,10 +15,10 @@ import java.util.concurrent.TimeUnit;
 final class ReceiveMessage {
 
     private final Queues queues;
-    private final Messages messages;
+    private final MessageService messages;
     private final Receipts receipts;
 
-    ReceiveMessage(Queues queues, Messages messages, Receipts receipts) {
+    ReceiveMessage(Queues queues, MessageService messages, Receipts receipts) {
         this.queues = queues;
         this.messages = messages;
         this.receipts = receipts;

@@ -1,6 +1,6 @@
 package dev.polyqueue.mns;
 
-import dev.polyqueue.engine.message.Messages;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.ReceiptHandles;
 import dev.polyqueue.engine.queue.AccountStore;
 import dev.polyqueue.engine.queue.Queues;
@@ -65,7 +65,7 @@ final class Routes {
 
     Routes(
             Queues queues,
-            Messages messages,
+            MessageService messages,
             Topics topics,
             Publisher publisher,
             AccountStore accounts,

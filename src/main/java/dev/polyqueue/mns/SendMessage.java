@@ -1,10 +1,10 @@
 package dev.polyqueue.mns;
 
 import dev.polyqueue.engine.message.Attributes;
-import dev.polyqueue.engine.message.Messages;
-import dev.polyqueue.engine.message.Messages.SentMessage;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Receipt;
+import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queues;
 import dev.polyqueue.mns.Batch.Entry;
@@ -24,12 +24,12 @@ final class SendMessage {
     static final String BATCH = "BatchSendMessage";
 
     private final Queues queues;
-    private final Messages messages;
+    private final MessageService messages;
     private final Receipts receipts;
     private final boolean batchSendHandles;
 
     /** @param batchSendHandles whether the answer to a batch includes the receipt handles of delayed messages */
-    SendMessage(Queues queues, Messages messages, Receipts receipts, boolean batchSendHandles) {
+    SendMessage(Queues queues, MessageService messages, Receipts receipts, boolean batchSendHandles) {
         this.queues = queues;
         this.messages = messages;
         this.receipts = receipts;
@@ -42,7 +42,7 @@ final class SendMessage {
     }
 
     CompletableFuture<MnsResponse> run(Call call) {
-        return Messages.onCurrentQueue(() -> {
+        return MessageService.onCurrentQueue(() -> {
             Queue queue = call.queue(queues);
             XmlElement body = call.xml();
             return switch (body.name()) {

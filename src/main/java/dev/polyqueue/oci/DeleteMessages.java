@@ -1,6 +1,6 @@
 package dev.polyqueue.oci;
 
-import dev.polyqueue.engine.message.Messages;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Settled;
@@ -13,10 +13,10 @@ import java.util.concurrent.CompletableFuture;
 final class DeleteMessages {
 
     private final QueueDirectory directory;
-    private final Messages messages;
+    private final MessageService messages;
     private final Receipts receipts;
 
-    DeleteMessages(QueueDirectory directory, Messages messages, Receipts receipts) {
+    DeleteMessages(QueueDirectory directory, MessageService messages, Receipts receipts) {
         this.directory = directory;
         this.messages = messages;
         this.receipts = receipts;

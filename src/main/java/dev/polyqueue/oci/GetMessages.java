@@ -2,7 +2,7 @@ package dev.polyqueue.oci;
 
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.Message;
-import dev.polyqueue.engine.message.Messages;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptHandles;
 import dev.polyqueue.engine.message.ReceiptRule;
@@ -24,11 +24,11 @@ final class GetMessages implements OciRoutes.Action {
     private static final int DEFAULT_LIMIT = 1;
 
     private final QueueDirectory directory;
-    private final Messages messages;
+    private final MessageService messages;
     private final ReceiptHandles handles;
     private final OciMetrics metrics;
 
-    GetMessages(QueueDirectory directory, Messages messages, ReceiptHandles handles, OciMetrics metrics) {
+    GetMessages(QueueDirectory directory, MessageService messages, ReceiptHandles handles, OciMetrics metrics) {
         this.directory = directory;
         this.messages = messages;
         this.handles = handles;

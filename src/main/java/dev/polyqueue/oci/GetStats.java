@@ -1,7 +1,7 @@
 package dev.polyqueue.oci;
 
 import dev.polyqueue.engine.message.Channel;
-import dev.polyqueue.engine.message.Messages;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 final class GetStats implements OciRoutes.Action {
 
     private final QueueDirectory directory;
-    private final Messages messages;
+    private final MessageService messages;
 
-    GetStats(QueueDirectory directory, Messages messages) {
+    GetStats(QueueDirectory directory, MessageService messages) {
         this.directory = directory;
         this.messages = messages;
     }

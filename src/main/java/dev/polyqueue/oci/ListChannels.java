@@ -1,6 +1,6 @@
 package dev.polyqueue.oci;
 
-import dev.polyqueue.engine.message.Messages;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.oci.Listing.Page;
 import dev.polyqueue.oci.Listing.PageToken;
 import java.nio.charset.StandardCharsets;
@@ -16,9 +16,9 @@ final class ListChannels implements OciRoutes.Action {
     private static final String TOKEN_PREFIX = "c";
 
     private final QueueDirectory directory;
-    private final Messages messages;
+    private final MessageService messages;
 
-    ListChannels(QueueDirectory directory, Messages messages) {
+    ListChannels(QueueDirectory directory, MessageService messages) {
         this.directory = directory;
         this.messages = messages;
     }

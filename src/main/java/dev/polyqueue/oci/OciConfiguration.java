@@ -1,6 +1,6 @@
 package dev.polyqueue.oci;
 
-import dev.polyqueue.engine.message.Messages;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.ReceiptHandles;
 import dev.polyqueue.engine.queue.Queues;
 import dev.polyqueue.engine.queue.WorkRequestStore;
@@ -32,7 +32,7 @@ public class OciConfiguration {
     @Bean(ROUTES)
     OciRoutes routes(
             Queues queues,
-            Messages messages,
+            MessageService messages,
             WorkRequestStore workRequests,
             ReceiptHandles handles,
             Clocks clocks,

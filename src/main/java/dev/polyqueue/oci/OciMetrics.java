@@ -1,6 +1,6 @@
 package dev.polyqueue.oci;
 
-import dev.polyqueue.engine.message.Messages.SentMessage;
+import dev.polyqueue.engine.message.SentMessage;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.polyqueue.oci;
 
-import dev.polyqueue.engine.message.Messages;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.ReceiptHandles;
 import dev.polyqueue.engine.queue.Queues;
 import dev.polyqueue.engine.queue.WorkRequestStore;
@@ -38,7 +38,7 @@ final class OciRoutes {
 
     OciRoutes(
             Queues queues,
-            Messages messages,
+            MessageService messages,
             WorkRequestStore workRequestStore,
             ReceiptHandles handles,
             Clock clock,
@@ -87,7 +87,7 @@ final class OciRoutes {
         add("ListWorkRequestLogs", "GET", workRequest + "/logs", workRequests::listLogs);
     }
 
-    private void addMessages(Messages messages, ReceiptHandles handles, Clock clock, OciMetrics metrics) {
+    private void addMessages(MessageService messages, ReceiptHandles handles, Clock clock, OciMetrics metrics) {
         Receipts receipts = new Receipts(handles);
         String queue = "queues/{queueId}";
         String message = queue + "/messages/{messageReceipt}";

@@ -1,8 +1,8 @@
 package dev.polyqueue.oci;
 
-import dev.polyqueue.engine.message.Messages;
-import dev.polyqueue.engine.message.Messages.SentMessage;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.SentMessage;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -10,10 +10,10 @@ import java.util.concurrent.CompletableFuture;
 final class PutMessages implements OciRoutes.Action {
 
     private final QueueDirectory directory;
-    private final Messages messages;
+    private final MessageService messages;
     private final OciMetrics metrics;
 
-    PutMessages(QueueDirectory directory, Messages messages, OciMetrics metrics) {
+    PutMessages(QueueDirectory directory, MessageService messages, OciMetrics metrics) {
         this.directory = directory;
         this.messages = messages;
         this.metrics = metrics;
@@ -28,7 +28,7 @@ final class PutMessages implements OciRoutes.Action {
         List<MessageContent> contents = call.fields().batch("messages").stream()
                 .map(MessageContent::read)
                 .toList();
-        return Messages.onCurrentQueue(() -> {
+        return MessageService.onCurrentQueue(() -> {
             OciQueue queue = queue(call.id());
             int maxBytes = queue.queue().settings().maximumMessageSize();
             List<NewMessage> drafts =

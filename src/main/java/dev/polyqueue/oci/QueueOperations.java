@@ -1,7 +1,7 @@
 package dev.polyqueue.oci;
 
 import dev.polyqueue.engine.message.Channel;
-import dev.polyqueue.engine.message.Messages;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
@@ -32,13 +32,18 @@ final class QueueOperations {
 
     private final QueueDirectory directory;
     private final Queues queues;
-    private final Messages messages;
+    private final MessageService messages;
     private final Changes changes;
     private final Clock clock;
     private final String region;
 
     QueueOperations(
-            QueueDirectory directory, Queues queues, Messages messages, Changes changes, Clock clock, String region) {
+            QueueDirectory directory,
+            Queues queues,
+            MessageService messages,
+            Changes changes,
+            Clock clock,
+            String region) {
         this.directory = directory;
         this.queues = queues;
         this.messages = messages;

@@ -1,6 +1,6 @@
 package dev.polyqueue.oci;
 
-import dev.polyqueue.engine.message.Messages;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Settled;
@@ -17,11 +17,11 @@ final class UpdateMessages {
     private static final String VISIBILITY = "visibilityInSeconds";
 
     private final QueueDirectory directory;
-    private final Messages messages;
+    private final MessageService messages;
     private final Receipts receipts;
     private final Clock clock;
 
-    UpdateMessages(QueueDirectory directory, Messages messages, Receipts receipts, Clock clock) {
+    UpdateMessages(QueueDirectory directory, MessageService messages, Receipts receipts, Clock clock) {
         this.directory = directory;
         this.messages = messages;
         this.receipts = receipts;

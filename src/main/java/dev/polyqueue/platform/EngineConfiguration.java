@@ -2,14 +2,10 @@ package dev.polyqueue.platform;
 
 import dev.polyqueue.engine.bulk.BulkTasks;
 import dev.polyqueue.engine.message.MemoryBudget;
-import dev.polyqueue.engine.message.MessageObserver;
-import dev.polyqueue.engine.message.MessageStore;
-import dev.polyqueue.engine.message.Messages;
-import dev.polyqueue.engine.message.Messages.Recipients;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.queue.Queues;
-import dev.polyqueue.engine.queue.Wakeups;
 import dev.polyqueue.engine.redrive.MoveTasks;
 import dev.polyqueue.engine.time.Alarms;
 import dev.polyqueue.engine.time.Clocks;
@@ -20,25 +16,26 @@ import dev.polyqueue.engine.topic.PushAttempts;
 import dev.polyqueue.engine.topic.PushLimits;
 import dev.polyqueue.engine.topic.PushObserver;
 import dev.polyqueue.engine.topic.PushSender;
-import dev.polyqueue.engine.topic.PushStore;
+import dev.polyqueue.engine.topic.PushService;
 import dev.polyqueue.engine.topic.TopicCache;
 import dev.polyqueue.engine.topic.Topics;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import java.time.InstantSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.ComponentScan;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
 /** Wires the engine to its store and clock. The imported classes get what their constructors need. */
 @Configuration(proxyBeanMethods = false)
+@ComponentScan("dev.polyqueue.engine")
 @Import({
     Clocks.class,
     Alarms.class,
     QueueCache.class,
     Queues.class,
-    Recipients.class,
-    Messages.class,
+    Receivers.class,
     MoveTasks.class,
     BulkTasks.class,
     TopicCache.class,
@@ -62,24 +59,12 @@ public class EngineConfiguration {
         return steady.wallClock();
     }
 
-    /** Not imported like the others, because the test tools look it up by this name. */
-    @Bean
-    Receivers receivers(
-            MessageStore store,
-            QueueCache queues,
-            Wakeups wakeups,
-            Alarms alarms,
-            Clocks clocks,
-            MessageObserver observer) {
-        return new Receivers(store, queues, wakeups, alarms, clocks, observer);
-    }
-
     @Bean
     Dispatcher dispatcher(
-            PushStore store,
+            PushService store,
             TopicCache topics,
             Queues queues,
-            Messages messages,
+            MessageService messages,
             ObjectProvider<PushSender> pushSenders,
             ObjectProvider<PushLimits> limits,
             PushObserver observer,

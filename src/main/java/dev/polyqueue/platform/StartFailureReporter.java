@@ -1,7 +1,7 @@
 package dev.polyqueue.platform;
 
+import dev.polyqueue.engine.database.Outage;
 import dev.polyqueue.platform.database.DatabaseFailure;
-import dev.polyqueue.platform.database.Outage;
 import dev.polyqueue.platform.postgres.PostgresFailure;
 import dev.polyqueue.platform.settings.BadSetting;
 import org.jspecify.annotations.Nullable;

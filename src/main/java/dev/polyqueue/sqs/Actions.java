@@ -1,8 +1,8 @@
 package dev.polyqueue.sqs;
 
-import dev.polyqueue.engine.message.Messages;
-import dev.polyqueue.engine.message.Messages.Shipment;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.ReceiptHandles;
+import dev.polyqueue.engine.message.SendRequest;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.queue.Queues;
@@ -54,7 +54,7 @@ public final class Actions {
     Actions(
             Queues queues,
             QueueCache cache,
-            Messages messages,
+            MessageService messages,
             MoveTasks tasks,
             ReceiptHandles handles,
             Alarms alarms,
@@ -134,7 +134,7 @@ public final class Actions {
     }
 
     /** What to store where when messages are sent to a queue. */
-    List<Shipment> shipments(Queue queue, List<CheckedMessage> messages) {
+    List<SendRequest> shipments(Queue queue, List<CheckedMessage> messages) {
         return send.shipments(queue, messages);
     }
 

@@ -1,6 +1,6 @@
 package dev.polyqueue.sqs;
 
-import dev.polyqueue.engine.message.Messages;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
@@ -30,12 +30,12 @@ final class ChangeMessageVisibility {
     /** A valid receipt handle and the change of its message. */
     private record Accepted(String handle, VisibilityChange change) {}
 
-    private final Messages messages;
+    private final MessageService messages;
     private final QueueDirectory directory;
     private final Receipts receipts;
     private final Clocks clocks;
 
-    ChangeMessageVisibility(Messages messages, QueueDirectory directory, Receipts receipts, Clocks clocks) {
+    ChangeMessageVisibility(MessageService messages, QueueDirectory directory, Receipts receipts, Clocks clocks) {
         this.messages = messages;
         this.directory = directory;
         this.receipts = receipts;

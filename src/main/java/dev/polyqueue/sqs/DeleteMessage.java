@@ -1,6 +1,6 @@
 package dev.polyqueue.sqs;
 
-import dev.polyqueue.engine.message.Messages;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.Settled.Outcome;
@@ -19,11 +19,11 @@ final class DeleteMessage {
     /** A valid receipt handle. */
     private record Accepted(String handle, Receipt receipt) {}
 
-    private final Messages messages;
+    private final MessageService messages;
     private final QueueDirectory directory;
     private final Receipts receipts;
 
-    DeleteMessage(Messages messages, QueueDirectory directory, Receipts receipts) {
+    DeleteMessage(MessageService messages, QueueDirectory directory, Receipts receipts) {
         this.messages = messages;
         this.directory = directory;
         this.receipts = receipts;

@@ -1,7 +1,7 @@
 package dev.polyqueue.sqs;
 
-import dev.polyqueue.engine.message.Messages.Shipment;
 import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.SendRequest;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.QueueKey;
@@ -101,7 +101,7 @@ public enum Forwarding {
          *
          * @param messages returns the messages as one of these queues gets them
          */
-        List<Shipment> shipments(Queue queue, Function<Queue, List<NewMessage>> messages) {
+        List<SendRequest> requests(Queue queue, Function<Queue, List<NewMessage>> messages) {
             Map<QueueKey, Queue> visited = new LinkedHashMap<>();
             Map<QueueKey, Queue> ends = new LinkedHashMap<>();
             Deque<Queue> copies = new ArrayDeque<>(List.of(queue));
@@ -110,12 +110,12 @@ public enum Forwarding {
                 ends.putIfAbsent(end.key(), end);
             }
             visited.keySet().removeAll(ends.keySet());
-            List<Shipment> shipments = new ArrayList<>();
+            List<SendRequest> requests = new ArrayList<>();
             for (Queue end : ends.values()) {
-                shipments.add(new Shipment(end, messages.apply(end)));
+                requests.add(new SendRequest(end, messages.apply(end)));
             }
-            visited.values().forEach(passed -> shipments.add(new Shipment(passed, List.of())));
-            return shipments;
+            visited.values().forEach(passed -> requests.add(new SendRequest(passed, List.of())));
+            return requests;
         }
 
         /**

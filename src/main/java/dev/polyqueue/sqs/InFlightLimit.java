@@ -1,7 +1,7 @@
 package dev.polyqueue.sqs;
 
 import dev.polyqueue.engine.message.Delivery;
-import dev.polyqueue.engine.message.Messages;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.time.Alarms;
 import dev.polyqueue.engine.time.Clock;
@@ -29,14 +29,14 @@ final class InFlightLimit {
 
     private static final int MAX_TALLIES = 10_000;
 
-    private final Messages messages;
+    private final MessageService messages;
     private final Alarms alarms;
     private final Clocks clocks;
     private final int limit;
     private final Map<Integer, Tally> tallies = new ConcurrentHashMap<>();
 
     /** @param limit the maximum per queue, at least 1 */
-    InFlightLimit(Messages messages, Alarms alarms, Clocks clocks, int limit) {
+    InFlightLimit(MessageService messages, Alarms alarms, Clocks clocks, int limit) {
         this.messages = messages;
         this.alarms = alarms;
         this.clocks = clocks;

@@ -1,6 +1,6 @@
 package dev.polyqueue.sqs;
 
-import dev.polyqueue.engine.message.Messages;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueListing;
@@ -30,11 +30,11 @@ final class MoveTaskOperations {
     private static final int MAX_RESULTS = 10;
 
     private final Queues queues;
-    private final Messages messages;
+    private final MessageService messages;
     private final MoveTasks tasks;
     private final QueueDirectory directory;
 
-    MoveTaskOperations(Queues queues, Messages messages, MoveTasks tasks, QueueDirectory directory) {
+    MoveTaskOperations(Queues queues, MessageService messages, MoveTasks tasks, QueueDirectory directory) {
         this.queues = queues;
         this.messages = messages;
         this.tasks = tasks;

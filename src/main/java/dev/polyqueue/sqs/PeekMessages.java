@@ -3,7 +3,7 @@ package dev.polyqueue.sqs;
 import dev.polyqueue.engine.message.Browse;
 import dev.polyqueue.engine.message.Browse.Browsed;
 import dev.polyqueue.engine.message.Message;
-import dev.polyqueue.engine.message.Messages;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.sqs.protocol.Member;
@@ -33,11 +33,11 @@ final class PeekMessages {
     private static final int MAX_MESSAGES = 10_000;
     private static final long MAX_BYTES = 16L * 1024 * 1024;
 
-    private final Messages messages;
+    private final MessageService messages;
     private final QueueDirectory directory;
     private final Clocks clocks;
 
-    PeekMessages(Messages messages, QueueDirectory directory, Clocks clocks) {
+    PeekMessages(MessageService messages, QueueDirectory directory, Clocks clocks) {
         this.messages = messages;
         this.directory = directory;
         this.clocks = clocks;

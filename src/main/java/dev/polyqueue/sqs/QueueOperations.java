@@ -3,7 +3,7 @@ package dev.polyqueue.sqs;
 import static dev.polyqueue.sqs.QueueAttribute.*;
 
 import dev.polyqueue.engine.message.MessageCounts;
-import dev.polyqueue.engine.message.Messages;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
@@ -35,13 +35,13 @@ final class QueueOperations {
     private static final int MAX_ATTEMPTS = 5;
 
     private final Queues queues;
-    private final Messages messages;
+    private final MessageService messages;
     private final QueueDirectory directory;
     private final CoolDown afterDeletion;
     private final CoolDown afterPurge;
 
     /** @param strict whether to refuse, for a minute, a second purge and the re-creation of a deleted queue */
-    QueueOperations(Queues queues, Messages messages, QueueDirectory directory, Clocks clocks, boolean strict) {
+    QueueOperations(Queues queues, MessageService messages, QueueDirectory directory, Clocks clocks, boolean strict) {
         this.queues = queues;
         this.messages = messages;
         this.directory = directory;

@@ -5,8 +5,9 @@ import dev.polyqueue.engine.EngineException.AttemptNotRepeatable;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.Message;
-import dev.polyqueue.engine.message.Messages;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Peeked;
+import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.queue.Queue;
@@ -29,12 +30,12 @@ final class ReceiveMessage {
     private static final int MAX_WAIT_SECONDS = 20;
     private static final int LARGE_BYTES = 4_000;
 
-    private final Messages messages;
+    private final MessageService messages;
     private final InFlightLimit inFlight;
     private final QueueDirectory directory;
     private final Receipts receipts;
 
-    ReceiveMessage(Messages messages, InFlightLimit inFlight, QueueDirectory directory, Receipts receipts) {
+    ReceiveMessage(MessageService messages, InFlightLimit inFlight, QueueDirectory directory, Receipts receipts) {
         this.messages = messages;
         this.inFlight = inFlight;
         this.directory = directory;
@@ -121,7 +122,7 @@ final class ReceiveMessage {
             Set<SystemAttribute> systemAttributes,
             AttributeSelection attributes,
             Receipts receipts,
-            Messages messages)
+            MessageService messages)
             implements Result {
 
         @Override
@@ -161,7 +162,8 @@ final class ReceiveMessage {
                 List<VisibilityChange> visibleNow = deliveries.stream()
                         .map(delivery -> new VisibilityChange(delivery.receipt(), 0))
                         .toList();
-                messages.changeVisibility(queue, visibleNow, Receipts.rule(queue));
+                // Not by the rule of the API, which would also release a message that somebody else has got since.
+                messages.changeVisibility(queue, visibleNow, ReceiptRule.IN_FLIGHT);
             }
         }
     }

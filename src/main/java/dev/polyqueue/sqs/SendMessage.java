@@ -1,9 +1,9 @@
 package dev.polyqueue.sqs;
 
-import dev.polyqueue.engine.message.Messages;
-import dev.polyqueue.engine.message.Messages.SentMessage;
-import dev.polyqueue.engine.message.Messages.Shipment;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.SendRequest;
+import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queues;
 import dev.polyqueue.sqs.MessageDraft.CheckedMessage;
@@ -22,11 +22,11 @@ final class SendMessage {
     /** The maximum size of a message and of a batch. */
     static final int MAX_BYTES = 1_048_576;
 
-    private final Messages messages;
+    private final MessageService messages;
     private final QueueDirectory directory;
     private final Forwarding.Routes routes;
 
-    SendMessage(Messages messages, Queues queues, QueueDirectory directory) {
+    SendMessage(MessageService messages, Queues queues, QueueDirectory directory) {
         this.messages = messages;
         this.directory = directory;
         this.routes = new Forwarding.Routes(queues);
@@ -35,7 +35,7 @@ final class SendMessage {
     CompletableFuture<Result> single(Parameters in, Call call) {
         String queueUrl = in.text(Member.QUEUE_URL);
         MessageDraft draft = MessageDraft.read(in);
-        return Messages.onCurrentQueue(() -> {
+        return MessageService.onCurrentQueue(() -> {
             Queue queue = directory.find(queueUrl, call);
             CheckedMessage message = check(queue, draft, call.account(), call.traceHeader());
             return send(queue, List.of(message)).thenApply(sent -> result(message, sent.get(0)));
@@ -54,8 +54,8 @@ final class SendMessage {
     }
 
     /** What to store where when messages are sent to a queue. */
-    List<Shipment> shipments(Queue queue, List<CheckedMessage> messages) {
-        return routes.shipments(
+    List<SendRequest> shipments(Queue queue, List<CheckedMessage> messages) {
+        return routes.requests(
                 queue, end -> messages.stream().map(each -> each.messageTo(end)).toList());
     }
 
@@ -63,7 +63,7 @@ final class SendMessage {
     CompletableFuture<Result> batch(Parameters in, Call call) {
         Batch<MessageDraft> batch = Batch.read(in, Member.SEND_ENTRIES, Member.SENT_ENTRIES, MessageDraft::read);
         String queueUrl = in.text(Member.QUEUE_URL);
-        return Messages.onCurrentQueue(() -> {
+        return MessageService.onCurrentQueue(() -> {
             Queue queue = directory.find(queueUrl, call);
             batch.check();
             checkWholeBatch(queue, batch);

@@ -1,7 +1,7 @@
 package dev.polyqueue.sqs;
 
-import dev.polyqueue.engine.message.Messages.Shipment;
 import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.SendRequest;
 import dev.polyqueue.engine.queue.Account;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
@@ -102,7 +102,7 @@ final class SqsDescription extends ApiDescription {
     }
 
     @Override
-    public List<Shipment> shipments(Queue queue, List<OutgoingMessage> messages) {
+    public List<SendRequest> shipments(Queue queue, List<OutgoingMessage> messages) {
         return actions.get()
                 .shipments(
                         queue,

@@ -1,6 +1,6 @@
 /**
- * Storage in PostgreSQL, sorted by what is stored. The tables are in {@code db/migration}. Most statements are
- * {@link dev.polyqueue.store.message.Sql} constants, and {@code PlansTest} checks how PostgreSQL executes them.
+ * The stores of what is managed, such as queues, topics and tasks. The tables are in {@code db/migration}. Messages are stored by
+ * {@link dev.polyqueue.engine.message}.
  */
 @NullMarked
 package dev.polyqueue.store;

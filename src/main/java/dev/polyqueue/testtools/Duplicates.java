@@ -1,7 +1,7 @@
 package dev.polyqueue.testtools;
 
 import dev.polyqueue.engine.message.Channel;
-import dev.polyqueue.engine.message.Claim.Demand;
+import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.Receipt;
@@ -72,17 +72,17 @@ final class Duplicates {
     }
 
     /** Takes the next messages for the first receiver of a claim, all from one channel. */
-    synchronized List<Delivery> take(Demand demand) {
+    synchronized List<Delivery> take(ClaimRequest request) {
         removeOld();
-        String account = demand.queue().account();
+        String account = request.queue().account();
         long now = clocks.now(account);
         List<Delivery> taken = new ArrayList<>();
         for (Waiting next : waiting) {
-            if (taken.size() < demand.limits()[0]
+            if (taken.size() < request.limits()[0]
                     && next.isReady()
-                    && next.isIn(demand.group().id(), demand.channel())
+                    && next.isIn(request.group().id(), request.channel())
                     && (taken.isEmpty() || isSameChannel(taken.get(0), next.delivery))) {
-                Delivery again = again(next.delivery, now, now + demand.visibilityTimeoutMillis());
+                Delivery again = again(next.delivery, now, now + request.visibilityTimeoutMillis());
                 long until = again.receipt().visibleAt();
                 inFlight.put(Name.of(again.receipt()), new InFlight(next, account, until));
                 waiting.remove(next);
@@ -107,7 +107,6 @@ final class Duplicates {
                 receipt.id(),
                 receipt.receiveCount(),
                 Math.max(now, receipt.receivedAt() + 1),
-                receipt.claimedFrom(),
                 receipt.sentAt(),
                 receipt.messageGroup());
         return new Delivery(first.message(), own, first.firstReceivedAt());

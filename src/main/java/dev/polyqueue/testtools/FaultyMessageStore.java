@@ -1,26 +1,27 @@
 package dev.polyqueue.testtools;
 
+import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.EngineException.StoreUnavailable;
 import dev.polyqueue.engine.message.Attempt;
 import dev.polyqueue.engine.message.Browse;
 import dev.polyqueue.engine.message.Browse.Browsed;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.Claim;
-import dev.polyqueue.engine.message.Claim.Demand;
+import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageStore;
-import dev.polyqueue.engine.message.Messages.SentMessage;
-import dev.polyqueue.engine.message.Messages.Shipment;
 import dev.polyqueue.engine.message.Peeked;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.message.RoutedMessage;
+import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
+import dev.polyqueue.engine.message.VisibilityWindow;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testtools.Fault.Effect;
 import java.time.Duration;
@@ -30,6 +31,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +41,9 @@ import org.jspecify.annotations.Nullable;
  * everything else to the store behind it.
  */
 final class FaultyMessageStore implements MessageStore {
+
+    /** For calls whose result is not what the client gets. */
+    static final Consumer<List<Settled>> UNREPORTED = settled -> {};
 
     private final MessageStore store;
     private final Faults faults;
@@ -56,37 +61,41 @@ final class FaultyMessageStore implements MessageStore {
     }
 
     @Override
-    public void claim(QueueKind kind, Claim claim) {
-        if (kind == QueueKind.FIFO || duplicates.isEmpty() && late.isEmpty() && !faults.mayHitMessages()) {
-            store.claim(kind, claim);
+    public void claim(Claim claim) {
+        if (claim.queue().isFifo() || duplicates.isEmpty() && late.isEmpty() && !faults.mayHitMessages()) {
+            store.claim(claim);
             return;
         }
-        Demand demand = claim.demand();
-        if (demand != null) {
-            claim(claim, demand).whenComplete((shares, failure) -> {
+        ClaimRequest request = claim.request();
+        if (request != null) {
+            claim(claim, request).whenComplete((shares, failure) -> {
                 if (shares != null) {
+                    claim.committed(shares);
                     claim.claimed(shares);
                 } else {
-                    claim.failed(new StoreUnavailable(failure));
+                    claim.failed(
+                            EngineException.causeOf(failure) instanceof EngineException known
+                                    ? known
+                                    : new StoreUnavailable(failure));
                 }
             });
         }
     }
 
-    private CompletableFuture<List<List<Delivery>>> claim(Claim claim, Demand demand) {
-        List<Delivery> again = duplicates.take(demand);
+    private CompletableFuture<List<List<Delivery>>> claim(Claim claim, ClaimRequest request) {
+        List<Delivery> again = duplicates.take(request);
         return again.isEmpty()
-                ? late.claim(claim, demand).thenApply(shares -> repeat(shares, demand))
+                ? late.claim(claim, request).thenApply(shares -> repeat(shares, request))
                 : CompletableFuture.completedFuture(List.of(again));
     }
 
     /** Keeps copies of messages that will be delivered again. Must be called before anyone can delete them. */
-    private List<List<Delivery>> repeat(List<List<Delivery>> shares, Demand demand) {
+    private List<List<Delivery>> repeat(List<List<Delivery>> shares, ClaimRequest request) {
         for (List<Delivery> share : shares) {
-            Fault fault = share.isEmpty() ? null : faults.hit(Effect.DUPLICATE, demand.queue());
+            Fault fault = share.isEmpty() ? null : faults.hit(Effect.DUPLICATE, request.queue());
             if (fault != null) {
                 duplicates.add(fault, share);
-                wake(demand.group().id(), fault.delay());
+                wake(request.group().id(), fault.delay());
             }
         }
         return shares;
@@ -100,21 +109,25 @@ final class FaultyMessageStore implements MessageStore {
 
     /** A duplicate can be deleted even if its message is gone. */
     @Override
-    public CompletableFuture<List<Settled>> delete(Queue queue, List<Receipt> receipts, ReceiptRule rule) {
-        CompletableFuture<List<Settled>> deleted = store.delete(queue, receipts, rule);
+    public CompletableFuture<List<Settled>> delete(
+            Queue queue, List<Receipt> receipts, ReceiptRule rule, Consumer<List<Settled>> committed) {
         List<Receipt> first = duplicates.isEmpty()
                 ? List.of()
                 : receipts.stream()
                         .map(duplicates::first)
                         .filter(Objects::nonNull)
                         .toList();
-        return first.isEmpty()
-                ? deleted
-                : deleted.thenCombine(
-                        store.delete(queue, first, ReceiptRule.ANY),
-                        (settled, others) -> IntStream.range(0, receipts.size())
-                                .mapToObj(i -> duplicates.delete(receipts.get(i)) ? Settled.DONE : settled.get(i))
-                                .toList());
+        if (first.isEmpty()) {
+            return store.delete(queue, receipts, rule, committed);
+        }
+        return store.delete(queue, receipts, rule, UNREPORTED)
+                .thenCombine(store.delete(queue, first, ReceiptRule.ANY, UNREPORTED), (settled, others) -> {
+                    List<Settled> all = IntStream.range(0, receipts.size())
+                            .mapToObj(i -> duplicates.delete(receipts.get(i)) ? Settled.DONE : settled.get(i))
+                            .toList();
+                    committed.accept(all);
+                    return all;
+                });
     }
 
     @Override
@@ -124,13 +137,9 @@ final class FaultyMessageStore implements MessageStore {
     }
 
     @Override
-    public CompletableFuture<List<SentMessage>> send(List<Shipment> shipments, List<List<ConsumerGroup>> recipients) {
-        return store.send(shipments, recipients);
-    }
-
-    @Override
-    public void invalidate(int groupId) {
-        store.invalidate(groupId);
+    public CompletableFuture<List<SentMessage>> send(
+            List<Queue> queues, List<RoutedMessage> messages, Consumer<List<SentMessage>> committed) {
+        return store.send(queues, messages, committed);
     }
 
     @Override
@@ -146,9 +155,9 @@ final class FaultyMessageStore implements MessageStore {
 
     @Override
     public CompletableFuture<List<Settled>> changeVisibility(
-            Queue queue, List<VisibilityChange> changes, ReceiptRule rule) {
+            Queue queue, List<VisibilityChange> changes, ReceiptRule rule, Consumer<List<Settled>> committed) {
         if (duplicates.isEmpty()) {
-            return store.changeVisibility(queue, changes, rule);
+            return store.changeVisibility(queue, changes, rule, committed);
         }
         List<Optional<Settled>> again = changes.stream()
                 .map(change -> Optional.ofNullable(duplicates.hide(change)))
@@ -159,10 +168,13 @@ final class FaultyMessageStore implements MessageStore {
                 .toList();
         CompletableFuture<List<Settled>> changed = others.isEmpty()
                 ? CompletableFuture.completedFuture(List.of())
-                : store.changeVisibility(queue, others, rule);
+                : store.changeVisibility(queue, others, rule, UNREPORTED);
         return changed.thenApply(settled -> {
             Iterator<Settled> next = settled.iterator();
-            return again.stream().map(own -> own.orElseGet(next::next)).toList();
+            List<Settled> all =
+                    again.stream().map(own -> own.orElseGet(next::next)).toList();
+            committed.accept(all);
+            return all;
         });
     }
 
@@ -199,13 +211,13 @@ final class FaultyMessageStore implements MessageStore {
     }
 
     @Override
-    public CompletableFuture<List<Long>> deadLetter(
+    public CompletableFuture<Integer> deadLetter(
             Queue queue, ConsumerGroup group, ConsumerGroup deadLetterGroup, int maxReceiveCount) {
         return store.deadLetter(queue, group, deadLetterGroup, maxReceiveCount);
     }
 
     @Override
-    public CompletableFuture<List<Long>> nextVisible(List<Place> places) {
-        return store.nextVisible(places);
+    public CompletableFuture<List<Long>> nextVisible(List<VisibilityWindow> windows) {
+        return store.nextVisible(windows);
     }
 }

@@ -1,7 +1,7 @@
 package dev.polyqueue.testtools;
 
 import dev.polyqueue.engine.message.MessageCounts;
-import dev.polyqueue.engine.message.Messages;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queues;
 import dev.polyqueue.platform.web.ApiNames;
@@ -34,7 +34,7 @@ class IdleController {
     private static final int MAX_EXPLAINED = 5;
 
     private final Queues queues;
-    private final Messages messages;
+    private final MessageService messages;
     private final History history;
     private final ApiNames apis;
     private final Whereabouts whereabouts;
@@ -42,7 +42,7 @@ class IdleController {
 
     IdleController(
             Queues queues,
-            Messages messages,
+            MessageService messages,
             History history,
             ApiNames apis,
             Whereabouts whereabouts,

@@ -1,13 +1,14 @@
 package dev.polyqueue.testtools;
 
 import dev.polyqueue.engine.message.Claim;
-import dev.polyqueue.engine.message.Claim.Demand;
+import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageStore;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.VisibilityChange;
-import dev.polyqueue.engine.queue.Queue.QueueKind;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.testtools.Fault.Effect;
 import java.time.Duration;
 import java.util.Collections;
@@ -35,10 +36,10 @@ final class LateMessages {
     /** @param readyAt when it can be delivered, on the scale of {@link System#nanoTime} */
     private record Late(Delivery delivery, long readyAt) {
 
-        boolean fits(Demand demand) {
-            return delivery.receipt().groupId() == demand.group().id()
-                    && (demand.channel() == null
-                            || demand.channel().equals(delivery.message().channel()))
+        boolean fits(ClaimRequest request) {
+            return delivery.receipt().groupId() == request.group().id()
+                    && (request.channel() == null
+                            || request.channel().equals(delivery.message().channel()))
                     && System.nanoTime() - readyAt >= 0;
         }
 
@@ -48,12 +49,22 @@ final class LateMessages {
     }
 
     /** A claim of messages that the receivers do not get at once. */
-    private record Part(Claim whole, Demand demand, CompletableFuture<List<List<Delivery>>> shares) implements Claim {
+    private record Part(Claim whole, ClaimRequest request, CompletableFuture<List<List<Delivery>>> shares)
+            implements Claim {
 
         @Override
-        public int groupId() {
-            return whole.groupId();
+        public Queue queue() {
+            return request.queue();
         }
+
+        @Override
+        public ConsumerGroup group() {
+            return request.group();
+        }
+
+        /** Nobody has received them yet. */
+        @Override
+        public void committed(List<List<Delivery>> claimed) {}
 
         @Override
         public void claimed(List<List<Delivery>> claimed) {
@@ -66,8 +77,8 @@ final class LateMessages {
         }
 
         @Override
-        public void deadLettered(int groupId) {
-            whole.deadLettered(groupId);
+        public void deadLettered() {
+            whole.deadLettered();
         }
     }
 
@@ -93,54 +104,58 @@ final class LateMessages {
     }
 
     /** Claims messages of a standard queue, and returns those of each receiver. */
-    CompletableFuture<List<List<Delivery>>> claim(Claim claim, Demand demand) {
+    CompletableFuture<List<List<Delivery>>> claim(Claim claim, ClaimRequest request) {
         for (Late next : late) {
-            if (next.fits(demand) && late.remove(next)) {
-                return deliver(next.delivery, claim, demand);
+            if (next.fits(request) && late.remove(next)) {
+                return deliver(next.delivery, claim, request);
             }
         }
-        return faults.mayHit(Effect.REORDER, demand.queue()) ? reorder(claim, demand) : claimNow(claim, demand);
+        return faults.mayHit(Effect.REORDER, request.queue()) ? reorder(claim, request) : claimNow(claim, request);
     }
 
-    private CompletableFuture<List<List<Delivery>>> claimNow(Claim claim, Demand demand) {
+    private CompletableFuture<List<List<Delivery>>> claimNow(Claim claim, ClaimRequest request) {
         CompletableFuture<List<List<Delivery>>> shares = new CompletableFuture<>();
-        store.claim(QueueKind.STANDARD, new Part(claim, demand, shares));
+        store.claim(new Part(claim, request, shares));
         return shares;
     }
 
-    private CompletableFuture<List<List<Delivery>>> reorder(Claim claim, Demand demand) {
-        return claimNow(claim, first(demand)).thenCompose(shares -> {
+    private CompletableFuture<List<List<Delivery>>> reorder(Claim claim, ClaimRequest request) {
+        return claimNow(claim, first(request)).thenCompose(shares -> {
+            if (shares.isEmpty()) {
+                return CompletableFuture.completedFuture(
+                        shares); // the claim has stopped early, and the next one goes on
+            }
             if (isEmpty(shares)) {
-                return CompletableFuture.completedFuture(Collections.nCopies(demand.limits().length, List.of()));
+                return CompletableFuture.completedFuture(Collections.nCopies(request.limits().length, List.of()));
             }
             Delivery first = shares.get(0).get(0);
-            Fault fault = faults.hit(Effect.REORDER, demand.queue());
+            Fault fault = faults.hit(Effect.REORDER, request.queue());
             if (fault == null) {
-                return deliver(first, claim, demand);
+                return deliver(first, claim, request);
             }
             Late held = hold(first, fault.delay());
             if (!fault.delay().isZero()) {
-                return claimNow(claim, demand);
+                return claimNow(claim, request);
             }
-            return claimNext(claim, demand, System.nanoTime()).thenCompose(others -> {
+            return claimNext(claim, request, System.nanoTime()).thenCompose(others -> {
                 if (isEmpty(others) && late.remove(held)) {
                     fault.miss();
-                    return deliver(first, claim, demand);
+                    return deliver(first, claim, request);
                 }
                 return CompletableFuture.completedFuture(others);
             });
         });
     }
 
-    private static Demand first(Demand demand) {
-        return new Demand(
-                demand.queue(),
-                demand.group(),
-                demand.channel(),
+    private static ClaimRequest first(ClaimRequest request) {
+        return new ClaimRequest(
+                request.queue(),
+                request.group(),
+                request.channel(),
                 new int[] {1},
                 HIDDEN.toMillis(),
-                demand.deadLetters(),
-                demand.visibleSince());
+                request.deadLetters(),
+                request.visibleSince());
     }
 
     private static boolean isEmpty(List<List<Delivery>> shares) {
@@ -148,11 +163,11 @@ final class LateMessages {
     }
 
     /** Claims the next messages. If there are none, waits a little, because a consumer may be faster than the sender. */
-    private CompletableFuture<List<List<Delivery>>> claimNext(Claim claim, Demand demand, long since) {
-        return claimNow(claim, demand)
+    private CompletableFuture<List<List<Delivery>>> claimNext(Claim claim, ClaimRequest request, long since) {
+        return claimNow(claim, request)
                 .thenCompose(shares -> !isEmpty(shares) || System.nanoTime() - since >= MAX_WAIT.toNanos()
                         ? CompletableFuture.completedFuture(shares)
-                        : CompletableFuture.supplyAsync(() -> claimNext(claim, demand.since(0), since), SOON)
+                        : CompletableFuture.supplyAsync(() -> claimNext(claim, request.since(0), since), SOON)
                                 .thenCompose(next -> next));
     }
 
@@ -165,14 +180,15 @@ final class LateMessages {
     }
 
     /** Delivers a message that was held back to the first receiver, for the whole visibility timeout. */
-    private CompletableFuture<List<List<Delivery>>> deliver(Delivery held, Claim claim, Demand demand) {
-        VisibilityChange change = new VisibilityChange(held.receipt(), demand.visibilityTimeoutMillis());
-        return store.changeVisibility(demand.queue(), List.of(change), ReceiptRule.IN_FLIGHT)
+    private CompletableFuture<List<List<Delivery>>> deliver(Delivery held, Claim claim, ClaimRequest request) {
+        VisibilityChange change = new VisibilityChange(held.receipt(), request.visibilityTimeoutMillis());
+        return store.changeVisibility(
+                        request.queue(), List.of(change), ReceiptRule.IN_FLIGHT, FaultyMessageStore.UNREPORTED)
                 .thenCompose(settled -> {
                     @Nullable Receipt receipt = settled.get(0).receipt();
                     return receipt == null // it is visible again or gone, because the clock was moved or the queue
                             // purged
-                            ? claimNow(claim, demand)
+                            ? claimNow(claim, request)
                             : CompletableFuture.completedFuture(
                                     List.of(List.of(new Delivery(held.message(), receipt, held.firstReceivedAt()))));
                 });

@@ -2,10 +2,10 @@ package dev.polyqueue.testtools;
 
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageObserver;
-import dev.polyqueue.engine.message.Messages.SentMessage;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.Receive;
+import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.queue.Queue;

@@ -8,7 +8,6 @@ import dev.polyqueue.platform.settings.PolyqueueSettings;
 import dev.polyqueue.platform.web.ApiDescription;
 import dev.polyqueue.platform.web.FaultInjector;
 import dev.polyqueue.platform.web.HttpApi;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Bean;
@@ -72,13 +71,16 @@ public class TestToolsConfiguration {
         return injector == null ? FaultInjector.NONE : injector;
     }
 
-    /** What the engine keeps messages in. Looks up the receivers by name, since a lookup by type would wait for Hibernate. */
+    /** What the engine keeps messages in. */
     @Bean
     @Primary
     @Conditional(Enabled.class)
     MessageStore faultyMessageStore(
-            @Qualifier("messageStore") MessageStore store, Faults faults, Clocks clocks, BeanFactory beans) {
-        return new FaultyMessageStore(store, faults, clocks, () -> beans.getBean("receivers", Receivers.class));
+            @Qualifier("messageStore") MessageStore store,
+            Faults faults,
+            Clocks clocks,
+            ObjectProvider<Receivers> receivers) {
+        return new FaultyMessageStore(store, faults, clocks, receivers::getObject);
     }
 
     /** What the engine reports to. */

@@ -1,6 +1,6 @@
 package dev.polyqueue.upkeep;
 
-import dev.polyqueue.platform.database.Outage;
+import dev.polyqueue.engine.database.Outage;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;

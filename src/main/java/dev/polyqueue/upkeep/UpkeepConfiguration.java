@@ -2,8 +2,8 @@ package dev.polyqueue.upkeep;
 
 import dev.polyqueue.engine.account.AccountContents;
 import dev.polyqueue.engine.bulk.BulkTasks;
-import dev.polyqueue.engine.message.Housekeeping;
 import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.message.maintenance.MessageMaintenanceService;
 import dev.polyqueue.engine.queue.Queues;
 import dev.polyqueue.engine.queue.WorkRequest;
 import dev.polyqueue.engine.queue.WorkRequestStore;
@@ -12,10 +12,11 @@ import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.SteadyClock;
 import dev.polyqueue.engine.time.SteadyClock.ReferenceTime;
 import dev.polyqueue.engine.topic.Dispatcher;
-import dev.polyqueue.engine.topic.PushStore;
+import dev.polyqueue.engine.topic.PushService;
 import dev.polyqueue.engine.topic.TopicCache;
 import dev.polyqueue.keys.KeysFile;
 import dev.polyqueue.keys.MessageQuotas;
+import dev.polyqueue.platform.database.DatabaseMaintenance;
 import dev.polyqueue.platform.database.DatabaseStatus;
 import dev.polyqueue.platform.web.Tls;
 import java.time.Duration;
@@ -36,10 +37,16 @@ public class UpkeepConfiguration {
         return new ClockLifecycle(clock, reference);
     }
 
-    /** This chore has its own thread, because the other chores block while the database cannot be reached. */
+    /** These chores have their own thread, because the other chores block while the database cannot be reached. */
     @Bean
-    ChoreScheduler checking(ChoreFailureLog failures, DatabaseStatus database) {
-        return new ChoreScheduler(failures, Chore.check("check the database", Duration.ofSeconds(1), database::check));
+    ChoreScheduler checking(ChoreFailureLog failures, DatabaseStatus database, DatabaseMaintenance maintenance) {
+        return new ChoreScheduler(
+                failures,
+                Chore.check("check the database", Duration.ofSeconds(1), database::check),
+                Chore.check(
+                        "end the transactions of frozen servers",
+                        Duration.ofSeconds(1),
+                        maintenance::endFrozenTransactions));
     }
 
     /** Reads files that have changed. Has its own thread, so that keys can be revoked while the database cannot be reached. */
@@ -99,8 +106,8 @@ public class UpkeepConfiguration {
     @Bean
     ChoreScheduler sweeping(
             ChoreFailureLog failures,
-            Housekeeping store,
-            PushStore pushes,
+            MessageMaintenanceService store,
+            PushService pushes,
             WorkRequestStore workRequests,
             AccountContents accounts,
             BulkTasks bulk,

@@ -3,7 +3,7 @@ package dev.polyqueue.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.console.LastHour.Minutes;
-import dev.polyqueue.engine.message.QueueDepths.Depth;
+import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.metrics.MessageEventCounts.Event;

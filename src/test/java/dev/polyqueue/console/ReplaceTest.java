@@ -9,7 +9,6 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 import tools.jackson.databind.JsonNode;
@@ -94,7 +93,7 @@ class ReplaceTest {
     @Test
     void theOriginalIsDeletedOnlyWhenTheNewMessageIsStored() throws Exception {
         String key = deadLetter("ordered", Map.of(QueueAttributeName.FIFO_QUEUE, "true"));
-        try (Connection other = TestServer.shared().bean(DataSource.class).getConnection()) {
+        try (Connection other = TestServer.shared().database().connect()) {
             other.setAutoCommit(false);
             try (Statement lock = other.createStatement()) { // keeps the original from being deleted
                 lock.execute(

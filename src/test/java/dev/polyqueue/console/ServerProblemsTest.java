@@ -2,10 +2,10 @@ package dev.polyqueue.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.console.ServerController.LaneView;
+import dev.polyqueue.console.ServerController.ExecutorView;
 import dev.polyqueue.console.ServerProblems.Problem;
-import dev.polyqueue.platform.database.DatabaseFigures.Table;
-import dev.polyqueue.platform.database.DatabaseFigures.Transaction;
+import dev.polyqueue.platform.database.DatabaseStatistics.Table;
+import dev.polyqueue.platform.database.DatabaseStatistics.Transaction;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -18,15 +18,15 @@ class ServerProblemsTest {
         return new Transaction(process, "postgres", "pg_dump", NOW - TimeUnit.MINUTES.toMillis(minutes));
     }
 
-    private static LaneView lane(long waiting) {
-        return new LaneView("write", waiting, 1, 1, 1, 0, 0);
+    private static ExecutorView executor(long waiting) {
+        return new ExecutorView("write", waiting, 1, 1, 1, 0, 0);
     }
 
     @Test
     void normalFiguresAreNoProblem() {
         assertThat(ServerProblems.of(
                         null,
-                        List.of(lane(100)),
+                        List.of(executor(100)),
                         transaction(7, 5),
                         List.of(
                                 new Table("delivery", 10, 100_000, null),
@@ -39,14 +39,14 @@ class ServerProblemsTest {
     void eachBadFigureIsReportedWithWhatToDo() {
         List<Problem> problems = ServerProblems.of(
                 "The database is read-only",
-                List.of(lane(10_000)),
+                List.of(executor(10_000)),
                 transaction(7, 180),
                 List.of(new Table("delivery", 10, 2_000_000, null)),
                 NOW);
 
         assertThat(problems)
                 .extracting(Problem::about)
-                .containsExactly("database", "oldestTransaction", "tables", "lanes");
+                .containsExactly("database", "oldestTransaction", "tables", "executors");
         assertThat(problems.get(1).text()).contains("180 minutes", "pg_terminate_backend(7)");
         assertThat(ServerProblems.of(null, List.of(), transaction(null, 180), List.of(), NOW)
                         .get(0)

@@ -12,14 +12,14 @@ import dev.polyqueue.engine.bulk.BulkTask.Status;
 import dev.polyqueue.engine.bulk.BulkTasks;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageCounts;
-import dev.polyqueue.engine.message.MessageSearch;
-import dev.polyqueue.engine.message.MessageSearch.Criteria;
-import dev.polyqueue.engine.message.MessageSearch.Found;
-import dev.polyqueue.engine.message.MessageSearch.Order;
-import dev.polyqueue.engine.message.MessageSearch.Position;
-import dev.polyqueue.engine.message.MessageSearch.State;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Settled;
+import dev.polyqueue.engine.message.search.FoundMessage;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessageSearchService;
+import dev.polyqueue.engine.message.search.MessageState;
+import dev.polyqueue.engine.message.search.SearchCriteria;
+import dev.polyqueue.engine.message.search.SearchOrder;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
@@ -42,16 +42,17 @@ class BulkTasksTest {
 
     private final EngineFixture engine = new EngineFixture(TestServer.shared());
     private final BulkTasks tasks = TestServer.shared().bean(BulkTasks.class);
-    private final MessageSearch search = TestServer.shared().bean(MessageSearch.class);
+    private final MessageSearchService search = TestServer.shared().bean(MessageSearchService.class);
 
-    private List<Position> seen(Queue queue, ConsumerGroup group) {
-        Criteria all = new Criteria(State.ANY, Order.OLDEST_FIRST, "", List.of(), "", "", "", "", 0, Long.MAX_VALUE, 0);
+    private List<MessagePosition> seen(Queue queue, ConsumerGroup group) {
+        SearchCriteria all = new SearchCriteria(
+                MessageState.ANY, SearchOrder.OLDEST_FIRST, "", List.of(), "", "", "", "", 0, Long.MAX_VALUE, 0);
         return get(search.next(queue, group, all, null, 1_000)).messages().stream()
-                .map(Found::position)
+                .map(FoundMessage::position)
                 .toList();
     }
 
-    private BulkResult apply(Queue queue, BulkAction action, List<Position> messages) {
+    private BulkResult apply(Queue queue, BulkAction action, List<MessagePosition> messages) {
         return tasks.apply(queue, queue.primary(), action, messages);
     }
 
@@ -78,7 +79,7 @@ class BulkTasksTest {
     void messagesThatWereReceivedDeletedOrReleasedMeanwhileAreLeftAlone(QueueKind kind) {
         Queue queue = queue(kind);
         send(queue, "received", "deleted", "released", "untouched");
-        List<Position> seen = seen(queue, queue.primary());
+        List<MessagePosition> seen = seen(queue, queue.primary());
         List<Delivery> received = receive(queue, 3);
         engine.delete(queue, received.get(1).receipt(), ReceiptRule.IN_FLIGHT);
         engine.change(queue, received.get(2).receipt(), 0, ReceiptRule.IN_FLIGHT);
@@ -158,7 +159,7 @@ class BulkTasksTest {
         }
         await().until(() -> engine.counts(dead).visible() == 3);
         send(dead, "sent here");
-        List<Position> seen = seen(dead, dead.primary());
+        List<MessagePosition> seen = seen(dead, dead.primary());
 
         assertThat(apply(dead, BulkAction.REDRIVE, List.of(seen.get(0), seen.get(2), seen.get(3))))
                 .isEqualTo(new BulkResult(2, 0, 1));
@@ -171,7 +172,7 @@ class BulkTasksTest {
     void deadLettersBehindAMessageInFlightStayBecauseTheOrderWouldChange() {
         Queue dead = engine.fifo();
         send(dead, "held", "behind");
-        List<Position> seen = seen(dead, dead.primary());
+        List<MessagePosition> seen = seen(dead, dead.primary());
         receive(dead, 1);
 
         assertThat(apply(dead, BulkAction.REDRIVE, seen)).isEqualTo(new BulkResult(0, 2, 0));
@@ -201,7 +202,7 @@ class BulkTasksTest {
             engine.send(queue, "0", "1", "2", "3", "4", "5", "6", "7", "8", "9");
         }
         BulkTask task = tasks.create(queue, queue.primary(), BulkAction.DELETE, null);
-        List<Position> seen = seen(queue, queue.primary());
+        List<MessagePosition> seen = seen(queue, queue.primary());
         tasks.select(task, seen.subList(0, 50));
         tasks.select(task, List.of());
         tasks.select(task, seen.subList(50, 120));

@@ -13,9 +13,8 @@ import dev.polyqueue.engine.message.Browse.Browsed;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageObserver;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.MessageStore;
-import dev.polyqueue.engine.message.Messages;
-import dev.polyqueue.engine.message.Messages.Recipients;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Peeked;
 import dev.polyqueue.engine.message.ReceiptRule;
@@ -35,7 +34,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -62,10 +60,10 @@ class ConsumerGroupTest {
 
     private final TestServer server = TestServer.shared();
     private final EngineFixture engine = new EngineFixture(server);
-    private final Messages messages = new Messages(
+    private final MessageService messages = new MessageService(
             server.bean(MessageStore.class),
             server.bean(Receivers.class),
-            new Recipients(List.of(TEAM)),
+            List.of(TEAM),
             server.bean(QueueCache.class),
             server.bean(Clocks.class),
             new MessageObserver() {});
@@ -121,7 +119,7 @@ class ConsumerGroupTest {
         Queue queue =
                 queue(new GroupDraft("b", false, GroupDefinition.ALL), new GroupDraft("c", false, GroupDefinition.ALL));
         send(queue, "shared");
-        JdbcTemplate jdbc = new JdbcTemplate(server.bean(DataSource.class));
+        JdbcTemplate jdbc = server.database().jdbc();
         for (ConsumerGroup group : queue.groups()) {
             assertThat(jdbc.queryForObject(
                             "SELECT count(*) FROM delivery WHERE group_id = ? AND body IS NULL",

@@ -3,12 +3,12 @@ package dev.polyqueue.engine;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageCounts;
-import dev.polyqueue.engine.message.Messages;
-import dev.polyqueue.engine.message.Messages.SentMessage;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Receive;
+import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.queue.ConsumerGroup;
@@ -49,12 +49,12 @@ final class EngineFixture {
     private static final AtomicInteger NUMBER = new AtomicInteger();
 
     final Queues queues;
-    final Messages messages;
+    final MessageService messages;
     final AccountClock clock;
 
     EngineFixture(TestServer server) {
         this.queues = server.bean(Queues.class);
-        this.messages = server.bean(Messages.class);
+        this.messages = server.bean(MessageService.class);
         this.clock = new AccountClock(server.bean(Clocks.class), ACCOUNT);
     }
 

@@ -11,10 +11,10 @@ import dev.polyqueue.engine.EngineException.AttemptNotRepeatable;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageCounts;
-import dev.polyqueue.engine.message.Messages.SentMessage;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Receive;
+import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled.Outcome;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
@@ -84,34 +84,7 @@ class FifoQueueTest {
         assertThat(bodies(engine.receive(queue, 10))).containsExactly("a");
     }
 
-    /** Claims are written late. Meanwhile the message is neither in memory nor visible in the database. */
-    @Test
-    void aMessageIsDeliveredAfterItsTimeoutThoughItsClaimIsStillBeingWritten() throws SQLException {
-        Queue queue = engine.fifo();
-        send(queue, "g", "a");
-        CompletableFuture<List<Delivery>> again;
-        try (Connection connection = server.database().connect();
-                Statement statement = connection.createStatement()) {
-            connection.setAutoCommit(false);
-            statement.execute("SELECT 1 FROM fifo_group WHERE group_id = "
-                    + queue.primary().id() + " FOR UPDATE");
-            await().until(() -> bodies(engine.receive(queue, 1)).equals(List.of("a")));
-            await("the claim to wait for the lock").until(() -> isBlocking(statement));
-            engine.clock.advance(Duration.ofSeconds(31));
-            again = engine.receiving(queue, 1, 30_000, 0);
-            await("no empty response").during(Duration.ofMillis(500)).until(() -> !again.isDone());
-            connection.rollback();
-        }
-        assertThat(bodies(get(again))).containsExactly("a");
-    }
 
-    private static boolean isBlocking(Statement statement) throws SQLException {
-        try (ResultSet row = statement.executeQuery(
-                "SELECT count(*) FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))")) {
-            row.next();
-            return row.getInt(1) > 0;
-        }
-    }
 
     @Test
     void aReturnedMessageIsDeliveredThoughTheNextOneIsInFlight() {

@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.MessageCounts;
-import dev.polyqueue.engine.message.Messages.SentMessage;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Peeked;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
+import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.Settled.Outcome;
 import dev.polyqueue.engine.message.VisibilityChange;

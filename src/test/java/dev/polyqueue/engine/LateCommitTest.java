@@ -26,10 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * A change takes some time until it is committed. On a slow disk, other consumers may find an empty queue in the
- * meantime. The next receive after the commit must still find the message.
- */
+/** A change may have to wait for a lock of another server, while time passes. The next receive after its commit must find the message. */
 class LateCommitTest {
 
     private static TestDatabase database;
@@ -103,9 +100,10 @@ class LateCommitTest {
         }
     }
 
-    /** Delays a change with a lock until another consumer has found nothing, ten seconds after the change began. */
+    /** Delays a change with a lock until ten seconds after it began, and after an empty receive has moved the watermark. */
     private static void commitLate(String lock, Queue queue, Supplier<CompletableFuture<?>> change)
             throws SQLException {
+        assertThat(engine.receive(queue, 1)).isEmpty();
         CompletableFuture<?> changed;
         try (Connection connection = database.connect();
                 Statement statement = connection.createStatement()) {
@@ -114,14 +112,14 @@ class LateCommitTest {
             changed = change.get();
             await().until(() -> isWaiting(statement));
             engine.clock.advance(Duration.ofSeconds(10));
-            assertThat(engine.receive(queue, 1)).isEmpty();
             connection.rollback();
         }
         EngineFixture.get(changed);
     }
 
     private static boolean isWaiting(Statement statement) throws SQLException {
-        try (ResultSet waiting = statement.executeQuery("SELECT EXISTS (SELECT 1 FROM pg_locks WHERE NOT granted)")) {
+        try (ResultSet waiting = statement.executeQuery(
+                "SELECT EXISTS (SELECT 1 FROM pg_locks WHERE pg_backend_pid() = ANY (pg_blocking_pids(pid)))")) {
             return waiting.next() && waiting.getBoolean(1);
         }
     }

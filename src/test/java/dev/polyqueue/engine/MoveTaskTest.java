@@ -35,7 +35,6 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -272,7 +271,7 @@ class MoveTaskTest {
         Queue target = engine.standard();
         engine.send(broken, "a");
         engine.send(sound, "b");
-        JdbcTemplate jdbc = new JdbcTemplate(server.bean(DataSource.class));
+        JdbcTemplate jdbc = server.database().jdbc();
         jdbc.execute("""
                 CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE ''refused''; END';
                 CREATE TRIGGER refuse BEFORE DELETE ON delivery FOR EACH ROW WHEN (OLD.group_id = %d)

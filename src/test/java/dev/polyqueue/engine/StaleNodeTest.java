@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.polyqueue.engine.EngineException.QueueChanged;
 import dev.polyqueue.engine.EngineException.QueueMissing;
 import dev.polyqueue.engine.message.Attributes;
-import dev.polyqueue.engine.message.Messages;
-import dev.polyqueue.engine.message.Messages.SentMessage;
-import dev.polyqueue.engine.message.Messages.Shipment;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Receive;
+import dev.polyqueue.engine.message.SendRequest;
+import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
 import dev.polyqueue.engine.queue.ConsumerGroup.GroupDraft;
 import dev.polyqueue.engine.queue.Queue;
@@ -54,7 +54,7 @@ class StaleNodeTest {
                 .create(new QueueDraft(old.key(), old.kind(), old.definition()))
                 .orElseThrow();
 
-        get(Messages.onCurrentQueue(staleAtFirst(old, "kept")));
+        get(MessageService.onCurrentQueue(staleAtFirst(old, "kept")));
 
         assertThat(bodies(engine.receive(now, 10))).containsExactly("kept");
     }
@@ -63,7 +63,7 @@ class StaleNodeTest {
     void aSendToAQueueThatAnotherNodeHasDeletedFails() {
         Queue old = engine.fifo();
         engine.queues.delete(old.key());
-        assertThatThrownBy(() -> get(Messages.onCurrentQueue(staleAtFirst(old, "lost"))))
+        assertThatThrownBy(() -> get(MessageService.onCurrentQueue(staleAtFirst(old, "lost"))))
                 .hasRootCauseInstanceOf(QueueMissing.class);
     }
 
@@ -73,7 +73,7 @@ class StaleNodeTest {
         Queue now = engine.addGroup(old, new GroupDraft("new", false, GroupDefinition.ALL))
                 .orElseThrow();
 
-        get(Messages.onCurrentQueue(staleAtFirst(old, "for all")));
+        get(MessageService.onCurrentQueue(staleAtFirst(old, "for all")));
 
         assertThat(bodies(engine.receive(now, 10))).containsExactly("for all");
         assertThat(bodies(get(engine.messages.receive(
@@ -89,7 +89,7 @@ class StaleNodeTest {
                 .containsExactly(true);
         Queue now = engine.enablePrimary(silent, true);
 
-        get(Messages.onCurrentQueue(staleAtFirst(silent, "wanted")));
+        get(MessageService.onCurrentQueue(staleAtFirst(silent, "wanted")));
 
         assertThat(bodies(engine.receive(now, 10))).containsExactly("wanted");
     }
@@ -110,9 +110,9 @@ class StaleNodeTest {
             Queue other = kind.get();
             Queue passed = kind.get();
             Function<String, CompletableFuture<List<SentMessage>>> send = body -> engine.messages.send(List.of(
-                    new Shipment(one, List.of(message(one, body), message(one, body + " too"))),
-                    new Shipment(other, List.of(message(other, body))),
-                    new Shipment(passed, List.of())));
+                    new SendRequest(one, List.of(message(one, body), message(one, body + " too"))),
+                    new SendRequest(other, List.of(message(other, body))),
+                    new SendRequest(passed, List.of())));
             assertThat(get(send.apply("kept"))).hasSize(3);
             engine.queues.purge(passed.key());
 

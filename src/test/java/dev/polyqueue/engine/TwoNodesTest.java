@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Delivery;
-import dev.polyqueue.engine.message.Messages;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Settled.Outcome;
@@ -83,7 +83,7 @@ class TwoNodesTest {
         assertThat(silent.queues.find(queue.key())).contains(queue); // now it is cached
         a.queues.purge(queue.key());
 
-        get(Messages.onCurrentQueue(() -> silent.messages.send(
+        get(MessageService.onCurrentQueue(() -> silent.messages.send(
                 silent.queues.find(queue.key()).orElseThrow(),
                 List.of(NewMessage.standard(EngineFixture.bytes("kept"), Attributes.NONE, 0)))));
 

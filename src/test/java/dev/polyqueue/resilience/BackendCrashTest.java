@@ -28,15 +28,12 @@ import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
 /**
- * A single backend process of PostgreSQL crashes. PostgreSQL keeps running, but restarts all its backends and loses the
- * last receives.
+ * A single backend process of PostgreSQL crashes. PostgreSQL keeps running, but restarts all its backends and forgets what
+ * was not on disk.
  */
 class BackendCrashTest {
 
     private static final int MESSAGES = 10;
-    private static final int TRIES = 20;
-
-    private record Held(String queueUrl, List<Message> messages) {}
 
     private static EmbeddedPostgres postgres;
     private static TestDatabase database;
@@ -59,11 +56,15 @@ class BackendCrashTest {
     }
 
     @Test
-    void aDeletedMessageStaysDeletedThoughAnotherConsumerReceivedItToo() throws SQLException {
-        Held held = messagesWithLostReceives();
-        Clients.receiveAfterOutage(sqs, held.queueUrl, 600, MESSAGES);
-        Clients.deleteAfterOutage(sqs, held.queueUrl, held.messages);
-        await("that no message is left").until(() -> Clients.messagesIn(sqs, held.queueUrl) == 0);
+    void receivedMessagesStayInFlightAndCanBeDeleted() throws SQLException {
+        String queueUrl = queueWithMessages("received", Map.of());
+        List<Message> held = crashAfter(() -> Clients.receive(sqs, queueUrl, 600));
+        assertThat(held).hasSize(MESSAGES);
+        assertThat(Clients.visibleAfterOutage(sqs, queueUrl)).isZero();
+
+        Clients.deleteAfterOutage(sqs, queueUrl, held);
+
+        await("that no message is left").until(() -> Clients.messagesIn(sqs, queueUrl) == 0);
     }
 
     /** Otherwise a consumer that has received the message there could not delete it. */
@@ -85,18 +86,6 @@ class BackendCrashTest {
 
         assertThat(Clients.visibleAfterOutage(sqs, queueUrl)).isZero();
         assertThat(Clients.visibleAfterOutage(sqs, deadLetters)).isEqualTo(MESSAGES);
-    }
-
-    /** May take several crashes, because any other write to disk in the meantime also saves the receives. */
-    private static Held messagesWithLostReceives() throws SQLException {
-        for (int i = 0; i < TRIES; i++) {
-            String queueUrl = queueWithMessages("lost-receive-" + i, Map.of());
-            List<Message> messages = crashAfter(() -> Clients.receive(sqs, queueUrl, 600));
-            if (Clients.visibleAfterOutage(sqs, queueUrl) == MESSAGES) {
-                return new Held(queueUrl, messages);
-            }
-        }
-        throw new AssertionError("the database has lost no receives in " + TRIES + " crashes");
     }
 
     private static String queueWithMessages(String name, Map<QueueAttributeName, String> attributes) {

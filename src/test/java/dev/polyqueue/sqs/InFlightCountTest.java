@@ -8,7 +8,7 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import dev.polyqueue.engine.message.Delivery;
-import dev.polyqueue.engine.message.Messages;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.testing.PlainQueue;
@@ -26,7 +26,7 @@ class InFlightCountTest {
     private static final int PER_RECEIVE = 1_000;
 
     private final Queue queue = PlainQueue.of(1, "large");
-    private final Messages messages = mock(Messages.class);
+    private final MessageService messages = mock(MessageService.class);
     private final InFlightLimit limit = new InFlightLimit(messages, null, null, LIMIT);
     private final List<CompletableFuture<Long>> counts = new CopyOnWriteArrayList<>();
 

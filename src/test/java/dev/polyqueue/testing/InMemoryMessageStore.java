@@ -6,23 +6,23 @@ import dev.polyqueue.engine.message.Browse;
 import dev.polyqueue.engine.message.Browse.Browsed;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.Claim;
-import dev.polyqueue.engine.message.Claim.DeadLetters;
-import dev.polyqueue.engine.message.Claim.Demand;
+import dev.polyqueue.engine.message.ClaimRequest;
+import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageStore;
-import dev.polyqueue.engine.message.Messages.SentMessage;
-import dev.polyqueue.engine.message.Messages.Shipment;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Peeked;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
+import dev.polyqueue.engine.message.RoutedMessage;
+import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
+import dev.polyqueue.engine.message.VisibilityWindow;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.time.Clock;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -31,6 +31,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +49,7 @@ public final class InMemoryMessageStore implements MessageStore {
         private final Message message;
         private int groupId;
         private long visibleAt;
+        private long visibleBefore;
         private int receiveCount;
 
         private Stored(Message message, int groupId, long visibleAt) {
@@ -64,15 +66,15 @@ public final class InMemoryMessageStore implements MessageStore {
     /** A claim that has taken its messages, but has not delivered them yet. */
     public final class RunningClaim {
         private final Claim claim;
-        private final Demand demand;
+        private final ClaimRequest request;
         private final List<List<Delivery>> shares = new ArrayList<>();
         private final Set<Integer> deadLettered = new LinkedHashSet<>();
 
-        private RunningClaim(Claim claim, Demand demand) {
+        private RunningClaim(Claim claim, ClaimRequest request) {
             this.claim = claim;
-            this.demand = demand;
+            this.request = request;
             int taken = 0;
-            for (int limit : demand.limits()) {
+            for (int limit : request.limits()) {
                 if (taken < maxPerClaim) {
                     shares.add(take(Math.min(limit, maxPerClaim - taken)));
                     taken += shares.get(shares.size() - 1).size();
@@ -80,13 +82,13 @@ public final class InMemoryMessageStore implements MessageStore {
             }
         }
 
-        public Demand demand() {
-            return demand;
+        public ClaimRequest request() {
+            return request;
         }
 
         /** Delivers the messages. */
         public void succeed() {
-            deadLettered.forEach(claim::deadLettered);
+            deadLettered.forEach(target -> claim.deadLettered());
             claim.claimed(shares);
         }
 
@@ -95,7 +97,7 @@ public final class InMemoryMessageStore implements MessageStore {
             for (List<Delivery> share : shares) {
                 for (Delivery delivery : share) {
                     Stored stored = find(delivery.receipt());
-                    stored.visibleAt = delivery.receipt().claimedFrom();
+                    stored.visibleAt = stored.visibleBefore;
                     stored.receiveCount--;
                 }
             }
@@ -107,8 +109,8 @@ public final class InMemoryMessageStore implements MessageStore {
             for (Stored stored : messages) {
                 if (share.size() < limit
                         && stored.visibleAt <= clock.now()
-                        && stored.isIn(demand.group().id(), demand.channel())) {
-                    DeadLetters target = demand.deadLetters().get();
+                        && stored.isIn(request.group().id(), request.channel())) {
+                    DeadLetterTarget target = request.deadLetters().get();
                     if (target != null && stored.receiveCount >= target.maxReceiveCount()) {
                         stored.groupId = target.groupId();
                         deadLettered.add(target.groupId());
@@ -121,19 +123,18 @@ public final class InMemoryMessageStore implements MessageStore {
         }
 
         private Delivery receive(Stored stored) {
-            long claimedFrom = stored.visibleAt;
-            stored.visibleAt = clock.now() + demand.visibilityTimeoutMillis();
+            stored.visibleBefore = stored.visibleAt;
+            stored.visibleAt = clock.now() + request.visibilityTimeoutMillis();
             stored.receiveCount++;
             Message message = stored.message;
             Receipt receipt = new Receipt(
-                    demand.queue().id(),
+                    request.queue().id(),
                     stored.groupId,
                     bucket(message.channel()),
                     stored.visibleAt,
                     message.id(),
                     stored.receiveCount,
                     clock.now(),
-                    claimedFrom,
                     message.sentAt(),
                     null);
             return new Delivery(message, receipt, clock.now());
@@ -165,10 +166,7 @@ public final class InMemoryMessageStore implements MessageStore {
     }
 
     @Override
-    public void invalidate(int groupId) {}
-
-    @Override
-    public void claim(QueueKind kind, Claim claim) {
+    public void claim(Claim claim) {
         if (stopped) {
             refuse(claim);
         } else {
@@ -188,11 +186,11 @@ public final class InMemoryMessageStore implements MessageStore {
     /** Lets the first waiting claim take messages. The test decides when and how it ends. */
     public RunningClaim beginClaim() {
         Claim claim = waitingClaims.remove();
-        Demand demand = claim.demand();
-        if (demand == null) {
+        ClaimRequest request = claim.request();
+        if (request == null) {
             throw new AssertionError("no receiver waits for this claim any more");
         }
-        return new RunningClaim(claim, demand);
+        return new RunningClaim(claim, request);
     }
 
     /** Runs claims until none is waiting; returns how many have looked for messages. */
@@ -200,9 +198,9 @@ public final class InMemoryMessageStore implements MessageStore {
         int ran = 0;
         while (!waitingClaims.isEmpty()) {
             Claim claim = waitingClaims.remove();
-            Demand demand = claim.demand();
-            if (demand != null) {
-                new RunningClaim(claim, demand).succeed();
+            ClaimRequest request = claim.request();
+            if (request != null) {
+                new RunningClaim(claim, request).succeed();
                 if (++ran > MAX_CLAIMS) {
                     throw new AssertionError("one claim follows another without end");
                 }
@@ -212,15 +210,11 @@ public final class InMemoryMessageStore implements MessageStore {
     }
 
     @Override
-    public CompletableFuture<List<SentMessage>> send(List<Shipment> shipments, List<List<ConsumerGroup>> recipients) {
-        List<SentMessage> sent = new ArrayList<>();
-        for (Shipment shipment : shipments) {
-            for (NewMessage message : shipment.messages()) {
-                List<ConsumerGroup> groups = recipients.get(sent.size());
-                sent.add(store(message, groups));
-            }
-        }
-        return CompletableFuture.completedFuture(sent);
+    public CompletableFuture<List<SentMessage>> send(
+            List<Queue> queues, List<RoutedMessage> routed, Consumer<List<SentMessage>> committed) {
+        return CompletableFuture.completedFuture(routed.stream()
+                .map(each -> store(each.message(), each.recipients()))
+                .toList());
     }
 
     private SentMessage store(NewMessage sent, List<ConsumerGroup> groups) {
@@ -233,13 +227,14 @@ public final class InMemoryMessageStore implements MessageStore {
     }
 
     @Override
-    public CompletableFuture<List<Settled>> delete(Queue queue, List<Receipt> receipts, ReceiptRule rule) {
+    public CompletableFuture<List<Settled>> delete(
+            Queue queue, List<Receipt> receipts, ReceiptRule rule, Consumer<List<Settled>> committed) {
         return settle(receipts, receipt -> messages.remove(find(receipt)) ? Settled.DONE : Settled.GONE);
     }
 
     @Override
     public CompletableFuture<List<Settled>> changeVisibility(
-            Queue queue, List<VisibilityChange> changes, ReceiptRule rule) {
+            Queue queue, List<VisibilityChange> changes, ReceiptRule rule, Consumer<List<Settled>> committed) {
         return settle(changes, change -> {
             Stored stored = find(change.receipt());
             if (stored == null) {
@@ -255,12 +250,12 @@ public final class InMemoryMessageStore implements MessageStore {
     }
 
     @Override
-    public CompletableFuture<List<Long>> nextVisible(List<Place> places) {
-        return CompletableFuture.completedFuture(places.stream()
-                .map(place -> messages.stream()
-                        .filter(stored -> stored.isIn(place.groupId(), place.channel()))
+    public CompletableFuture<List<Long>> nextVisible(List<VisibilityWindow> windows) {
+        return CompletableFuture.completedFuture(windows.stream()
+                .map(window -> messages.stream()
+                        .filter(stored -> stored.isIn(window.groupId(), window.channel()))
                         .map(stored -> stored.visibleAt)
-                        .filter(visibleAt -> visibleAt > place.after() && visibleAt <= place.until())
+                        .filter(visibleAt -> visibleAt > window.after() && visibleAt <= window.until())
                         .min(Long::compare)
                         .orElse(Long.MAX_VALUE))
                 .toList());
@@ -313,7 +308,7 @@ public final class InMemoryMessageStore implements MessageStore {
     }
 
     @Override
-    public CompletableFuture<List<Long>> deadLetter(
+    public CompletableFuture<Integer> deadLetter(
             Queue queue, ConsumerGroup group, ConsumerGroup side, int maxReceiveCount) {
         throw new UnsupportedOperationException();
     }

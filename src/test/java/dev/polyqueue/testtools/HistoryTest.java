@@ -6,10 +6,10 @@ import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.MessageObserver.Moved;
-import dev.polyqueue.engine.message.Messages.SentMessage;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.Receive;
+import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
@@ -88,7 +88,7 @@ class HistoryTest {
         Queue fifo = new Queue(2, queue.key(), QueueKind.FIFO, queue.definition(), queue.consumerGroups(), 0, 0, 1);
         byte[] body = {42};
         Message message = new Message(8, body, Attributes.NONE, 1, 0, null, "customer-1", 5, null);
-        Receipt receipt = new Receipt(2, 1, 0, 1, 5, 1, 1, 1, 1, "customer-1");
+        Receipt receipt = new Receipt(2, 1, 0, 1, 5, 1, 1, 1, "customer-1");
         NewMessage original = NewMessage.standard(body, Attributes.NONE, 0);
         history.sent(queue, List.of(original), List.of(new SentMessage(7, 0, false, false, 1)));
 
@@ -149,7 +149,7 @@ class HistoryTest {
     }
 
     private void delete(long id) {
-        Receipt receipt = new Receipt(queue.id(), queue.primary().id(), 0, 1, id, 1, 1, 1, 1, null);
+        Receipt receipt = new Receipt(queue.id(), queue.primary().id(), 0, 1, id, 1, 1, 1, null);
         history.deleted(queue, List.of(receipt), List.of(Settled.DONE));
     }
 }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.aliyun.mns.model.SubscriptionMeta.NotifyContentFormat;
-import dev.polyqueue.engine.message.Housekeeping;
-import dev.polyqueue.engine.message.QueueDepths;
 import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.message.maintenance.MessageMaintenanceService;
+import dev.polyqueue.engine.message.search.QueueDepths;
 import dev.polyqueue.mns.conformance.Mns;
 import dev.polyqueue.mns.conformance.TestTopic;
 import dev.polyqueue.oci.conformance.Oci;
@@ -180,7 +180,7 @@ class SnapshotsTest {
         account.send(queue, "a");
         account.post("snapshots/base", "");
         advance("2m");
-        Housekeeping housekeeping = TestServer.shared().bean(Housekeeping.class);
+        MessageMaintenanceService housekeeping = TestServer.shared().bean(MessageMaintenanceService.class);
         housekeeping.removeExpired();
         housekeeping.removeSettledPayloads();
 
@@ -273,7 +273,7 @@ class SnapshotsTest {
         queue.putTo("red", "a");
         SoleAccounts.OF_OCI.post("snapshots/base", "");
         oci.remove(queue);
-        SoleAccounts.SERVER.bean(Housekeeping.class).removeSettledPayloads();
+        SoleAccounts.SERVER.bean(MessageMaintenanceService.class).removeSettledPayloads();
 
         SoleAccounts.OF_OCI.post("snapshots/base/restore", "");
 

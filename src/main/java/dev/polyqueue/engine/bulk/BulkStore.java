@@ -2,7 +2,7 @@ package dev.polyqueue.engine.bulk;
 
 import dev.polyqueue.engine.bulk.BulkTask.Status;
 import dev.polyqueue.engine.message.MessageObserver.Moved;
-import dev.polyqueue.engine.message.MessageSearch.Position;
+import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.redrive.MoveTaskStore.Destinations;
@@ -18,13 +18,12 @@ public interface BulkStore {
      * Changes messages that are still where they were, in one transaction.
      *
      * @param destinations finds the queues that dead letters return to
-     * @return what was done, or empty if other transactions have locked the messages for long
      * @throws dev.polyqueue.engine.EngineException.QueueChanged if one of the queues is outdated
      */
-    Optional<Step> apply(Selection selection, List<Position> messages, Destinations destinations, long now);
+    Step apply(Selection selection, List<MessagePosition> messages, Destinations destinations, long now);
 
     /**
-     * Does the same with the next messages of a task, and adds the result to the task in the same transaction. Empty also if another
+     * Does the same with the next messages of a task, and adds the result to the task in the same transaction. Empty if another
      * node is working on the task.
      */
     Optional<Step> next(BulkTask task, Selection selection, int limit, Destinations destinations, long now);
@@ -32,7 +31,7 @@ public interface BulkStore {
     void add(BulkTask task);
 
     /** Adds messages to a task; false if nobody wants them any more. */
-    boolean select(String taskId, List<Position> messages);
+    boolean select(String taskId, List<MessagePosition> messages);
 
     /** Changes the status of a task if it has one of the given ones. */
     boolean change(String taskId, Set<Status> from, Status to);
@@ -63,5 +62,5 @@ public interface BulkStore {
      * @param done the messages that were deleted, released or redriven
      * @param moved those of them that are in another queue now
      */
-    record Step(List<Position> done, List<Moved> moved, BulkResult result) {}
+    record Step(List<MessagePosition> done, List<Moved> moved, BulkResult result) {}
 }

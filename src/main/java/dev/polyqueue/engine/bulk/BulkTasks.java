@@ -5,12 +5,8 @@ import dev.polyqueue.engine.EngineException.StoreUnavailable;
 import dev.polyqueue.engine.bulk.BulkStore.Selection;
 import dev.polyqueue.engine.bulk.BulkStore.Step;
 import dev.polyqueue.engine.bulk.BulkTask.Status;
-import dev.polyqueue.engine.message.MessageObserver;
-import dev.polyqueue.engine.message.MessageSearch.Position;
-import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.Receivers;
-import dev.polyqueue.engine.message.Settled;
-import dev.polyqueue.engine.message.VisibilityChange;
+import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
@@ -18,7 +14,6 @@ import dev.polyqueue.engine.redrive.MoveRate;
 import dev.polyqueue.engine.redrive.Targets;
 import dev.polyqueue.engine.time.Clocks;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -41,37 +36,36 @@ public final class BulkTasks {
     private final QueueCache queues;
     private final Receivers receivers;
     private final Clocks clocks;
-    private final MessageObserver observer;
     private final MoveRate rate = new MoveRate(System::nanoTime);
 
-    public BulkTasks(BulkStore store, QueueCache queues, Receivers receivers, Clocks clocks, MessageObserver observer) {
+    public BulkTasks(BulkStore store, QueueCache queues, Receivers receivers, Clocks clocks) {
         this.store = store;
         this.queues = queues;
         this.receivers = receivers;
         this.clocks = clocks;
-        this.observer = observer;
     }
 
     /** Changes a few messages at once. */
-    public BulkResult apply(Queue queue, ConsumerGroup group, BulkAction action, List<Position> messages) {
+    public BulkResult apply(Queue queue, ConsumerGroup group, BulkAction action, List<MessagePosition> messages) {
         Selection selection = new Selection(queue, group, action);
         BulkResult result = BulkResult.NOTHING;
         int tries = 0;
         while (result.total() < messages.size()) {
-            List<Position> next = messages.subList((int) result.total(), messages.size());
+            List<MessagePosition> next = messages.subList((int) result.total(), messages.size());
             Targets targets = new Targets(queues, queue, null);
             long now = clocks.now(queue.account());
-            Optional<Step> step = run(targets, selection, now, () -> store.apply(selection, next, targets, now));
+            Optional<Step> step =
+                    run(targets, selection, now, () -> Optional.of(store.apply(selection, next, targets, now)));
             if (step.isPresent()) {
                 result = result.plus(step.get().result());
             } else if (++tries == MAX_TRIES) {
-                throw new StoreUnavailable(new IllegalStateException("others keep the messages locked"));
+                throw new StoreUnavailable(new IllegalStateException("other servers keep changing the queues"));
             }
         }
         return result;
     }
 
-    /** Runs a step, and tells everyone about it. */
+    /** Runs a step, and wakes the receivers. */
     private Optional<Step> run(Targets targets, Selection selection, long now, Supplier<Optional<Step>> change) {
         Queue queue = selection.queue();
         Optional<Step> step;
@@ -83,7 +77,6 @@ public final class BulkTasks {
             return Optional.empty();
         }
         step.filter(done -> !done.done().isEmpty()).ifPresent(done -> {
-            report(selection, done, now);
             receivers.wake(selection.group().id(), now);
             if (selection.group().deadLettersOf() != null) {
                 queue.group(selection.group().deadLettersOf()).ifPresent(group -> receivers.wake(group.id(), now));
@@ -91,35 +84,6 @@ public final class BulkTasks {
             targets.found().forEach(target -> receivers.wake(target.primary().id(), now));
         });
         return step;
-    }
-
-    private void report(Selection selection, Step step, long now) {
-        Queue queue = selection.queue();
-        List<Receipt> receipts = step.done().stream()
-                .map(message -> new Receipt(
-                        queue.id(),
-                        selection.group().id(),
-                        message.bucket(),
-                        message.visibleAt(),
-                        queue.isFifo() ? message.sequence() : message.id(),
-                        0,
-                        now,
-                        0,
-                        now,
-                        queue.isFifo() ? message.messageGroup() : null))
-                .toList();
-        List<Settled> results = Collections.nCopies(receipts.size(), Settled.DONE);
-        switch (selection.action()) {
-            case DELETE -> observer.deleted(queue, receipts, results);
-            case RELEASE ->
-                observer.visibilityChanged(
-                        queue,
-                        receipts.stream()
-                                .map(receipt -> new VisibilityChange(receipt, 0))
-                                .toList(),
-                        results);
-            case REDRIVE -> observer.moved(queue, step.moved());
-        }
     }
 
     /**
@@ -145,7 +109,7 @@ public final class BulkTasks {
     }
 
     /** Adds messages to a task; false if it was cancelled. */
-    public boolean select(BulkTask task, List<Position> messages) {
+    public boolean select(BulkTask task, List<MessagePosition> messages) {
         return store.select(task.id(), messages);
     }
 

@@ -1,7 +1,10 @@
 package dev.polyqueue.engine.message;
 
+import dev.polyqueue.engine.EngineException.Overloaded;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /**
  * Bounds the bytes of messages that the server holds at once: in requests, in batches that wait for the database, and in responses
@@ -34,7 +37,14 @@ public final class MemoryBudget {
         return Optional.of(new Reservation(bytes));
     }
 
-    /** Reserves what one batch of claims may read: up to a quarter of the budget, and nothing if it is used up. */
+    /** Runs a call that stores messages while their memory is reserved. Fails with {@link Overloaded} if there is not enough. */
+    public <T> CompletableFuture<T> whileReserved(long bytes, Supplier<CompletableFuture<T>> call) {
+        return tryReserve(bytes)
+                .map(reserved -> call.get().whenComplete((result, failure) -> reserved.close()))
+                .orElseGet(() -> CompletableFuture.failedFuture(new Overloaded()));
+    }
+
+    /** Reserves what one claim may read: up to a quarter of the budget, and nothing if it is used up. */
     public Reservation reserveForClaims() {
         while (true) {
             long before = used.get();

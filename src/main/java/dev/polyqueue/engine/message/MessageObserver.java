@@ -1,6 +1,5 @@
 package dev.polyqueue.engine.message;
 
-import dev.polyqueue.engine.message.Messages.SentMessage;
 import dev.polyqueue.engine.queue.Queue;
 import java.util.List;
 

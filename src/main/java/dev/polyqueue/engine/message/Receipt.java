@@ -1,6 +1,5 @@
 package dev.polyqueue.engine.message;
 
-import dev.polyqueue.engine.message.Messages.SentMessage;
 import dev.polyqueue.engine.queue.Queue;
 import org.jspecify.annotations.Nullable;
 
@@ -14,8 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param id message id; the sequence number on a FIFO queue
  * @param receiveCount receive count including this receive; 0 for a delayed message
  * @param receivedAt epoch milliseconds
- * @param claimedFrom visibility time before the receive, where the delivery still is if the database lost the claim; 0
- *     if there was no receive
  * @param sentAt epoch milliseconds
  * @param messageGroup set on FIFO queues, else null
  */
@@ -27,7 +24,6 @@ public record Receipt(
         long id,
         int receiveCount,
         long receivedAt,
-        long claimedFrom,
         long sentAt,
         @Nullable String messageGroup) {
 
@@ -42,23 +38,12 @@ public record Receipt(
                 sent.id(),
                 0,
                 sentAt,
-                0,
                 sentAt,
                 message.messageGroup());
     }
 
     /** The receipt after a change of visibility. */
     public Receipt hiddenUntil(long newVisibleAt) {
-        return new Receipt(
-                queueId,
-                groupId,
-                bucket,
-                newVisibleAt,
-                id,
-                receiveCount,
-                receivedAt,
-                claimedFrom,
-                sentAt,
-                messageGroup);
+        return new Receipt(queueId, groupId, bucket, newVisibleAt, id, receiveCount, receivedAt, sentAt, messageGroup);
     }
 }

@@ -17,7 +17,7 @@ public final class ReceiptHandles {
 
     private static final String ALGORITHM = "HmacSHA256";
     private static final int MAC_BYTES = 12;
-    private static final int FIXED_BYTES = 8 + 4 + 4 + 8 + 8 + 4 + 8 + 8 + 8;
+    private static final int FIXED_BYTES = 8 + 4 + 4 + 8 + 8 + 4 + 8 + 8;
     private static final int MAX_CHARS = 1024;
 
     private final ThreadLocal<Mac> macs;
@@ -44,7 +44,6 @@ public final class ReceiptHandles {
         out.putLong(receipt.id());
         out.putInt(receipt.receiveCount());
         out.putLong(receipt.receivedAt());
-        out.putLong(receipt.claimedFrom());
         out.putLong(receipt.sentAt());
         out.put(group);
         out.put(mac(out.array(), out.position()), 0, MAC_BYTES);
@@ -75,7 +74,6 @@ public final class ReceiptHandles {
                         in.getLong(),
                         in.getLong(),
                         in.getInt(),
-                        in.getLong(),
                         in.getLong(),
                         in.getLong(),
                         in.hasRemaining()

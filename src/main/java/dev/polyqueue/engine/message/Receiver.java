@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 final class Receiver {
 
     enum State {
-        /** No claim has run for it yet. */
+        /** No claim has read all visible messages for it yet. */
         NEW,
         /** A claim is running for it. */
         CLAIMING,
@@ -15,11 +15,15 @@ final class Receiver {
         WAITING
     }
 
+    /** Less than the time that SDKs allow beyond the longest long poll. */
+    private static final long MAX_OVERTIME_MILLIS = 8_000;
+
     private final Receive request;
     private final long deadline;
     private final long realDeadline;
     private final CompletableFuture<List<Delivery>> future = new CompletableFuture<>();
     private State state = State.NEW;
+    private boolean claimedFor;
 
     /**
      * @param now the time of the account, in epoch milliseconds
@@ -62,16 +66,22 @@ final class Receiver {
         return deadline <= now || realDeadline <= realNow;
     }
 
+    /** Whether claims have been busy for so long with dead letters and expired messages that the receive must end without messages. */
+    boolean isOverdue(long realNow) {
+        return realNow - realDeadline >= MAX_OVERTIME_MILLIS;
+    }
+
     State state() {
         return state;
     }
 
     void enter(State next) {
         state = next;
+        claimedFor |= next == State.CLAIMING;
     }
 
     /** Whether the caller is still waiting. The connection is not checked before the first claim. */
     boolean isCallerWaiting() {
-        return !future.isDone() && (state == State.NEW || request.caller().isConnected());
+        return !future.isDone() && (!claimedFor || request.caller().isConnected());
     }
 }

@@ -1,6 +1,5 @@
 package dev.polyqueue.engine.message;
 
-import dev.polyqueue.engine.message.MessageStore.Place;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
@@ -38,9 +37,9 @@ public final class Receivers implements QueueListener {
     private final Clocks clocks;
     private final MessageObserver observer;
     /** Receivers that accept any channel, by group id. */
-    private final Map<Integer, GroupReceivers> groups = new ConcurrentHashMap<>();
+    private final Map<Integer, ConsumerGroupReceivers> groups = new ConcurrentHashMap<>();
     /** Receivers that want one channel. */
-    private final Map<ChannelKey, GroupReceivers> byChannel = new ConcurrentHashMap<>();
+    private final Map<ChannelKey, ConsumerGroupReceivers> byChannel = new ConcurrentHashMap<>();
 
     private volatile long fullPollDue = System.nanoTime();
     private volatile boolean draining;
@@ -60,8 +59,8 @@ public final class Receivers implements QueueListener {
         this.observer = observer;
         clocks.onChange(changed -> all().filter(
                         receivers -> changed.test(receivers.queue().account()))
-                .forEach(GroupReceivers::wake));
-        wakeups.onAnnounced(groupId -> receiversOf(groupId).forEach(GroupReceivers::wake));
+                .forEach(ConsumerGroupReceivers::wake));
+        wakeups.onAnnounced(groupId -> receiversOf(groupId).forEach(ConsumerGroupReceivers::wake));
     }
 
     /** Serves a request. The future completes when there are messages, or with an empty list when the wait is over. */
@@ -75,7 +74,7 @@ public final class Receivers implements QueueListener {
 
     /** Reports that a delivery of the group is, or becomes, visible at the given time. */
     public void expect(int groupId, int bucket, long visibleAt) {
-        GroupReceivers group = groups.get(groupId);
+        ConsumerGroupReceivers group = groups.get(groupId);
         if (group != null) {
             group.expect(visibleAt);
         }
@@ -91,29 +90,23 @@ public final class Receivers implements QueueListener {
 
     /** Reports that deliveries of the group may have become visible at the given time or later. */
     public void wake(int groupId, long since) {
-        store.invalidate(groupId);
-        wakeForSettled(groupId, since);
+        receiversOf(groupId).forEach(receivers -> receivers.wake(since));
+        wakeups.announce(groupId);
     }
 
     /** Completes when the receivers of an account that wait now have got the messages that are visible now. */
     public CompletableFuture<?> serve(String account) {
         return CompletableFuture.allOf(
                 all().filter(receivers -> receivers.queue().account().equals(account))
-                        .map(GroupReceivers::serve)
+                        .map(ConsumerGroupReceivers::serve)
                         .toArray(CompletableFuture[]::new));
-    }
-
-    /** Reports that deliveries of the group may have become visible because others were settled. */
-    void wakeForSettled(int groupId, long since) {
-        receiversOf(groupId).forEach(receivers -> receivers.wake(since));
-        wakeups.announce(groupId);
     }
 
     /** Fails the waiting receivers of a deleted queue. */
     @Override
     public void deleted(Queue queue) {
         for (ConsumerGroup group : queue.groups()) {
-            store.invalidate(group.id());
+
             receiversOf(group.id()).forEach(gone -> {
                 forget(gone);
                 gone.close();
@@ -125,7 +118,7 @@ public final class Receivers implements QueueListener {
     @Override
     public void changed(Queue queue) {
         for (ConsumerGroup group : queue.groups()) {
-            store.invalidate(group.id());
+
             receiversOf(group.id()).forEach(receivers -> receivers.renew(queue));
         }
     }
@@ -139,7 +132,7 @@ public final class Receivers implements QueueListener {
         for (ConsumerGroup group : before.groups()) {
             Optional<ConsumerGroup> current = after.group(group.name());
             if (current.isEmpty() || current.get().id() != group.id()) {
-                store.invalidate(group.id());
+
                 receiversOf(group.id()).forEach(old -> {
                     forget(old);
                     if (current.isPresent()) {
@@ -177,7 +170,7 @@ public final class Receivers implements QueueListener {
      * only for deliveries that became visible recently, because older parts of the index may be full of dead entries.
      */
     public void poll() {
-        List<GroupReceivers> waiting = new ArrayList<>();
+        List<ConsumerGroupReceivers> waiting = new ArrayList<>();
         all().forEach(receivers -> {
             if (receivers.waiting() > 0 && receivers.group().isDeadLetterGroup()) {
                 receivers.wake(); // messages move to a dead-letter group only during a claim on it
@@ -190,10 +183,10 @@ public final class Receivers implements QueueListener {
         if (!waiting.isEmpty()) {
             long startedAt = System.nanoTime();
             boolean fullPoll = startedAt - fullPollDue >= 0;
-            List<Place> places = waiting.stream()
-                    .map(receivers -> receivers.place(fullPoll ? Long.MAX_VALUE : RECENT_MILLIS, RECENT_MILLIS))
+            List<VisibilityWindow> windows = waiting.stream()
+                    .map(receivers -> receivers.window(fullPoll ? Long.MAX_VALUE : RECENT_MILLIS, RECENT_MILLIS))
                     .toList();
-            store.nextVisible(places).thenAccept(next -> {
+            store.nextVisible(windows).thenAccept(next -> {
                 for (int i = 0; i < next.size(); i++) {
                     waiting.get(i).polled(next.get(i));
                 }
@@ -208,7 +201,7 @@ public final class Receivers implements QueueListener {
     /** Ends all waits, current and future, without messages; for a node that is about to stop. */
     public void drain() {
         draining = true;
-        all().forEach(GroupReceivers::drain);
+        all().forEach(ConsumerGroupReceivers::drain);
     }
 
     MessageObserver observer() {
@@ -222,7 +215,7 @@ public final class Receivers implements QueueListener {
 
     /** How many receivers wait now. */
     public int waiting() {
-        return all().mapToInt(GroupReceivers::waiting).sum();
+        return all().mapToInt(ConsumerGroupReceivers::waiting).sum();
     }
 
     /** The requests that wait for messages of a queue now. */
@@ -239,31 +232,31 @@ public final class Receivers implements QueueListener {
         }
     }
 
-    private GroupReceivers receiversFor(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
+    private ConsumerGroupReceivers receiversFor(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
         if (channel != null) {
             return byChannel.computeIfAbsent(
                     new ChannelKey(group.id(), channel), single -> create(queue, group, single.channel));
         }
-        GroupReceivers known = groups.get(group.id());
+        ConsumerGroupReceivers known = groups.get(group.id());
         return known != null ? known : groups.computeIfAbsent(group.id(), id -> create(queue, group, null));
     }
 
-    private GroupReceivers create(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
-        return new GroupReceivers(queue, group, channel, this, store, queues, alarms, clocks);
+    private ConsumerGroupReceivers create(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
+        return new ConsumerGroupReceivers(queue, group, channel, this, store, queues, alarms, clocks);
     }
 
-    private void forget(GroupReceivers receivers) {
+    private void forget(ConsumerGroupReceivers receivers) {
         groups.remove(receivers.groupId(), receivers);
         byChannel.values().remove(receivers);
     }
 
-    private Stream<GroupReceivers> all() {
+    private Stream<ConsumerGroupReceivers> all() {
         return Stream.concat(groups.values().stream(), byChannel.values().stream());
     }
 
-    private Stream<GroupReceivers> receiversOf(int groupId) {
-        GroupReceivers group = groups.get(groupId);
-        Stream<GroupReceivers> any = group == null ? Stream.empty() : Stream.of(group);
+    private Stream<ConsumerGroupReceivers> receiversOf(int groupId) {
+        ConsumerGroupReceivers group = groups.get(groupId);
+        Stream<ConsumerGroupReceivers> any = group == null ? Stream.empty() : Stream.of(group);
         return byChannel.isEmpty()
                 ? any
                 : Stream.concat(any, byChannel.values().stream().filter(receivers -> receivers.groupId() == groupId));

@@ -1,6 +1,6 @@
 /**
- * Messages and their use cases: send, receive, delete, change visibility, browse and count. Also the receivers that
- * wait for messages, and the interface of the message store, {@link dev.polyqueue.engine.message.MessageStore}.
+ * Messages: {@link dev.polyqueue.engine.message.MessageService} sends, receives and deletes them, and long polls wait for them here.
+ * The packages below run the transactions and hold the SQL.
  */
 @NullMarked
 package dev.polyqueue.engine.message;

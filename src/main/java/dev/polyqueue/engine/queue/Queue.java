@@ -78,6 +78,11 @@ public record Queue(
         return kind == QueueKind.FIFO;
     }
 
+    /** Messages that were sent at the returned time or earlier have expired. Both times are epoch milliseconds. */
+    public long expiredUntil(long now) {
+        return now - settings().retention().toMillis();
+    }
+
     /**
      * The part of a queue that its owner may change.
      *

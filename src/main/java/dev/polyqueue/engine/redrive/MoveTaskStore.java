@@ -29,8 +29,7 @@ public interface MoveTaskStore {
      * Moves the next visible messages of a task's queue, as new messages, and adds their number to the task, all in one
      * transaction. Messages without a destination stay in the queue, and the next steps skip them.
      *
-     * @return what was done, or empty if another node is working on the task or other transactions have locked its
-     *     messages
+     * @return what was done, or empty if another node is working on the task
      * @throws dev.polyqueue.engine.EngineException.QueueChanged if one of the queues is outdated
      */
     Optional<Step> move(MoveTask task, Queue source, Destinations destinations, int limit, long now);

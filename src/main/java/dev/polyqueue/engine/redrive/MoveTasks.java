@@ -1,7 +1,6 @@
 package dev.polyqueue.engine.redrive;
 
 import dev.polyqueue.engine.EngineException.QueueChanged;
-import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
@@ -23,16 +22,13 @@ public final class MoveTasks {
     private final QueueCache queues;
     private final Receivers receivers;
     private final Clocks clocks;
-    private final MessageObserver observer;
     private final MoveRate rate;
 
-    public MoveTasks(
-            MoveTaskStore store, QueueCache queues, Receivers receivers, Clocks clocks, MessageObserver observer) {
+    public MoveTasks(MoveTaskStore store, QueueCache queues, Receivers receivers, Clocks clocks) {
         this.store = store;
         this.queues = queues;
         this.receivers = receivers;
         this.clocks = clocks;
-        this.observer = observer;
         this.rate = new MoveRate(System::nanoTime);
     }
 
@@ -129,7 +125,6 @@ public final class MoveTasks {
             return 0;
         }
         Step step = done.get();
-        observer.moved(source, step.moved());
         if (!step.moved().isEmpty()) {
             targets.found().forEach(queue -> receivers.wake(queue.primary().id(), now));
         }

@@ -5,10 +5,6 @@ import dev.polyqueue.engine.time.Alarms;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.InFlightPushes.InFlightPush;
 import dev.polyqueue.engine.topic.PushAttempts.Result;
-import dev.polyqueue.engine.topic.PushStore.Backlog;
-import dev.polyqueue.engine.topic.PushStore.Demand;
-import dev.polyqueue.engine.topic.PushStore.Lease;
-import dev.polyqueue.engine.topic.PushStore.Leased;
 import dev.polyqueue.engine.topic.Subscription.Endpoint;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,7 +33,7 @@ public final class Dispatcher implements AutoCloseable {
     private static final int MAX_PER_QUEUE = 100;
     private static final long CLOSE_TIMEOUT_SECONDS = 3;
 
-    private final PushStore store;
+    private final PushService store;
     private final TopicCache topics;
     private final InFlightPushes inFlight;
     private final PushAttempts deliveries;
@@ -49,7 +45,7 @@ public final class Dispatcher implements AutoCloseable {
     private volatile boolean closed;
 
     public Dispatcher(
-            PushStore store,
+            PushService store,
             TopicCache topics,
             PushAttempts deliveries,
             PushLimits limits,
@@ -156,7 +152,7 @@ public final class Dispatcher implements AutoCloseable {
         } finally {
             wanted.forEach(this::releaseUnused);
         }
-        wakeWhenPushEnds = full || wanted.stream().anyMatch(demand -> demand.left == 0);
+        wakeWhenPushEnds = full || wanted.stream().anyMatch(request -> request.left == 0);
         if (full && started > 0) {
             wake(); // some pushes may have ended, which makes room for others
         }
@@ -170,7 +166,7 @@ public final class Dispatcher implements AutoCloseable {
         }
     }
 
-    /** Adds the demand of a subscription if it has due pushes; false if there is no room for it. */
+    /** Adds the request of a subscription if it has due pushes; false if there is no room for it. */
     private boolean addDemand(Backlog backlog, List<PushDemand> wanted) {
         Optional<Topic> topic = topics.find(backlog.topicId(), backlog.subscriptionId());
         if (topic.isEmpty()) {
@@ -189,8 +185,9 @@ public final class Dispatcher implements AutoCloseable {
         Endpoint endpoint = subscription.endpoint();
         int room = endpoint.queue() != null ? MAX_PER_QUEUE : inFlight.reserve(endpoint.address(), Integer.MAX_VALUE);
         if (room > 0) {
-            Demand demand = new Demand(backlog.topicId(), subscription.id(), room, now, now + LEASE_MILLIS);
-            wanted.add(new PushDemand(topic.get(), subscription, demand));
+            LeaseRequest request =
+                    new LeaseRequest(backlog.topicId(), subscription.id(), room, now, now + LEASE_MILLIS);
+            wanted.add(new PushDemand(topic.get(), subscription, request));
         }
         return room > 0;
     }
@@ -202,29 +199,31 @@ public final class Dispatcher implements AutoCloseable {
         }
         Map<Long, PushDemand> bySubscription =
                 wanted.stream().collect(Collectors.toMap(each -> each.subscription.id(), each -> each));
-        List<Demand> demands = wanted.stream().map(each -> each.demand).toList();
-        for (Leased leased : store.lease(demands).join()) {
-            PushDemand demand = bySubscription.get(leased.lease().subscriptionId());
-            if (demand != null) {
-                start(leased, demand);
+        List<LeaseRequest> requests = wanted.stream().map(each -> each.request).toList();
+        for (Leased leased : store.lease(requests).join()) {
+            PushDemand request = bySubscription.get(leased.lease().subscriptionId());
+            if (request != null) {
+                start(leased, request);
             }
         }
-        return wanted.stream().mapToInt(each -> each.demand.limit() - each.left).sum();
+        return wanted.stream()
+                .mapToInt(each -> each.request.limit() - each.left)
+                .sum();
     }
 
-    private void start(Leased leased, PushDemand demand) {
-        Push push = new Push(demand.topic, demand.subscription, leased.publication(), leased.failures());
+    private void start(Leased leased, PushDemand request) {
+        Push push = new Push(request.topic, request.subscription, leased.publication(), leased.failures());
         InFlightPush attempt = deliveries.prepare(push, leased.lease());
         if (inFlight.begin(attempt)) {
-            demand.left--;
+            request.left--;
             start(attempt);
         }
     }
 
-    private void releaseUnused(PushDemand demand) {
-        Endpoint endpoint = demand.subscription.endpoint();
+    private void releaseUnused(PushDemand request) {
+        Endpoint endpoint = request.subscription.endpoint();
         if (endpoint.queue() == null) {
-            inFlight.release(endpoint.address(), demand.left);
+            inFlight.release(endpoint.address(), request.left);
         }
     }
 
@@ -233,14 +232,14 @@ public final class Dispatcher implements AutoCloseable {
 
         private final Topic topic;
         private final Subscription subscription;
-        private final Demand demand;
+        private final LeaseRequest request;
         private int left;
 
-        PushDemand(Topic topic, Subscription subscription, Demand demand) {
+        PushDemand(Topic topic, Subscription subscription, LeaseRequest request) {
             this.topic = topic;
             this.subscription = subscription;
-            this.demand = demand;
-            this.left = demand.limit();
+            this.request = request;
+            this.left = request.limit();
         }
     }
 

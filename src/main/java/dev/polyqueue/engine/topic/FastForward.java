@@ -3,10 +3,6 @@ package dev.polyqueue.engine.topic;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.InFlightPushes.InFlightPush;
 import dev.polyqueue.engine.topic.PushAttempts.Result;
-import dev.polyqueue.engine.topic.PushStore.Backlog;
-import dev.polyqueue.engine.topic.PushStore.Demand;
-import dev.polyqueue.engine.topic.PushStore.Lease;
-import dev.polyqueue.engine.topic.PushStore.Leased;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,7 +23,7 @@ final class FastForward {
 
     private static final long NO_ROOM_MILLIS = 5;
 
-    private final PushStore store;
+    private final PushService store;
     private final TopicCache topics;
     private final InFlightPushes inFlight;
     private final PushAttempts attempts;
@@ -40,7 +36,7 @@ final class FastForward {
     private final List<CompletableFuture<?>> settled = new ArrayList<>();
 
     FastForward(
-            PushStore store,
+            PushService store,
             TopicCache topics,
             InFlightPushes inFlight,
             PushAttempts attempts,
@@ -67,16 +63,16 @@ final class FastForward {
     }
 
     private CompletableFuture<List<Leased>> lease(List<Backlog> backlogs) {
-        List<Demand> demands = backlogs.stream()
+        List<LeaseRequest> requests = backlogs.stream()
                 .filter(backlog -> backlog.firstDueAt() <= until && isOfAccount(backlog))
-                .map(backlog -> new Demand(
+                .map(backlog -> new LeaseRequest(
                         backlog.topicId(),
                         backlog.subscriptionId(),
                         MAX_PUSHES,
                         until,
                         until + Dispatcher.LEASE_MILLIS))
                 .toList();
-        return demands.isEmpty() ? CompletableFuture.completedFuture(List.of()) : store.lease(demands);
+        return requests.isEmpty() ? CompletableFuture.completedFuture(List.of()) : store.lease(requests);
     }
 
     private boolean isOfAccount(Backlog backlog) {

@@ -1,7 +1,6 @@
 package dev.polyqueue.engine.topic;
 
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.topic.PushStore.Lease;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

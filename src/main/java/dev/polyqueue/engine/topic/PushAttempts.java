@@ -1,13 +1,12 @@
 package dev.polyqueue.engine.topic;
 
-import dev.polyqueue.engine.message.Messages;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.Queues;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.InFlightPushes.InFlightPush;
-import dev.polyqueue.engine.topic.PushStore.Lease;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,9 +22,9 @@ public final class PushAttempts {
 
     private static final Logger log = LoggerFactory.getLogger(PushAttempts.class);
 
-    private final PushStore store;
+    private final PushService store;
     private final Queues queues;
-    private final Messages messages;
+    private final MessageService messages;
     private final Map<Dialect, PushSender> pushSenders;
     private final PushObserver observer;
     private final Clocks clocks;
@@ -33,9 +32,9 @@ public final class PushAttempts {
 
     /** @param pushSenders one for each dialect that has topics */
     public PushAttempts(
-            PushStore store,
+            PushService store,
             Queues queues,
-            Messages messages,
+            MessageService messages,
             List<PushSender> pushSenders,
             PushObserver observer,
             Clocks clocks) {
@@ -81,7 +80,7 @@ public final class PushAttempts {
         Queue queue = attempt.queue();
         return queue == null
                 ? CompletableFuture.completedFuture(false)
-                : Messages.onCurrentQueue(() -> send(push, queue.key()));
+                : MessageService.onCurrentQueue(() -> send(push, queue.key()));
     }
 
     /**

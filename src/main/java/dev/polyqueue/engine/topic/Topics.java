@@ -18,11 +18,11 @@ import java.util.function.UnaryOperator;
 public final class Topics {
 
     private final TopicStore store;
-    private final PushStore pushes;
+    private final PushService pushes;
     private final TopicCache known;
     private final Clocks clocks;
 
-    public Topics(TopicStore store, PushStore pushes, TopicCache known, Clocks clocks) {
+    public Topics(TopicStore store, PushService pushes, TopicCache known, Clocks clocks) {
         this.store = store;
         this.pushes = pushes;
         this.known = known;
@@ -92,7 +92,7 @@ public final class Topics {
     }
 
     /** What the subscriptions of a topic still have to get. Those that have got everything are missing. */
-    public CompletableFuture<List<PushStore.Waiting>> waiting(Topic topic) {
+    public CompletableFuture<List<WaitingPushes>> waiting(Topic topic) {
         return topic.subscriptions().isEmpty()
                 ? CompletableFuture.completedFuture(List.of())
                 : pushes.waiting(

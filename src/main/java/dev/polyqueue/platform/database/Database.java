@@ -1,10 +1,11 @@
 package dev.polyqueue.platform.database;
 
+import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
+import java.time.Duration;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,6 +16,11 @@ import org.postgresql.Driver;
 /** The JDBC URL of a database and the credentials for it. */
 record Database(
         String jdbcUrl, @Nullable String user, @Nullable String password) {
+
+    static final String APPLICATION_NAME = "polyqueue";
+
+    /** Long enough for a database that is very busy. */
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(30);
 
     private static final String JDBC = "jdbc:postgresql:";
     private static final String VALID_FORMS =
@@ -65,12 +71,14 @@ record Database(
         return new Database(jdbcUrl, user, password);
     }
 
-    /** Opens a connection outside the connection pools, for the statements at startup and for trial messages. */
+    /** Opens a connection outside the connection pool, for the statements at startup. */
     Connection connect() throws SQLException {
-        Properties properties = new Properties();
-        properties.setProperty("ApplicationName", "polyqueue");
-        properties.setProperty("connectTimeout", "5");
-        properties.setProperty("loginTimeout", "30"); // also for a database that is very busy
+        return connect(APPLICATION_NAME, STARTUP_TIMEOUT);
+    }
+
+    /** @param timeout how long to wait for the login and for each answer */
+    Connection connect(String applicationName, Duration timeout) throws SQLException {
+        Properties properties = driverProperties(applicationName, timeout, timeout);
         if (user != null) {
             properties.setProperty("user", user);
         }
@@ -84,21 +92,15 @@ record Database(
         return connection;
     }
 
-    /**
-     * Inserts a message of 64 KB on a new connection and rolls back, to find out whether messages can be stored. The message
-     * belongs to no queue.
-     */
-    void tryToStore() throws SQLException {
-        try (Connection connection = connect();
-                Statement statement = connection.createStatement()) {
-            connection.setAutoCommit(false);
-            statement.setQueryTimeout(5);
-            statement.execute("""
-                    INSERT INTO delivery (group_id, id, visible_at, sent_at, body)
-                    VALUES (0, pg_backend_pid(), 0, 0, decode(repeat('00', 65536), 'hex'))
-                    """);
-            connection.rollback();
-        }
+    /** Settings of the driver with which none of its waits is endless. Parameters of the URL override them. */
+    static Properties driverProperties(String applicationName, Duration loginTimeout, Duration socketTimeout) {
+        Properties properties = new Properties();
+        properties.setProperty("ApplicationName", applicationName);
+        properties.setProperty("connectTimeout", "5");
+        properties.setProperty("loginTimeout", Long.toString(loginTimeout.toSeconds()));
+        properties.setProperty("socketTimeout", Long.toString(socketTimeout.toSeconds()));
+        properties.setProperty("socketFactory", LingeringSocketFactory.class.getName());
+        return properties;
     }
 
     /** The URL without passwords, safe to log. */

@@ -1,62 +1,136 @@
 package dev.polyqueue.platform.database;
 
 import com.zaxxer.hikari.HikariConfig;
-import com.zaxxer.hikari.HikariDataSource;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.util.Objects;
+import com.zaxxer.hikari.metrics.micrometer.MicrometerMetricsTrackerFactory;
+import dev.polyqueue.engine.database.Batch;
+import dev.polyqueue.engine.database.DatabaseTimeouts;
+import dev.polyqueue.engine.database.Outage;
+import dev.polyqueue.engine.database.TransactionExecutor;
+import dev.polyqueue.engine.database.TransactionRetry;
+import dev.polyqueue.engine.message.batch.MessageWriter;
+import dev.polyqueue.platform.settings.PolyqueueSettings;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.List;
 import javax.sql.DataSource;
-import org.springframework.boot.health.contributor.Health;
+import org.springframework.aop.Advisor;
+import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Primary;
+import org.springframework.context.annotation.Role;
+import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.interceptor.TransactionAttributeSource;
+import org.springframework.transaction.support.TransactionTemplate;
 
-/** The connection pool for management data and health checks. Message operations use connections of their own. */
+/** The connection pool and the transactions on it. */
 @Configuration(proxyBeanMethods = false)
-@Import(DatabaseFigures.class)
+@EnableTransactionManagement(proxyTargetClass = true)
+@Import({DatabaseStatistics.class, DatabaseMaintenance.class})
 public class DatabaseConfiguration {
 
+    private static final int POOL_SIZE = 20;
+    private static final Duration MAX_CONNECTION_WAIT = Duration.ofSeconds(5);
+    private static final Duration VALIDATION_TIMEOUT = Duration.ofSeconds(1);
+
     @Bean
-    DatabaseStatus databaseStatus(JdbcConnectionDetails database) {
-        return new DatabaseStatus(
-                () -> new Database(database.getJdbcUrl(), database.getUsername(), database.getPassword()).tryToStore(),
-                System::nanoTime);
+    DatabaseTimeouts databaseTimeouts(PolyqueueSettings settings) {
+        return settings.database().timeouts();
     }
 
     @Bean
-    HikariDataSource dataSource(JdbcConnectionDetails database, DatabaseStatus status) {
+    DatabaseStatus databaseStatus(ObjectProvider<DatabaseMaintenance> maintenance) {
+        return new DatabaseStatus(() -> maintenance.getObject().tryToStore(), System::nanoTime);
+    }
+
+    @Bean
+    ReportingPool connectionPool(JdbcConnectionDetails database, DatabaseTimeouts timeouts, DatabaseStatus status) {
         HikariConfig pool = new HikariConfig();
-        pool.setPoolName("management");
+        pool.setPoolName("polyqueue");
         pool.setJdbcUrl(database.getJdbcUrl());
         pool.setUsername(database.getUsername());
         pool.setPassword(database.getPassword());
-        pool.setMaximumPoolSize(8);
+        pool.setMaximumPoolSize(POOL_SIZE);
         pool.setMinimumIdle(1);
-        pool.setConnectionTimeout(3_000);
-        pool.setValidationTimeout(2_000);
-        pool.addDataSourceProperty("ApplicationName", "polyqueue");
+        pool.setConnectionTimeout(MAX_CONNECTION_WAIT.toMillis());
+        pool.setValidationTimeout(VALIDATION_TIMEOUT.toMillis());
+        // The socket timeout only ends logins that nobody waits for any more. SupervisedDataSource ends calls sooner.
+        Duration longestCall = timeouts.request().plusSeconds(2L * DatabaseTimeouts.WHOLE_QUEUE_SECONDS);
+        pool.setDataSourceProperties(
+                Database.driverProperties(Database.APPLICATION_NAME, MAX_CONNECTION_WAIT, longestCall));
+        pool.addDataSourceProperty("prepareThreshold", "1");
         return new ReportingPool(pool, status);
     }
 
-    /** Part of the server's readiness: whether the database responds and messages can be stored, and if not, why. */
     @Bean
-    HealthIndicator dbHealthIndicator(DataSource dataSource, DatabaseStatus status) {
-        return () -> {
-            if (status.outage() == null && responds(dataSource)) {
-                return Health.up().build();
-            }
-            Outage outage = Objects.requireNonNullElse(status.outage(), Outage.UNREACHABLE);
-            return Health.down().withDetail("reason", outage.explanation()).build();
-        };
+    MeterBinder connectionPoolMetrics(ReportingPool pool) {
+        return registry -> pool.setMetricsTrackerFactory(new MicrometerMetricsTrackerFactory(registry));
     }
 
-    private static boolean responds(DataSource dataSource) {
-        try (Connection connection = dataSource.getConnection()) {
-            return connection.isValid(0);
-        } catch (SQLException e) {
-            return false; // the pool has reported why
-        }
+    @Bean
+    @Primary
+    SupervisedDataSource dataSource(ReportingPool pool, DatabaseTimeouts timeouts, DatabaseStatus status) {
+        return new SupervisedDataSource(pool, timeouts, silence -> {
+            pool.renew();
+            status.failed(Outage.UNREACHABLE, silence);
+        });
+    }
+
+    @Bean
+    JdbcClient jdbcClient(DataSource dataSource) {
+        return JdbcClient.create(dataSource);
+    }
+
+    @Bean
+    @Primary
+    DataSourceTransactionManager jdbcTransactionManager(DataSource dataSource) {
+        return new DataSourceTransactionManager(dataSource);
+    }
+
+    /** Puts {@link TransactionRetry} around every transactional method, except those that a batch executor calls. */
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static Advisor transactionRetry(TransactionAttributeSource transactional, Environment environment) {
+        TransactionRetry retry = new TransactionRetry(
+                PolyqueueSettings.of(environment).database().timeouts());
+        StaticMethodMatcherPointcutAdvisor advisor = new StaticMethodMatcherPointcutAdvisor(retry) {
+            @Override
+            public boolean matches(Method method, Class<?> type) {
+                return transactional.isCandidateClass(type)
+                        && transactional.hasTransactionAttribute(method, type)
+                        && !List.of(method.getParameterTypes()).contains(Batch.class);
+            }
+        };
+        advisor.setOrder(Ordered.HIGHEST_PRECEDENCE);
+        return advisor;
+    }
+
+    /** For queries that take a few milliseconds, however large the queue is. */
+    @Bean
+    TransactionExecutor shortTransactions(DataSourceTransactionManager manager, DatabaseTimeouts timeouts) {
+        return new TransactionExecutor("query", 3, new TransactionTemplate(manager), timeouts);
+    }
+
+    /** For what reads or changes a whole queue, and must not delay the short queries. */
+    @Bean
+    TransactionExecutor longTransactions(DataSourceTransactionManager manager, DatabaseTimeouts timeouts) {
+        TransactionTemplate transactions = new TransactionTemplate(manager);
+        transactions.setTimeout(DatabaseTimeouts.WHOLE_QUEUE_SECONDS);
+        return new TransactionExecutor("scan", 3, transactions, timeouts);
+    }
+
+    @Bean
+    HealthIndicator dbHealthIndicator(MessageWriter writer, DatabaseStatus status, DatabaseTimeouts timeouts) {
+        return new DatabaseHealth(writer::probe, status, timeouts.request().dividedBy(5));
     }
 }

@@ -3,7 +3,6 @@ package dev.polyqueue.platform.database;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.Environment;
@@ -15,14 +14,14 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
  */
 public final class DatabaseInitializer implements ApplicationContextInitializer<GenericApplicationContext> {
 
-    static final String NEWEST_MIGRATION = "4";
+    static final String NEWEST_MIGRATION = "5";
     private static final Schema SCHEMA = new Schema("db/migration", NEWEST_MIGRATION);
 
     @Override
     public void initialize(GenericApplicationContext context) {
         PolyqueueSettings settings = PolyqueueSettings.of(context.getEnvironment());
         DatabaseStart start = new DatabaseStart(source(settings, context.getEnvironment()), SCHEMA).start();
-        context.registerBean(JdbcConnectionDetails.class, () -> start);
+        context.registerBean(DatabaseStart.class, () -> start);
         context.registerBean(JpaStart.class, () -> new JpaStart(() -> JpaConfiguration.start(lazyDataSource(context))));
     }
 

@@ -1,5 +1,8 @@
 package dev.polyqueue.platform.database;
 
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -8,14 +11,15 @@ import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 /**
  * Opens the database and updates its schema in a background thread. The getters block until both are done.
  *
- * <p>Spring destroys this bean after the connection pools that depend on it, so the bundled PostgreSQL stops last.
+ * <p>Spring destroys this bean after the connection pool that depends on it, so the bundled PostgreSQL stops last.
  */
-final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable {
+public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable {
 
     private final DatabaseSource source;
     private final Schema schema;
     private final CompletableFuture<Database> ready = new CompletableFuture<>();
     private final Thread thread = new Thread(this::run, "database-start");
+    private volatile boolean sharesSessions;
 
     DatabaseStart(DatabaseSource source, Schema schema) {
         this.source = source;
@@ -53,11 +57,27 @@ final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable {
     private void run() {
         try {
             Database database = source.open();
+            sharesSessions = ConnectionPooler.sharesSessions(database);
             schema.bringUpToDate(database);
             ready.complete(database);
         } catch (Throwable e) { // callers that wait must see any failure
             ready.completeExceptionally(e);
         }
+    }
+
+    /** Whether a connection pooler gives each transaction any session, so that nothing may outlast a transaction. */
+    public boolean sharesSessions() {
+        database();
+        return sharesSessions;
+    }
+
+    /**
+     * Opens a connection outside the connection pool.
+     *
+     * @param timeout how long to wait for the login and for each answer
+     */
+    public Connection connect(String applicationName, Duration timeout) throws SQLException {
+        return database().connect(applicationName, timeout);
     }
 
     private Database database() {

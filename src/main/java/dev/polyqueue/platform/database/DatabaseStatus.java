@@ -1,10 +1,8 @@
 package dev.polyqueue.platform.database;
 
-import java.sql.SQLException;
+import dev.polyqueue.engine.database.Outage;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks outages of the database. Connection pools report that an outage has begun. A trial message shows that it is
+ * Tracks outages of the database. The connection pool reports that an outage has begun. A trial message shows that it is
  * over, because there may be no requests that could: load balancers send none to a server that is not ready.
  */
 public final class DatabaseStatus {
@@ -20,31 +18,22 @@ public final class DatabaseStatus {
     private static final Logger log = LoggerFactory.getLogger(DatabaseStatus.class);
     private static final long BETWEEN_WARNINGS = TimeUnit.MINUTES.toNanos(1);
 
-    /** Succeeds if messages can be stored. */
-    @FunctionalInterface
-    interface Trial {
-        void run() throws SQLException;
-    }
-
-    private final Trial trial;
+    private final Runnable trial;
     private final LongSupplier nanoTime;
     private final Map<Outage, Long> warnings = new EnumMap<>(Outage.class);
-    private final List<Runnable> newPrimaryActions = new CopyOnWriteArrayList<>();
     private volatile @Nullable Outage outage;
     private volatile boolean started;
     private boolean warned;
     private long outageStart;
     private long lastFailure;
 
-    /** @param nanoTime like {@link System#nanoTime} */
-    DatabaseStatus(Trial trial, LongSupplier nanoTime) {
+    /**
+     * @param trial throws unless messages can be stored
+     * @param nanoTime like {@link System#nanoTime}
+     */
+    DatabaseStatus(Runnable trial, LongSupplier nanoTime) {
         this.trial = trial;
         this.nanoTime = nanoTime;
-    }
-
-    /** Runs the action after a failover, when old connections may still lead to a standby. */
-    void onNewPrimary(Runnable action) {
-        newPrimaryActions.add(action);
     }
 
     /** The current outage, or null if there is none. */
@@ -94,19 +83,16 @@ public final class DatabaseStatus {
         try {
             trial.run();
             succeeded(trialStart);
-        } catch (SQLException e) {
+        } catch (RuntimeException e) {
             Outage kind = Outage.of(e);
             if (kind == null) {
-                throw new IllegalStateException(e);
+                throw e;
             }
             failed(kind, e);
         }
     }
 
     private synchronized void succeeded(long trialStart) {
-        if (outage == Outage.READ_ONLY) {
-            newPrimaryActions.forEach(Runnable::run);
-        }
         if (lastFailure - trialStart <= 0) { // otherwise requests still fail
             outage = null;
             if (warned) {

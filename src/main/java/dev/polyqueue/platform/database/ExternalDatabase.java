@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.database;
 
+import dev.polyqueue.engine.database.Outage;
 import java.net.UnknownHostException;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -3,18 +3,18 @@ package dev.polyqueue.platform.database;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.SQLExceptionOverride;
+import dev.polyqueue.engine.database.Outage;
 import java.sql.Connection;
 import java.sql.SQLException;
 
 /** A connection pool that reports outages of the database to {@link DatabaseStatus}. */
-public final class ReportingPool extends HikariDataSource {
+final class ReportingPool extends HikariDataSource {
 
     private final DatabaseStatus status;
 
-    public ReportingPool(HikariConfig config, DatabaseStatus status) {
+    ReportingPool(HikariConfig config, DatabaseStatus status) {
         super(withFailureListener(config, status));
         this.status = status;
-        status.onNewPrimary(() -> getHikariPoolMXBean().softEvictConnections());
     }
 
     @Override
@@ -30,6 +30,11 @@ public final class ReportingPool extends HikariDataSource {
         }
     }
 
+    /** Replaces all connections, because what one of them has met probably applies to the others too. */
+    void renew() {
+        getHikariPoolMXBean().softEvictConnections();
+    }
+
     /** Hikari passes all failures of statements and commits to this listener. */
     private static HikariConfig withFailureListener(HikariConfig config, DatabaseStatus status) {
         config.setExceptionOverride(new SQLExceptionOverride() {
@@ -40,7 +45,8 @@ public final class ReportingPool extends HikariDataSource {
                 if (outage != null && outage != Outage.UNREACHABLE) {
                     status.failed(outage, failure);
                 }
-                return Override.CONTINUE_EVICT;
+                // After a failover, this connection may lead to a standby for ever.
+                return outage == Outage.READ_ONLY ? Override.MUST_EVICT : Override.CONTINUE_EVICT;
             }
         });
         return config;

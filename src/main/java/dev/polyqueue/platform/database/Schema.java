@@ -1,9 +1,11 @@
 package dev.polyqueue.platform.database;
 
+import dev.polyqueue.engine.database.Outage;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -15,11 +17,13 @@ import org.flywaydb.core.api.exception.FlywayValidateException;
 import org.flywaydb.core.internal.exception.FlywayMigrateException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.datasource.AbstractDataSource;
 
 /** Brings a database's schema up to date with the versioned scripts on the class path. */
 final class Schema {
 
     private static final Logger log = LoggerFactory.getLogger(Schema.class);
+    private static final Duration MIGRATION_TIMEOUT = Duration.ofMinutes(10);
     private static final String MISSING_TABLE = "42P01";
     private static final String INSUFFICIENT_PRIVILEGE = "42501";
 
@@ -43,7 +47,17 @@ final class Schema {
         }
         try {
             Flyway.configure(Schema.class.getClassLoader())
-                    .dataSource(database.jdbcUrl(), database.user(), database.password())
+                    .dataSource(new AbstractDataSource() {
+                        @Override
+                        public Connection getConnection() throws SQLException {
+                            return database.connect(Database.APPLICATION_NAME + " migration", MIGRATION_TIMEOUT);
+                        }
+
+                        @Override
+                        public Connection getConnection(String user, String password) throws SQLException {
+                            return getConnection();
+                        }
+                    })
                     .locations("classpath:" + location)
                     .loggers("slf4j")
                     .load()

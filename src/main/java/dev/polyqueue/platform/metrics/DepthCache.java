@@ -1,8 +1,8 @@
 package dev.polyqueue.platform.metrics;
 
-import dev.polyqueue.engine.message.QueueDepths;
-import dev.polyqueue.engine.message.QueueDepths.Depth;
-import dev.polyqueue.engine.message.QueueDepths.Move;
+import dev.polyqueue.engine.message.search.QueueDepths;
+import dev.polyqueue.engine.message.search.QueueDepths.Depth;
+import dev.polyqueue.engine.message.search.QueueDepths.Move;
 import dev.polyqueue.engine.time.Clock;
 import java.time.Duration;
 import java.util.List;

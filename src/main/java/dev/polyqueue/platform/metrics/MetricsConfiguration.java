@@ -4,7 +4,7 @@ import dev.polyqueue.engine.EngineException.StoreUnavailable;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.engine.topic.Topics;
-import dev.polyqueue.platform.database.DatabaseFigures;
+import dev.polyqueue.platform.database.DatabaseStatistics;
 import dev.polyqueue.platform.database.DatabaseStatus;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.TimeGauge;
@@ -82,7 +82,7 @@ public class MetricsConfiguration {
     }
 
     @Bean
-    MeterBinder databaseMeters(DatabaseStatus status, DatabaseFigures database, Clock clock) {
+    MeterBinder databaseMeters(DatabaseStatus status, DatabaseStatistics database, Clock clock) {
         return registry -> {
             Gauge.builder("polyqueue.database.available", status, it -> it.isAvailable() ? 1 : 0)
                     .description("1 while the database stores messages, otherwise 0")
@@ -96,7 +96,7 @@ public class MetricsConfiguration {
         };
     }
 
-    private static double oldestTransactionAge(DatabaseFigures database, long now) {
+    private static double oldestTransactionAge(DatabaseStatistics database, long now) {
         try {
             return database.oldestTransaction().map(oldest -> oldest.age(now)).orElse(0L);
         } catch (StoreUnavailable unknown) {

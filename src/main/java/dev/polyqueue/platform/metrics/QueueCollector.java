@@ -1,7 +1,7 @@
 package dev.polyqueue.platform.metrics;
 
-import dev.polyqueue.engine.message.QueueDepths.Depth;
-import dev.polyqueue.engine.message.QueueDepths.Move;
+import dev.polyqueue.engine.message.search.QueueDepths.Depth;
+import dev.polyqueue.engine.message.search.QueueDepths.Move;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.QueueKey;
 import io.prometheus.metrics.model.registry.MultiCollector;

@@ -1,6 +1,6 @@
 package dev.polyqueue.platform.metrics;
 
-import dev.polyqueue.engine.message.QueueDepths.Depth;
+import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.metrics.MessageEventCounts.Event;
 import java.util.Comparator;

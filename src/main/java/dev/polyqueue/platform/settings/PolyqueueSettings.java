@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.settings;
 
+import dev.polyqueue.engine.database.DatabaseTimeouts;
 import dev.polyqueue.engine.message.MemoryBudget;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -101,6 +102,10 @@ public record PolyqueueSettings(
                 refuseWithoutUrl("user", user);
                 refuseWithoutUrl("password", password);
             }
+        }
+
+        public DatabaseTimeouts timeouts() {
+            return new DatabaseTimeouts(timeout, idleTransactionTimeout, lockTimeout);
         }
 
         /** Whether a database is to be used instead of the bundled one. */

@@ -1,8 +1,8 @@
 package dev.polyqueue.platform.web;
 
 import dev.polyqueue.engine.message.AttributeFilter;
-import dev.polyqueue.engine.message.Messages.Shipment;
 import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.SendRequest;
 import dev.polyqueue.engine.queue.Account;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Dialect;
@@ -106,8 +106,8 @@ public abstract class ApiDescription {
     public abstract NewMessage newMessage(Queue queue, OutgoingMessage message);
 
     /** What to store where when valid messages are sent to a queue. The first shipment is what the sender is told about. */
-    public List<Shipment> shipments(Queue queue, List<OutgoingMessage> messages) {
-        return List.of(new Shipment(
+    public List<SendRequest> shipments(Queue queue, List<OutgoingMessage> messages) {
+        return List.of(new SendRequest(
                 queue,
                 messages.stream().map(message -> newMessage(queue, message)).toList()));
     }

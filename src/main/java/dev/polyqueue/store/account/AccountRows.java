@@ -1,51 +1,53 @@
 package dev.polyqueue.store.account;
 
+import static dev.polyqueue.engine.database.SqlArrays.ints;
+import static dev.polyqueue.engine.database.SqlArrays.longs;
+import static dev.polyqueue.engine.database.SqlArrays.texts;
+
 import dev.polyqueue.engine.account.AccountContents;
 import dev.polyqueue.engine.account.Snapshot;
+import dev.polyqueue.engine.database.DatabaseTimeouts;
 import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.store.message.MessageLanes;
-import dev.polyqueue.store.message.Sql;
-import java.sql.Connection;
+import dev.polyqueue.store.cluster.ChangeCounter;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
+import org.springframework.transaction.annotation.Transactional;
 
 /**
  * The store of everything that accounts own. A snapshot consists of the definitions of queues and topics in {@code snapshot}, and of
  * copies of the messages in consumer groups of their own.
  */
-final class AccountRows implements AccountContents {
+@Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
+class AccountRows implements AccountContents {
 
-    private static final Sql MOVE_TASKS = Sql.of("DELETE FROM move_task WHERE account = :account");
+    private static final String MOVE_TASKS = "DELETE FROM move_task WHERE account = :account";
 
     /** Locks queues in the same order as everywhere else to avoid deadlocks. */
-    private static final Sql LOCK_QUEUES =
-            Sql.of("SELECT id FROM queue WHERE account = :account ORDER BY id FOR UPDATE");
+    private static final String LOCK_QUEUES = "SELECT id FROM queue WHERE account = :account ORDER BY id FOR UPDATE";
 
-    /** Housekeeping then removes the messages in small steps. */
-    private static final Sql EMPTY = Sql.of("""
+    /** Maintenance then removes the messages in small steps. */
+    private static final String EMPTY = """
             INSERT INTO discarded_group (group_id, queue_id, since)
             SELECT consumer_group.group_id, consumer_group.queue_id, :since
             FROM queue JOIN consumer_group ON consumer_group.queue_id = queue.id WHERE queue.account = :account;
             DELETE FROM consumer_group WHERE queue_id IN (SELECT id FROM queue WHERE account = :account);
             DELETE FROM topic WHERE account = :account
-            """);
+            """;
 
-    private static final Sql DELETE_REST = Sql.of("""
+    private static final String DELETE_REST = """
             DELETE FROM queue WHERE account = :account;
             DELETE FROM work_request WHERE account = :account;
             DELETE FROM account_attributes WHERE account = :account
-            """);
-
-    /** Lets all nodes notice a change. Locks a row that every change of a queue needs, so it must come last. */
-    private static final Sql COUNT_CHANGE = Sql.of("UPDATE cluster SET change_number = change_number + 1");
+            """;
 
     /** The copy of each consumer group gets a new ID. */
-    private static final Sql KEEP = Sql.of("""
+    private static final String KEEP = """
             INSERT INTO snapshot (account, name, taken_at, used_at, queues, topics, messages)
             SELECT :account, :name, :now, :usedAt,
               (SELECT coalesce(jsonb_agg(to_jsonb(queue) || jsonb_build_object('groups', (
@@ -57,40 +59,40 @@ final class AccountRows implements AccountContents {
                  SELECT coalesce(jsonb_agg(to_jsonb(subscription)), '[]')
                  FROM subscription WHERE topic_id = topic.id))), '[]')
                FROM topic WHERE account = :account), 0
-            """);
+            """;
 
-    private static final Sql COPIES = Sql.of("""
+    private static final String COPIES = """
             SELECT copy.queue_id, copy.source, copy.group_id FROM snapshot
             CROSS JOIN LATERAL jsonb_array_elements(snapshot.queues) AS kept(queue)
             CROSS JOIN LATERAL jsonb_to_recordset(kept.queue -> 'groups')
                        AS copy(queue_id int8, source int4, group_id int4)
             WHERE snapshot.account = :account AND snapshot.name = :name
-            """);
+            """;
 
-    private static final Sql SET_MESSAGES = Sql.of("""
+    private static final String SET_MESSAGES = """
             UPDATE snapshot SET messages = :messages WHERE account = :account AND name = :name
             RETURNING name, jsonb_array_length(queues), messages
-            """);
+            """;
 
     /** Locks a snapshot against its removal. */
-    private static final Sql LOCK = Sql.of("""
+    private static final String LOCK = """
             SELECT name, jsonb_array_length(queues), messages, taken_at FROM snapshot
             WHERE account = :account AND name = :name FOR UPDATE
-            """);
+            """;
 
-    private static final Sql LIST = Sql.of("""
+    private static final String LIST = """
             SELECT name, jsonb_array_length(queues), messages FROM snapshot WHERE account = :account ORDER BY name
-            """);
+            """;
 
-    private static final Sql DELETE_OTHER_QUEUES = Sql.of("""
+    private static final String DELETE_OTHER_QUEUES = """
             DELETE FROM queue WHERE account = :account AND (dialect, region, name) NOT IN (
               SELECT kept.dialect, kept.region, kept.name FROM snapshot
               CROSS JOIN LATERAL jsonb_populate_recordset(NULL::queue, snapshot.queues) AS kept
               WHERE snapshot.account = :account AND snapshot.name = :name)
-            """);
+            """;
 
     /** A queue that exists keeps its ID, so that receivers on other nodes recognize it. */
-    private static final Sql RESTORE_QUEUES = Sql.of("""
+    private static final String RESTORE_QUEUES = """
             INSERT INTO queue (id, dialect, account, region, name, kind, delay_ms, visibility_timeout_ms, retention_ms,
               receive_wait_ms, maximum_message_size, dead_letter_queue, max_receive_count, deduplication_scope,
               bucketing, attributes, tags, created_at, modified_at, version)
@@ -108,9 +110,9 @@ final class AccountRows implements AccountContents {
               deduplication_scope = EXCLUDED.deduplication_scope, bucketing = EXCLUDED.bucketing,
               attributes = EXCLUDED.attributes, tags = EXCLUDED.tags, created_at = EXCLUDED.created_at,
               modified_at = EXCLUDED.modified_at, version = queue.version + 1
-            """);
+            """;
 
-    private static final Sql RESTORE_GROUPS = Sql.of("""
+    private static final String RESTORE_GROUPS = """
             WITH kept AS MATERIALIZED (
               SELECT consumer.*, queue.id AS current_queue_id, nextval('group_number') AS new_id FROM snapshot
               CROSS JOIN LATERAL jsonb_array_elements(snapshot.queues) AS definition(queue)
@@ -126,18 +128,18 @@ final class AccountRows implements AccountContents {
                 attributes, tags, created_at, modified_at
               FROM kept)
             SELECT current_queue_id, group_id, new_id FROM kept
-            """);
+            """;
 
-    private static final Sql RESTORE_TOPICS = Sql.of("""
+    private static final String RESTORE_TOPICS = """
             INSERT INTO topic (id, dialect, account, region, name, maximum_message_size, retention_ms, attributes,
               created_at, modified_at, version)
             SELECT nextval('topic_number'), kept.dialect, kept.account, kept.region, kept.name, kept.maximum_message_size,
               kept.retention_ms, kept.attributes, kept.created_at, kept.modified_at, 0
             FROM snapshot CROSS JOIN LATERAL jsonb_populate_recordset(NULL::topic, snapshot.topics) AS kept
             WHERE snapshot.account = :account AND snapshot.name = :name
-            """);
+            """;
 
-    private static final Sql RESTORE_SUBSCRIPTIONS = Sql.of("""
+    private static final String RESTORE_SUBSCRIPTIONS = """
             INSERT INTO subscription (topic_id, id, name, endpoint, queue, format, retry, tag, created_at, modified_at,
               version)
             SELECT topic.id, nextval('subscription_number'), kept.name, kept.endpoint, kept.queue, kept.format, kept.retry,
@@ -149,13 +151,12 @@ final class AccountRows implements AccountContents {
               AND topic.region = kept_topic.region AND topic.name = kept_topic.name
             CROSS JOIN LATERAL jsonb_populate_recordset(NULL::subscription, definition.topic -> 'subscriptions') AS kept
             WHERE snapshot.account = :account AND snapshot.name = :name
-            """);
+            """;
 
-    private static final Sql USED =
-            Sql.of("UPDATE snapshot SET used_at = :usedAt WHERE account = ANY (:account::text[])");
+    private static final String USED = "UPDATE snapshot SET used_at = :usedAt WHERE account = ANY (:account::text[])";
 
-    /** Housekeeping then removes the copies of the messages in small steps. */
-    private static final Sql REMOVE = Sql.of("""
+    /** Maintenance then removes the copies of the messages in small steps. */
+    private static final String REMOVE = """
             WITH removed AS (
               DELETE FROM snapshot
               WHERE account = coalesce(:account, account) AND name = coalesce(:name, name) AND used_at <= :usedUntil
@@ -166,10 +167,10 @@ final class AccountRows implements AccountContents {
               CROSS JOIN LATERAL jsonb_array_elements(removed.queues) AS kept(queue)
               CROSS JOIN LATERAL jsonb_to_recordset(kept.queue -> 'groups') AS copy(group_id int4))
             SELECT count(*) FROM removed
-            """);
+            """;
 
     /**
-     * Added to the times at which the deduplication IDs of a snapshot expire, because housekeeping removes all that have expired,
+     * Added to the times at which the deduplication IDs of a snapshot expire, because maintenance removes all that have expired,
      * whatever their group.
      */
     private static final long NEVER = 9_000_000_000_000_000_000L;
@@ -177,7 +178,7 @@ final class AccountRows implements AccountContents {
     // One statement, so that it sees everything at the same moment. The copies contain their bodies, even if the
     // originals share
     // them with other groups.
-    private static final Sql COPY = Sql.of("""
+    private static final String COPY = """
             WITH copy AS MATERIALIZED (
               SELECT * FROM unnest(:queueId::int8[], :source::int4[], :target::int4[]) AS copy(queue_id, source, target)),
             standard AS (
@@ -209,13 +210,13 @@ final class AccountRows implements AccountContents {
               SELECT used.expires_at + :expiryShift, used.id, used.sequence, copy.target, used.scope, used.deduplication
               FROM copy JOIN fifo_deduplication AS used ON used.group_id = copy.source)
             SELECT (SELECT count(*) FROM standard) + (SELECT count(*) FROM fifo)
-            """);
+            """;
 
     /** Identifies a snapshot. */
     private record Key(String account, String name) {
 
-        private Sql.Execution on(Connection connection, Sql statement) throws SQLException {
-            return statement.on(connection).set("account", account).set("name", name);
+        private StatementSpec on(JdbcClient jdbc, String statement) {
+            return jdbc.sql(statement).param("account", account).param("name", name);
         }
     }
 
@@ -234,108 +235,105 @@ final class AccountRows implements AccountContents {
         }
     }
 
-    private final AccountTransactions transactions;
-    private final MessageLanes messages;
+    private final JdbcClient jdbc;
     private final Clocks clocks;
 
-    AccountRows(AccountTransactions transactions, MessageLanes messages, Clocks clocks) {
-        this.transactions = transactions;
-        this.messages = messages;
+    AccountRows(JdbcClient jdbc, Clocks clocks) {
+        this.jdbc = jdbc;
         this.clocks = clocks;
     }
 
     @Override
     public void delete(String account) {
-        transactions.run(connection -> {
-            long since = clocks.service().now();
-            empty(connection, account, since);
-            DELETE_REST.on(connection).set("account", account).update();
-            int snapshots = remove(connection, account, null, Long.MAX_VALUE, since);
-            COUNT_CHANGE.on(connection).update();
-            return snapshots;
-        });
+        long since = clocks.service().now();
+        empty(account, since);
+        jdbc.sql(DELETE_REST).param("account", account).update();
+        remove(account, null, Long.MAX_VALUE, since);
+        jdbc.sql(ChangeCounter.RAISE).update();
     }
 
     /** Deletes all messages, consumer groups, topics and move tasks. The queues remain, locked until the end of the transaction. */
-    private static void empty(Connection connection, String account, long since) throws SQLException {
-        MOVE_TASKS.on(connection).set("account", account).update(); // first, like each step of a task
-        LOCK_QUEUES.on(connection).set("account", account).list(row -> true);
-        EMPTY.on(connection).set("account", account).set("since", since).update();
+    private void empty(String account, long since) {
+        jdbc.sql(MOVE_TASKS).param("account", account).update(); // first, like each step of a task
+        jdbc.sql(LOCK_QUEUES).param("account", account).query((row, n) -> true).list();
+        jdbc.sql(EMPTY).param("account", account).param("since", since).update();
     }
 
     @Override
     public Snapshot keep(String account, String name, long now) {
-        messages.written(Set.of(account)).join();
-        return transactions.run(connection -> {
-            Key key = new Key(account, name);
-            long realNow = clocks.service().now();
-            remove(connection, account, name, Long.MAX_VALUE, realNow);
-            key.on(connection, KEEP).set("now", now).set("usedAt", realNow).update();
-            List<Copy> copies = key.on(connection, COPIES).list(Copy::of);
-            return key.on(connection, SET_MESSAGES)
-                    .set("messages", copy(connection, copies, 0, NEVER))
-                    .list(AccountRows::snapshot)
-                    .get(0);
-        });
+
+        Key key = new Key(account, name);
+        long realNow = clocks.service().now();
+        remove(account, name, Long.MAX_VALUE, realNow);
+        key.on(jdbc, KEEP).param("now", now).param("usedAt", realNow).update();
+        List<Copy> copies = key.on(jdbc, COPIES).query((row, n) -> Copy.of(row)).list();
+        return key.on(jdbc, SET_MESSAGES)
+                .param("messages", copy(copies, 0, NEVER))
+                .query((row, n) -> AccountRows.snapshot(row))
+                .list()
+                .get(0);
     }
 
     @Override
     public Optional<Snapshot> restore(String account, String name, long now) {
-        return transactions.run(connection -> {
-            Key key = new Key(account, name);
-            Optional<Taken> taken = key.on(connection, LOCK).first(row -> new Taken(snapshot(row), row.getLong(4)));
-            if (taken.isPresent()) {
-                empty(connection, account, clocks.service().now());
-                key.on(connection, DELETE_OTHER_QUEUES).update();
-                key.on(connection, RESTORE_QUEUES).update();
-                key.on(connection, RESTORE_TOPICS).update();
-                key.on(connection, RESTORE_SUBSCRIPTIONS).update();
-                List<Copy> copies = key.on(connection, RESTORE_GROUPS).list(Copy::of);
-                long shift = now - taken.get().at();
-                copy(connection, copies, shift, shift - NEVER);
-                COUNT_CHANGE.on(connection).update();
-            }
-            return taken.map(Taken::snapshot);
-        });
+        Key key = new Key(account, name);
+        Optional<Taken> taken = key.on(jdbc, LOCK)
+                .query((row, n) -> new Taken(snapshot(row), row.getLong(4)))
+                .optional();
+        if (taken.isPresent()) {
+            empty(account, clocks.service().now());
+            key.on(jdbc, DELETE_OTHER_QUEUES).update();
+            key.on(jdbc, RESTORE_QUEUES).update();
+            key.on(jdbc, RESTORE_TOPICS).update();
+            key.on(jdbc, RESTORE_SUBSCRIPTIONS).update();
+            List<Copy> copies =
+                    key.on(jdbc, RESTORE_GROUPS).query((row, n) -> Copy.of(row)).list();
+            long shift = now - taken.get().at();
+            copy(copies, shift, shift - NEVER);
+            jdbc.sql(ChangeCounter.RAISE).update();
+        }
+        return taken.map(Taken::snapshot);
     }
 
     /** Copies messages to other groups, which are empty; returns how many. */
-    private static long copy(Connection connection, List<Copy> copies, long shift, long expiryShift)
-            throws SQLException {
-        return COPY.on(connection)
-                .longs("queueId", copies, Copy::queueId)
-                .ints("source", copies, Copy::source)
-                .ints("target", copies, Copy::target)
-                .set("shift", shift)
-                .set("expiryShift", expiryShift)
-                .list(row -> row.getLong(1))
+    private long copy(List<Copy> copies, long shift, long expiryShift) {
+        return jdbc.sql(COPY)
+                .param("queueId", longs(copies, Copy::queueId))
+                .param("source", ints(copies, Copy::source))
+                .param("target", ints(copies, Copy::target))
+                .param("shift", shift)
+                .param("expiryShift", expiryShift)
+                .query((row, n) -> row.getLong(1))
+                .list()
                 .get(0);
     }
 
     @Override
     public List<Snapshot> snapshots(String account) {
-        return transactions.run(
-                connection -> LIST.on(connection).set("account", account).list(AccountRows::snapshot));
+        return jdbc.sql(LIST)
+                .param("account", account)
+                .query((row, n) -> AccountRows.snapshot(row))
+                .list();
     }
 
     @Override
     public void used(Collection<String> accounts) {
-        transactions.run(connection -> USED.on(connection)
-                .texts("account", List.copyOf(accounts), account -> account)
-                .set("usedAt", clocks.service().now())
-                .update());
+        jdbc.sql(USED)
+                .param("account", texts(List.copyOf(accounts), account -> account))
+                .param("usedAt", clocks.service().now())
+                .update();
     }
 
     @Override
     public boolean remove(String account, String name) {
         long since = clocks.service().now();
-        return transactions.run(connection -> remove(connection, account, name, Long.MAX_VALUE, since)) > 0;
+        return remove(account, name, Long.MAX_VALUE, since) > 0;
     }
 
     @Override
     public int removeUnused() {
         long now = clocks.service().now();
-        return transactions.run(connection -> remove(connection, null, null, now - Snapshot.KEPT.toMillis(), now));
+        return remove(null, null, now - Snapshot.KEPT.toMillis(), now);
     }
 
     /**
@@ -346,15 +344,14 @@ final class AccountRows implements AccountContents {
      * @param usedUntil only those of accounts that were not used after this time
      * @param since the time of the service, in epoch milliseconds
      */
-    private static int remove(
-            Connection connection, @Nullable String account, @Nullable String name, long usedUntil, long since)
-            throws SQLException {
-        return REMOVE.on(connection)
-                .set("account", account)
-                .set("name", name)
-                .set("usedUntil", usedUntil)
-                .set("since", since)
-                .list(row -> row.getInt(1))
+    private int remove(@Nullable String account, @Nullable String name, long usedUntil, long since) {
+        return jdbc.sql(REMOVE)
+                .param("account", account)
+                .param("name", name)
+                .param("usedUntil", usedUntil)
+                .param("since", since)
+                .query((row, n) -> row.getInt(1))
+                .list()
                 .get(0);
     }
 

@@ -1,24 +1,29 @@
 package dev.polyqueue.store.account;
 
+import static dev.polyqueue.engine.database.SqlArrays.ints;
+import static dev.polyqueue.engine.database.SqlArrays.texts;
+
 import dev.polyqueue.engine.account.DueMessages;
 import dev.polyqueue.engine.account.DueMessages.Due;
+import dev.polyqueue.engine.database.CommitOrder;
+import dev.polyqueue.engine.database.DatabaseTimeouts;
 import dev.polyqueue.engine.message.MessageObserver;
-import dev.polyqueue.store.message.FifoGroupStatements;
-import dev.polyqueue.store.message.FifoGroupStatements.Group;
-import dev.polyqueue.store.message.MessageLanes;
-import dev.polyqueue.store.message.Sql;
+import dev.polyqueue.engine.message.fifo.MessageGroupKey;
+import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Set;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Finds and removes the messages of an account by their age. Unlike those of {@link dev.polyqueue.engine.message.Housekeeping},
+ * Finds and removes the messages of an account by their age. Unlike those of {@link dev.polyqueue.engine.message.maintenance.MessageMaintenanceService},
  * these statements miss none, so they read all messages of the account.
  */
-final class DueMessageRows implements DueMessages {
+@Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
+class DueMessageRows implements DueMessages {
 
-    private static final Sql COUNT = Sql.of("""
+    private static final String COUNT = """
             SELECT count(*) FILTER (WHERE message.visible_at > :now AND message.visible_at <= :until
                                       AND message.sent_at > :until - queue.retention_ms),
                    count(*) FILTER (WHERE message.sent_at <= :until - queue.retention_ms)
@@ -31,9 +36,9 @@ final class DueMessageRows implements DueMessages {
               SELECT visible_at, sent_at FROM fifo_delivery
               WHERE queue.kind = 'FIFO' AND group_id = consumer_group.group_id) AS message
             WHERE queue.account = :account
-            """);
+            """;
 
-    private static final Sql REMOVE_EXPIRED = Sql.of("""
+    private static final String REMOVE_EXPIRED = """
             WITH gone AS (
               DELETE FROM delivery WHERE ctid = ANY (ARRAY(
                 SELECT delivery.ctid FROM queue
@@ -46,10 +51,10 @@ final class DueMessageRows implements DueMessages {
             SELECT consumer_group.queue_id, array_agg(gone.id)
             FROM gone JOIN consumer_group ON consumer_group.group_id = gone.group_id
             GROUP BY consumer_group.queue_id
-            """);
+            """;
 
     /** Locks message groups in the same order as everywhere else to avoid deadlocks. */
-    private static final Sql LOCK_EXPIRED_GROUPS = Sql.of("""
+    private static final String LOCK_EXPIRED_GROUPS = """
             SELECT fifo_group.group_id, fifo_group.message_group FROM queue
             JOIN consumer_group ON consumer_group.queue_id = queue.id
             JOIN fifo_group ON fifo_group.group_id = consumer_group.group_id
@@ -59,9 +64,9 @@ final class DueMessageRows implements DueMessages {
                 AND fifo_delivery.message_group = fifo_group.message_group
                 AND fifo_delivery.sent_at <= :now - queue.retention_ms)
             ORDER BY fifo_group.group_id, fifo_group.message_group FOR UPDATE OF fifo_group
-            """);
+            """;
 
-    private static final Sql REMOVE_EXPIRED_FIFO = Sql.of("""
+    private static final String REMOVE_EXPIRED_FIFO = """
             WITH gone AS (
               DELETE FROM fifo_delivery
               USING unnest(:groupId::int4[], :messageGroup::text[]) AS locked(group_id, message_group),
@@ -71,15 +76,18 @@ final class DueMessageRows implements DueMessages {
                 AND fifo_delivery.sent_at <= :now - queue.retention_ms
               RETURNING queue.id AS queue_id, fifo_delivery.id)
             SELECT queue_id, array_agg(id) FROM gone GROUP BY queue_id
-            """);
+            """;
 
-    private final AccountTransactions transactions;
-    private final MessageLanes messages;
+    private final JdbcClient jdbc;
+    private final MessageGroupRepository messageGroups;
+    private final CommitOrder commitOrder;
     private final MessageObserver observer;
 
-    DueMessageRows(AccountTransactions transactions, MessageLanes messages, MessageObserver observer) {
-        this.transactions = transactions;
-        this.messages = messages;
+    DueMessageRows(
+            JdbcClient jdbc, MessageGroupRepository messageGroups, CommitOrder commitOrder, MessageObserver observer) {
+        this.jdbc = jdbc;
+        this.messageGroups = messageGroups;
+        this.commitOrder = commitOrder;
         this.observer = observer;
     }
 
@@ -93,39 +101,38 @@ final class DueMessageRows implements DueMessages {
 
     @Override
     public Due count(String account, long now, long until) {
-        messages.written(Set.of(account)).join();
-        return transactions.run(connection -> COUNT.on(connection)
-                .set("account", account)
-                .set("now", now)
-                .set("until", until)
-                .list(row -> new Due(row.getLong(1), row.getLong(2)))
-                .get(0));
+
+        return jdbc.sql(COUNT)
+                .param("account", account)
+                .param("now", now)
+                .param("until", until)
+                .query((row, n) -> new Due(row.getLong(1), row.getLong(2)))
+                .list()
+                .get(0);
     }
 
     @Override
     public void removeExpired(String account, long now) {
-        List<Expired> expired = transactions.run(connection -> {
-            List<Expired> removed = REMOVE_EXPIRED
-                    .on(connection)
-                    .set("account", account)
-                    .set("now", now)
-                    .list(Expired::of);
-            List<Group> groups = LOCK_EXPIRED_GROUPS
-                    .on(connection)
-                    .set("account", account)
-                    .set("now", now)
-                    .list(row -> new Group(row.getInt(1), row.getString(2)));
-            if (!groups.isEmpty()) {
-                removed.addAll(REMOVE_EXPIRED_FIFO
-                        .on(connection)
-                        .ints("groupId", groups, Group::groupId)
-                        .texts("messageGroup", groups, Group::messageGroup)
-                        .set("now", now)
-                        .list(Expired::of));
-                FifoGroupStatements.update(connection, groups, false, now);
-            }
-            return removed;
-        });
-        expired.forEach(queue -> observer.expired(queue.queueId(), queue.ids()));
+        List<Expired> removed = jdbc.sql(REMOVE_EXPIRED)
+                .param("account", account)
+                .param("now", now)
+                .query((row, n) -> Expired.of(row))
+                .list();
+        List<MessageGroupKey> groups = jdbc.sql(LOCK_EXPIRED_GROUPS)
+                .param("account", account)
+                .param("now", now)
+                .query((row, n) -> new MessageGroupKey(row.getInt(1), row.getString(2)))
+                .list();
+        if (!groups.isEmpty()) {
+            removed.addAll(jdbc.sql(REMOVE_EXPIRED_FIFO)
+                    .param("groupId", ints(groups, MessageGroupKey::groupId))
+                    .param("messageGroup", texts(groups, MessageGroupKey::name))
+                    .param("now", now)
+                    .query((row, n) -> Expired.of(row))
+                    .list());
+            messageGroups.updateHeads(groups, now);
+        }
+
+        commitOrder.afterCommit(() -> removed.forEach(queue -> observer.expired(queue.queueId(), queue.ids())));
     }
 }

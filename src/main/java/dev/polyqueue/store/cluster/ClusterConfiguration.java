@@ -1,50 +1,62 @@
 package dev.polyqueue.store.cluster;
 
+import dev.polyqueue.engine.database.TransactionExecutor;
+import dev.polyqueue.engine.message.ReceiptHandles;
 import dev.polyqueue.engine.queue.Wakeups;
+import dev.polyqueue.engine.time.SteadyClock;
 import dev.polyqueue.engine.time.SteadyClock.ReferenceTime;
-import dev.polyqueue.platform.web.BeforeWebServer;
+import dev.polyqueue.engine.time.UniqueIds;
+import dev.polyqueue.platform.database.DatabaseStart;
+import dev.polyqueue.platform.database.DatabaseStatistics;
+import dev.polyqueue.platform.settings.PolyqueueSettings;
 import javax.sql.DataSource;
-import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
-/** Wires what nodes need when they share a database. A node with the embedded database is alone and needs none of it. */
+/** Wires what nodes need when they share a database. */
 @Configuration(proxyBeanMethods = false)
+@Import(ChangeCounter.class)
 public class ClusterConfiguration {
 
+    /** Behind a pooler in transaction mode, LISTEN would stay in a session that others get. Nodes then rely on polling. */
     @Bean
-    Wakeups wakeups(Environment environment, JdbcConnectionDetails details, ClusterRow cluster, ClusterLock lock) {
-        return isShared(environment)
-                ? new NotifiedWakeups(
-                        details.getJdbcUrl(),
-                        details.getUsername(),
-                        details.getPassword(),
-                        cluster.node(),
-                        lock,
-                        hasNotifications(environment))
-                : Wakeups.NONE;
+    Wakeups wakeups(
+            Environment environment,
+            PolyqueueSettings settings,
+            DatabaseStart database,
+            JdbcClient jdbc,
+            DataSourceTransactionManager transactions,
+            ClusterRow cluster) {
+        if (!isShared(environment) || !settings.cluster().notifications() || database.sharesSessions()) {
+            return Wakeups.NONE;
+        }
+        return new NotifiedWakeups(
+                () -> database.connect(
+                        DatabaseStatistics.LISTENER, settings.database().timeout()),
+                jdbc,
+                new TransactionTemplate(transactions),
+                cluster.node());
     }
 
     @Bean
-    ClusterLock clusterLock(Environment environment) {
-        return isShared(environment)
-                ? new ClusterLock(hasNotifications(environment))
-                : ClusterLock.ofOnlyServer(hasNotifications(environment));
+    ClusterRow cluster(JdbcClient jdbc, TransactionExecutor shortTransactions) {
+        return shortTransactions.submit(() -> ClusterRow.join(jdbc)).join();
     }
 
-    /**
-     * Notifications can be switched off for databases and connection poolers that do not pass them on. Nodes then rely on polling,
-     * and none counts as the only one, since such a pooler does not keep locks for a connection either.
-     */
-    private static boolean hasNotifications(Environment environment) {
-        return environment.getProperty("polyqueue.cluster.notifications", Boolean.class, true);
-    }
-
-    /** Other servers must know about this one before it serves any request. */
+    /** Uses the cluster's secret, so that all nodes accept each other's receipt handles. */
     @Bean
-    BeforeWebServer joinCluster(ClusterLock lock) {
-        return new BeforeWebServer(1, lock::awaitJoined);
+    ReceiptHandles receiptHandles(ClusterRow cluster) {
+        return new ReceiptHandles(cluster.receiptSecret());
+    }
+
+    @Bean
+    UniqueIds uniqueIds(ClusterRow cluster, SteadyClock clock) {
+        return new UniqueIds(cluster.node(), clock);
     }
 
     @Bean

@@ -1,7 +1,6 @@
 package dev.polyqueue.store.cluster;
 
 import java.security.SecureRandom;
-import javax.sql.DataSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
@@ -15,7 +14,7 @@ public record ClusterRow(int node, byte[] receiptSecret) {
     private static final int SECRET_BYTES = 32;
 
     private static final String CREATE = """
-            INSERT INTO cluster (id, change_number, next_node, receipt_secret) VALUES (1, 0, 0, ?)
+            INSERT INTO cluster (id, next_node, receipt_secret) VALUES (1, 0, ?)
             ON CONFLICT (id) DO NOTHING
             """;
 
@@ -26,25 +25,13 @@ public record ClusterRow(int node, byte[] receiptSecret) {
             RETURNING next_node, receipt_secret
             """;
 
-    // A promoted standby may lack the latest changes and reuse their numbers. The start time of the server tells them
-    // apart.
-    private static final String CHANGE_NUMBER = """
-            SELECT change_number + (extract(epoch FROM pg_postmaster_start_time()) * 1000000)::bigint FROM cluster
-            """;
-
-    /** Joins the cluster that shares this database, or creates it if this is the first node. */
-    public static ClusterRow join(DataSource dataSource) {
-        JdbcClient jdbc = JdbcClient.create(dataSource);
+    /** Joins the cluster that shares this database, or creates it if this is the first node. Needs a transaction. */
+    public static ClusterRow join(JdbcClient jdbc) {
         byte[] secret = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(secret);
         jdbc.sql(CREATE).param(secret).update();
         return jdbc.sql(JOIN)
                 .query((row, n) -> new ClusterRow(row.getInt(1), row.getBytes(2)))
                 .single();
-    }
-
-    /** A number that differs after every change of a queue or topic, and after a failover of the database. */
-    public static long changeNumber(JdbcClient jdbc) {
-        return jdbc.sql(CHANGE_NUMBER).query(Long.class).single();
     }
 }

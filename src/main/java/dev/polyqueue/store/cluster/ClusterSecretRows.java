@@ -5,9 +5,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.annotation.Transactional;
 
 /** Stores the secrets of the cluster in a table. */
-public final class ClusterSecretRows implements ClusterSecrets {
+@Transactional
+public class ClusterSecretRows implements ClusterSecrets {
 
     private final JdbcClient jdbc;
 

@@ -6,9 +6,11 @@ import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.annotation.Transactional;
 
 /** The clock of the database server, which all nodes follow. */
-final class DatabaseTime implements ReferenceTime {
+@Transactional
+class DatabaseTime implements ReferenceTime {
 
     private static final Logger log = LoggerFactory.getLogger(DatabaseTime.class);
 
@@ -18,7 +20,10 @@ final class DatabaseTime implements ReferenceTime {
             SELECT (extract(epoch FROM clock_timestamp()) * 1000)::bigint, since, millis, age(xmin) > 1 FROM clock_lead
             """;
 
-    private static final String REPLACE = "UPDATE clock_lead SET since = ?, millis = ? WHERE since = ? AND millis = ?";
+    private static final String REPLACE = """
+            UPDATE clock_lead SET since = ?, millis = ?
+            WHERE id = (SELECT id FROM clock_lead WHERE since = ? AND millis = ? FOR UPDATE SKIP LOCKED)
+            """;
 
     private final JdbcClient jdbc;
 

@@ -3,14 +3,11 @@ package dev.polyqueue.store.cluster;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.queue.Wakeups;
 import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -18,16 +15,21 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.TransactionException;
+import org.springframework.transaction.support.TransactionOperations;
 
 /**
  * Wake-ups through LISTEN and NOTIFY. A notifying transaction holds a lock on the whole database server while it
- * commits. There is therefore at most one NOTIFY every 10 ms, for all groups announced since the last one, on a
- * separate connection.
+ * commits. There is therefore at most one NOTIFY every 10 ms, for all groups announced since the last one.
+ *
+ * <p>The listener is the only part of the server that keeps a connection, and the only one that needs a session of its own.
  */
 final class NotifiedWakeups implements Wakeups, AutoCloseable {
 
@@ -41,16 +43,21 @@ final class NotifiedWakeups implements Wakeups, AutoCloseable {
     private static final long THROTTLE_MILLIS = 10;
     private static final long RETRY_MILLIS = 1_000;
 
+    /** Opens the listener's connection, on which no answer is awaited for ever. */
     @FunctionalInterface
-    private interface Loop {
-        void run(Connection connection) throws SQLException, InterruptedException;
+    interface Connector {
+        Connection connect() throws SQLException;
     }
 
-    private final String url;
-    private final Properties driver = new Properties();
+    @FunctionalInterface
+    private interface Loop {
+        void run() throws SQLException, InterruptedException;
+    }
+
+    private final Connector connector;
+    private final JdbcClient jdbc;
+    private final TransactionOperations transactions;
     private final String node;
-    private final ClusterLock lock;
-    private final boolean notifies;
     private final Set<Integer> announced = ConcurrentHashMap.newKeySet();
     private final Semaphore pending = new Semaphore(0);
     private final List<IntConsumer> listeners = new CopyOnWriteArrayList<>();
@@ -58,38 +65,19 @@ final class NotifiedWakeups implements Wakeups, AutoCloseable {
     private final List<Thread> threads = new ArrayList<>();
     private volatile boolean closed;
 
-    /**
-     * @param node number of this node, whose own notifications are ignored
-     * @param lock is held by the connection that listens
-     * @param notifies whether the database passes notifications on
-     */
-    NotifiedWakeups(
-            String url,
-            @Nullable String user,
-            @Nullable String password,
-            int node,
-            ClusterLock lock,
-            boolean notifies) {
-        this.lock = lock;
-        this.notifies = notifies;
-        this.url = url;
-        if (user != null) {
-            driver.setProperty("user", user);
-        }
-        if (password != null) {
-            driver.setProperty("password", password);
-        }
-        driver.setProperty("ApplicationName", "polyqueue wake-ups");
+    /** @param node number of this node, whose own notifications are ignored */
+    NotifiedWakeups(Connector connector, JdbcClient jdbc, TransactionOperations transactions, int node) {
+        this.connector = connector;
+        this.jdbc = jdbc;
+        this.transactions = transactions;
         this.node = Integer.toString(node);
-        if (notifies) {
-            start("notify", this::sendNotifications);
-        }
+        start("notify", this::sendNotifications);
         start("listen", this::receiveNotifications);
     }
 
     @Override
     public void announce(int groupId) {
-        if (notifies && announced.add(groupId)) {
+        if (announced.add(groupId)) {
             pending.release();
         }
     }
@@ -125,15 +113,14 @@ final class NotifiedWakeups implements Wakeups, AutoCloseable {
     private void keepRunning(Loop loop) {
         try {
             while (!closed) {
-                try (Connection connection = DriverManager.getConnection(url, driver)) {
-                    loop.run(connection);
-                } catch (SQLException
-                        | EngineException outage) { // listeners that use the database throw EngineException
+                try {
+                    loop.run();
+                } catch (SQLException | DataAccessException | TransactionException | EngineException outage) {
                     log.debug(
-                            "Lost a connection for notifications between servers (LISTEN, NOTIFY), reconnecting: {}",
+                            "Notifications between servers (LISTEN, NOTIFY) failed, trying again: {}",
                             outage.getMessage());
                 } catch (RuntimeException bug) {
-                    log.error("Unexpected error while handling notifications between servers, reconnecting", bug);
+                    log.error("Unexpected error while handling notifications between servers, trying again", bug);
                 }
                 TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
             }
@@ -142,20 +129,18 @@ final class NotifiedWakeups implements Wakeups, AutoCloseable {
         }
     }
 
-    private void sendNotifications(Connection connection) throws SQLException, InterruptedException {
-        try (PreparedStatement notify = connection.prepareStatement("SELECT pg_notify(?, ?)")) {
-            while (!closed) {
-                pending.acquire();
-                pending.drainPermits();
-                List<Integer> groups = take();
-                if (!groups.isEmpty()) {
-                    notify.setString(1, CHANNEL);
-                    notify.setString(
-                            2, groups.stream().map(String::valueOf).collect(Collectors.joining(",", node + ":", "")));
-                    notify.execute();
-                }
-                TimeUnit.MILLISECONDS.sleep(THROTTLE_MILLIS);
+    private void sendNotifications() throws InterruptedException {
+        while (!closed) {
+            pending.acquire();
+            pending.drainPermits();
+            List<Integer> groups = take();
+            if (!groups.isEmpty()) {
+                String notice = groups.stream().map(String::valueOf).collect(Collectors.joining(",", node + ":", ""));
+                transactions.executeWithoutResult(status -> jdbc.sql("SELECT pg_notify(?, ?)")
+                        .params(CHANNEL, notice)
+                        .query(row -> {}));
             }
+            TimeUnit.MILLISECONDS.sleep(THROTTLE_MILLIS);
         }
     }
 
@@ -171,24 +156,19 @@ final class NotifiedWakeups implements Wakeups, AutoCloseable {
         return groups;
     }
 
-    private void receiveNotifications(Connection connection) throws SQLException {
-        try (Statement listen = connection.createStatement()) {
-            listen.execute("LISTEN " + CHANNEL);
-        }
-        PGConnection notifications = connection.unwrap(PGConnection.class);
-        try {
-            lock.join(connection);
+    private void receiveNotifications() throws SQLException {
+        try (Connection connection = connector.connect();
+                Statement statement = connection.createStatement()) {
+            statement.execute("LISTEN " + CHANNEL);
+            PGConnection notifications = connection.unwrap(PGConnection.class);
             while (!closed) {
-                lock.check(connection);
                 PGNotification[] received = notifications.getNotifications(LISTEN_MILLIS);
-                if (received != null) {
-                    for (PGNotification notice : received) {
-                        handle(notice.getParameter());
-                    }
+                if (received == null || received.length == 0) {
+                    statement.execute(""); // fails if it is the connection that is silent, and not the other servers
+                } else {
+                    Stream.of(received).forEach(notice -> handle(notice.getParameter()));
                 }
             }
-        } finally {
-            lock.lose();
         }
     }
 

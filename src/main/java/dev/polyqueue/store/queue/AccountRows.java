@@ -5,8 +5,10 @@ import dev.polyqueue.engine.queue.AccountStore;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.annotation.Transactional;
 
 /** Stores the attributes of accounts in plain SQL, which is available before JPA has started. */
+@Transactional
 class AccountRows implements AccountStore {
 
     private static final String FIND =

@@ -5,6 +5,7 @@ import dev.polyqueue.engine.queue.ClusterSecrets;
 import dev.polyqueue.engine.queue.QueueStore;
 import dev.polyqueue.engine.queue.WorkRequestStore;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.store.cluster.ChangeCounter;
 import dev.polyqueue.store.cluster.ClusterSecretRows;
 import javax.sql.DataSource;
 import org.springframework.context.annotation.Bean;
@@ -15,22 +16,22 @@ import org.springframework.context.annotation.Configuration;
 public class ManagementConfiguration {
 
     @Bean
-    QueueStore queueStore(DataSource dataSource, Clocks clocks) {
-        return OutageTranslation.guarded(QueueStore.class, new QueueTable(dataSource, clocks));
+    QueueStore queueStore(DataSource dataSource, ChangeCounter changes, Clocks clocks) {
+        return new QueueTable(dataSource, changes, clocks);
     }
 
     @Bean
     WorkRequestStore workRequestStore(DataSource dataSource) {
-        return OutageTranslation.guarded(WorkRequestStore.class, new WorkRequestRows(dataSource));
+        return new WorkRequestRows(dataSource);
     }
 
     @Bean
     ClusterSecrets clusterSecrets(DataSource dataSource) {
-        return OutageTranslation.guarded(ClusterSecrets.class, new ClusterSecretRows(dataSource));
+        return new ClusterSecretRows(dataSource);
     }
 
     @Bean
     AccountStore accountStore(DataSource dataSource) {
-        return OutageTranslation.guarded(AccountStore.class, new AccountRows(dataSource));
+        return new AccountRows(dataSource);
     }
 }

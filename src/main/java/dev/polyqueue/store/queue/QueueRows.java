@@ -13,7 +13,7 @@ import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import dev.polyqueue.engine.queue.QueueSettings.DeduplicationScope;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import dev.polyqueue.engine.queue.QueueStore;
-import dev.polyqueue.store.cluster.ClusterRow;
+import dev.polyqueue.store.cluster.ChangeCounter;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -26,8 +26,10 @@ import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.annotation.Transactional;
 
 /** Reads {@code queue} and {@code consumer_group}. */
+@Transactional
 abstract class QueueRows implements QueueStore {
 
     private static final String FIND = """
@@ -90,8 +92,10 @@ abstract class QueueRows implements QueueStore {
     private static final String REGIONS = "SELECT DISTINCT region FROM queue WHERE dialect = :dialect ORDER BY region";
 
     final JdbcClient jdbc;
+    private final ChangeCounter changes;
 
-    QueueRows(DataSource dataSource) {
+    QueueRows(DataSource dataSource, ChangeCounter changes) {
+        this.changes = changes;
         this.jdbc = JdbcClient.create(dataSource);
     }
 
@@ -143,7 +147,7 @@ abstract class QueueRows implements QueueStore {
 
     @Override
     public long changeNumber() {
-        return ClusterRow.changeNumber(jdbc);
+        return changes.read();
     }
 
     static Map<String, String> params(QueueKey key) {

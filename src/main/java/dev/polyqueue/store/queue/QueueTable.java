@@ -1,5 +1,6 @@
 package dev.polyqueue.store.queue;
 
+import dev.polyqueue.engine.database.DatabaseTimeouts;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
 import dev.polyqueue.engine.queue.ConsumerGroup.GroupDraft;
@@ -11,20 +12,18 @@ import dev.polyqueue.engine.queue.QueueSettings;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import dev.polyqueue.engine.queue.Revision;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.store.cluster.ChangeCounter;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.transaction.annotation.Transactional;
 
 /**
  * The store of queues. Every change locks the queue's row first, so that changes of the same queue run one after
@@ -88,9 +87,6 @@ class QueueTable extends QueueRows {
             SELECT group_id, queue_id, :since FROM consumer_group WHERE group_id IN (:groupIds)
             """;
 
-    /** Lets all nodes notice a change. Locks a row that every change of a queue needs, so it should come last. */
-    private static final String COUNT_CHANGE = "UPDATE cluster SET change_number = change_number + 1";
-
     /** Locks in the same order as everywhere else to avoid deadlocks. */
     private static final String LOCK_MESSAGE_GROUPS = """
             SELECT message_group FROM fifo_group
@@ -116,18 +112,16 @@ class QueueTable extends QueueRows {
             """;
 
     private final Clocks clocks;
-    private final TransactionTemplate transaction;
 
-    QueueTable(DataSource dataSource, Clocks clocks) {
-        super(dataSource);
+    QueueTable(DataSource dataSource, ChangeCounter changes, Clocks clocks) {
+        super(dataSource, changes);
         this.clocks = clocks;
-        this.transaction = new TransactionTemplate(new DataSourceTransactionManager(dataSource));
     }
 
     @Override
     public Optional<Queue> create(QueueDraft draft) {
         long now = clocks.now(draft.key().account());
-        return inTransaction(() -> jdbc.sql(INSERT)
+        return jdbc.sql(INSERT)
                 .params(params(draft.key()))
                 .param("kind", draft.kind().name())
                 .params(params(draft.definition()))
@@ -137,17 +131,19 @@ class QueueTable extends QueueRows {
                 .flatMap(id -> {
                     addGroup(id, draft.primary(), now);
                     return changed(draft.key());
-                }));
+                });
     }
 
     @Override
+    @Transactional(
+            timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS) // a new delay applies to all messages of a FIFO queue
     public Optional<Queue> revise(QueueKey key, Function<Queue, Optional<Revision>> revision) {
         long now = clocks.now(key.account());
-        return inTransaction(() -> lock(key)
+        return lock(key)
                 .flatMap(queue -> revision.apply(queue).flatMap(change -> {
                     apply(queue, change, now);
                     return changed(key);
-                })));
+                }));
     }
 
     private void apply(Queue queue, Revision change, long now) {
@@ -190,7 +186,7 @@ class QueueTable extends QueueRows {
 
     @Override
     public Optional<Queue> removeGroup(QueueKey key, String name) {
-        return inTransaction(() -> lock(key)
+        return lock(key)
                 .flatMap(queue -> queue.group(name)
                         .filter(group -> !group.primary())
                         .flatMap(group -> {
@@ -201,12 +197,12 @@ class QueueTable extends QueueRows {
                             jdbc.sql(DELETE_GROUPS).param("groupIds", ids).update();
                             update(queue.id(), queue.definition(), clocks.now(key.account()));
                             return changed(key);
-                        })));
+                        }));
     }
 
     @Override
     public Optional<Queue> purge(QueueKey key, Predicate<ConsumerGroup> chosen) {
-        return inTransaction(() -> lock(key).flatMap(queue -> {
+        return lock(key).flatMap(queue -> {
             List<Integer> ids = queue.groups().stream()
                     .filter(chosen)
                     .map(ConsumerGroup::id)
@@ -218,20 +214,18 @@ class QueueTable extends QueueRows {
             jdbc.sql(NEW_GROUP_IDS).param("groupIds", ids).update(); // under which they have no deliveries yet
             jdbc.sql(RAISE_VERSION).param("id", queue.id()).update();
             return changed(key);
-        }));
+        });
     }
 
     @Override
     public boolean delete(QueueKey key) {
-        return inTransaction(() -> {
-            Optional<Queue> queue = lock(key);
-            queue.ifPresent(found -> {
-                discard(found.groups().stream().map(ConsumerGroup::id).toList());
-                jdbc.sql(DELETE).param("id", found.id()).update();
-                jdbc.sql(COUNT_CHANGE).update();
-            });
-            return queue.isPresent();
+        Optional<Queue> queue = lock(key);
+        queue.ifPresent(found -> {
+            discard(found.groups().stream().map(ConsumerGroup::id).toList());
+            jdbc.sql(DELETE).param("id", found.id()).update();
+            jdbc.sql(ChangeCounter.RAISE).update();
         });
+        return queue.isPresent();
     }
 
     /** Finds a queue and locks it against changes, purges and deletion until the transaction ends. */
@@ -247,7 +241,7 @@ class QueueTable extends QueueRows {
                 .update();
     }
 
-    /** Marks groups as discarded. Housekeeping then removes their deliveries in small steps. */
+    /** Marks groups as discarded. Maintenance then removes their deliveries in small steps. */
     private void discard(List<Integer> groupIds) {
         jdbc.sql(DISCARD)
                 .param("groupIds", groupIds)
@@ -271,12 +265,8 @@ class QueueTable extends QueueRows {
     /** Ends a change: reads the changed queue and lets all nodes notice the change. */
     private Optional<Queue> changed(QueueKey key) {
         Optional<Queue> queue = find(key);
-        jdbc.sql(COUNT_CHANGE).update();
+        jdbc.sql(ChangeCounter.RAISE).update();
         return queue;
-    }
-
-    private <T> T inTransaction(Supplier<T> work) {
-        return Objects.requireNonNull(transaction.execute(status -> work.get()));
     }
 
     private static Map<String, @Nullable Object> params(QueueDefinition definition) {

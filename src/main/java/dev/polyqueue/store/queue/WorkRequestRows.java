@@ -12,8 +12,10 @@ import java.util.Optional;
 import javax.sql.DataSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
+import org.springframework.transaction.annotation.Transactional;
 
 /** Stores work requests in plain SQL, which is available before JPA has started. */
+@Transactional
 class WorkRequestRows implements WorkRequestStore {
 
     private static final String ADD = """

@@ -1,17 +1,15 @@
 package dev.polyqueue.store.redrive;
 
+import static dev.polyqueue.engine.database.SqlArrays.texts;
+
 import dev.polyqueue.engine.message.MessageObserver.Moved;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.redrive.MoveTask;
 import dev.polyqueue.engine.redrive.MoveTask.Failure;
 import dev.polyqueue.engine.redrive.MoveTaskStore.Destinations;
 import dev.polyqueue.engine.redrive.MoveTaskStore.Step;
-import dev.polyqueue.engine.time.UniqueIds;
-import dev.polyqueue.store.message.Sql;
 import dev.polyqueue.store.redrive.Transfer.Candidate;
 import dev.polyqueue.store.redrive.Transfer.Cursor;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -19,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
  * One step of a move task: removes messages from its queue and adds them to others as new messages, in one transaction.
@@ -29,23 +28,23 @@ final class MessageMover {
 
     private static final int PAGE = 1_000;
     private static final int MAX_PAGES = 10;
-    private static final long MAX_BYTES = 16 << 20;
+    private static final long MAX_BYTES = 4 << 20;
     private static final long MAX_CLOCK_SKEW_MILLIS = 1_000;
 
-    private static final Sql LOCK_TASK = Sql.of("""
+    private static final String LOCK_TASK = """
             SELECT passed_message_group, passed_visible_at, passed_id, failure FROM move_task
             WHERE id = :taskId AND moved = :moved AND status = 'RUNNING' FOR UPDATE SKIP LOCKED
-            """);
+            """;
 
-    private static final Sql ADVANCE = Sql.of("""
+    private static final String ADVANCE = """
             UPDATE move_task SET moved = moved + :movedNow, passed_message_group = :messageGroup, passed_visible_at = :visibleAt, passed_id = :id,
                                  failure = :failure, version = version + 1
             WHERE id = :taskId
-            """);
+            """;
 
     // Messages that were received before are in a separate bucket. As a receive also raises visible_at, it cannot put a
     // message before the cursor, where the task would miss it.
-    private static final Sql NEXT = Sql.of("""
+    private static final String NEXT = """
             SELECT message.* FROM (VALUES (-1), (0)) AS part(bucket)
             CROSS JOIN LATERAL (
               SELECT '', visible_at, id, sent_at, source,
@@ -54,21 +53,21 @@ final class MessageMover {
               WHERE group_id = :groupId AND bucket = part.bucket AND (visible_at, id) > (:afterVisibleAt, :afterId) AND visible_at <= :visibleAt
               ORDER BY visible_at, id LIMIT :limit) AS message
             ORDER BY visible_at, id LIMIT :limit
-            """);
+            """;
 
-    private static final Sql NEXT_FIFO = Sql.of("""
+    private static final String NEXT_FIFO = """
             SELECT message_group, visible_at, sequence, sent_at, source,
                    coalesce(octet_length(attributes), 0) + octet_length(body), 0
             FROM fifo_delivery WHERE group_id = :groupId AND (message_group, sequence) > (:afterMessageGroup, :afterSequence)
             ORDER BY message_group, sequence LIMIT :limit
-            """);
+            """;
 
-    private static final Sql LOCK_MESSAGE_GROUPS = Sql.of("""
+    private static final String LOCK_MESSAGE_GROUPS = """
             SELECT wanted.message_group FROM unnest(:messageGroup::text[]) AS wanted(message_group)
             CROSS JOIN LATERAL (
               SELECT 1 FROM fifo_group WHERE group_id = :groupId AND message_group = wanted.message_group
               ORDER BY version DESC LIMIT 1 FOR UPDATE SKIP LOCKED) AS latest
-            """);
+            """;
 
     /**
      * The messages of the queue between two positions.
@@ -78,7 +77,7 @@ final class MessageMover {
      */
     private record Page(Cursor begin, Cursor end, List<Candidate> movable, boolean last) {}
 
-    private final Connection connection;
+    private final JdbcClient jdbc;
     private final MoveTask task;
     private final Queue source;
     private final Destinations destinations;
@@ -87,17 +86,16 @@ final class MessageMover {
     /** Why messages stay in the queue; null if none do so far. */
     private @Nullable Failure failure;
 
-    MessageMover(
-            Connection connection, MoveTask task, Queue source, Destinations destinations, UniqueIds ids, long now) {
-        this.connection = connection;
+    MessageMover(Transfer.Tables tables, MoveTask task, Queue source, Destinations destinations, long now) {
+        this.jdbc = tables.jdbc();
         this.task = task;
         this.source = source;
         this.destinations = destinations;
         this.now = now;
-        this.transfer = new Transfer(connection, source, destinations, ids, now);
+        this.transfer = new Transfer(tables, source, destinations, now);
     }
 
-    Optional<Step> move(int limit) throws SQLException {
+    Optional<Step> move(int limit) {
         Optional<Cursor> before = lockTask();
         if (before.isEmpty()) {
             return Optional.empty();
@@ -119,13 +117,13 @@ final class MessageMover {
         }
         Cursor passed =
                 remaining.isEmpty() ? page.end() : remaining.get(0).key().before();
-        ADVANCE.on(connection)
-                .set("movedNow", moved.size())
-                .set("messageGroup", passed.messageGroup())
-                .set("visibleAt", passed.visibleAt())
-                .set("id", passed.id())
-                .set("failure", failure == null ? null : failure.name())
-                .set("taskId", task.id())
+        jdbc.sql(ADVANCE)
+                .param("movedNow", moved.size())
+                .param("messageGroup", passed.messageGroup())
+                .param("visibleAt", passed.visibleAt())
+                .param("id", passed.id())
+                .param("failure", failure == null ? null : failure.name())
+                .param("taskId", task.id())
                 .update();
         return Optional.of(new Step(moved, remaining.isEmpty() && page.last(), failure));
     }
@@ -134,37 +132,38 @@ final class MessageMover {
      * Locks the task for one step, and returns up to which position all messages have been moved or stay in the queue. Empty if another
      * node is working on the task or it has progressed since it was read.
      */
-    private Optional<Cursor> lockTask() throws SQLException {
-        return LOCK_TASK
-                .on(connection)
-                .set("taskId", task.id())
-                .set("moved", task.moved())
-                .first(row -> {
+    private Optional<Cursor> lockTask() {
+        return jdbc.sql(LOCK_TASK)
+                .param("taskId", task.id())
+                .param("moved", task.moved())
+                .query((row, n) -> {
                     String reason = row.getString(4);
                     failure = reason == null ? null : Failure.valueOf(reason);
                     return Cursor.of(row);
-                });
+                })
+                .optional();
     }
 
     /** Of a message group, only the messages before the first hidden one can be moved, as in a receive. */
-    private Page page(Cursor after) throws SQLException {
+    private Page page(Cursor after) {
         int groupId = source.primary().id();
         long visibleAt = latestVisibleAt();
         List<Candidate> rows = source.isFifo()
-                ? NEXT_FIFO
-                        .on(connection)
-                        .set("groupId", groupId)
-                        .set("afterMessageGroup", after.messageGroup())
-                        .set("afterSequence", after.id())
-                        .set("limit", PAGE)
-                        .list(Candidate::of)
-                : NEXT.on(connection)
-                        .set("groupId", groupId)
-                        .set("afterVisibleAt", after.visibleAt())
-                        .set("afterId", after.id())
-                        .set("visibleAt", visibleAt)
-                        .set("limit", PAGE)
-                        .list(Candidate::of);
+                ? jdbc.sql(NEXT_FIFO)
+                        .param("groupId", groupId)
+                        .param("afterMessageGroup", after.messageGroup())
+                        .param("afterSequence", after.id())
+                        .param("limit", PAGE)
+                        .query((row, n) -> Candidate.of(row))
+                        .list()
+                : jdbc.sql(NEXT)
+                        .param("groupId", groupId)
+                        .param("afterVisibleAt", after.visibleAt())
+                        .param("afterId", after.id())
+                        .param("visibleAt", visibleAt)
+                        .param("limit", PAGE)
+                        .query((row, n) -> Candidate.of(row))
+                        .list();
         List<Candidate> movable = new ArrayList<>();
         String blockedGroup = null;
         Cursor end = after;
@@ -199,9 +198,9 @@ final class MessageMover {
         return task.moved() < task.toMove() ? now : Math.min(now, task.startedAt() + MAX_CLOCK_SKEW_MILLIS);
     }
 
-    /** An expired message that housekeeping has not removed yet must not be moved, because it would be valid again. */
+    /** An expired message that maintenance has not removed yet must not be moved, because it would be valid again. */
     private boolean isExpired(Candidate message) {
-        return message.sentAt() <= now - source.settings().retention().toMillis();
+        return message.sentAt() <= source.expiredUntil(now);
     }
 
     /**
@@ -233,15 +232,15 @@ final class MessageMover {
     }
 
     /** Locks the message groups of some messages, except those in use, and returns the locked ones. */
-    private Set<String> lockMessageGroups(List<Candidate> messages) throws SQLException {
+    private Set<String> lockMessageGroups(List<Candidate> messages) {
         List<String> wanted = messages.stream()
                 .map(message -> message.key().messageGroup())
                 .distinct()
                 .toList();
-        return new HashSet<>(LOCK_MESSAGE_GROUPS
-                .on(connection)
-                .texts("messageGroup", wanted, group -> group)
-                .set("groupId", source.primary().id())
-                .list(row -> row.getString(1)));
+        return new HashSet<>(jdbc.sql(LOCK_MESSAGE_GROUPS)
+                .param("messageGroup", texts(wanted, group -> group))
+                .param("groupId", source.primary().id())
+                .query((row, n) -> row.getString(1))
+                .list());
     }
 }

@@ -1,5 +1,7 @@
 package dev.polyqueue.store.redrive;
 
+import dev.polyqueue.engine.database.CommitOrder;
+import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
@@ -7,16 +9,16 @@ import dev.polyqueue.engine.redrive.MoveTask;
 import dev.polyqueue.engine.redrive.MoveTask.Failure;
 import dev.polyqueue.engine.redrive.MoveTask.Status;
 import dev.polyqueue.engine.redrive.MoveTaskStore;
-import dev.polyqueue.engine.time.UniqueIds;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
-import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.annotation.Transactional;
 
 /** The store of move tasks. */
+@Transactional
 class MoveTaskTable implements MoveTaskStore {
 
     private static final String ADD = """
@@ -62,13 +64,15 @@ class MoveTaskTable implements MoveTaskStore {
             """;
 
     private final JdbcClient jdbc;
-    private final StepTransactions steps;
-    private final UniqueIds ids;
+    private final Transfer.Tables tables;
+    private final CommitOrder commitOrder;
+    private final MessageObserver observer;
 
-    MoveTaskTable(DataSource dataSource, StepTransactions steps, UniqueIds ids) {
-        this.jdbc = JdbcClient.create(dataSource);
-        this.steps = steps;
-        this.ids = ids;
+    MoveTaskTable(Transfer.Tables tables, CommitOrder commitOrder, MessageObserver observer) {
+        this.jdbc = tables.jdbc();
+        this.tables = tables;
+        this.commitOrder = commitOrder;
+        this.observer = observer;
     }
 
     @Override
@@ -124,8 +128,9 @@ class MoveTaskTable implements MoveTaskStore {
 
     @Override
     public Optional<Step> move(MoveTask task, Queue source, Destinations destinations, int limit, long now) {
-        return steps.run(
-                source, connection -> new MessageMover(connection, task, source, destinations, ids, now).move(limit));
+        Optional<Step> done = new MessageMover(tables, task, source, destinations, now).move(limit);
+        done.ifPresent(step -> commitOrder.afterCommit(() -> observer.moved(source, step.moved())));
+        return done;
     }
 
     private static MoveTask task(ResultSet row, int number) throws SQLException {

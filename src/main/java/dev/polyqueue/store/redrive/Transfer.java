@@ -1,25 +1,25 @@
 package dev.polyqueue.store.redrive;
 
+import static dev.polyqueue.engine.database.SqlArrays.ints;
+import static dev.polyqueue.engine.database.SqlArrays.longs;
+import static dev.polyqueue.engine.database.SqlArrays.texts;
+
 import dev.polyqueue.engine.EngineException.QueueChanged;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.MessageObserver.Moved;
-import dev.polyqueue.engine.message.MessageSearch.Position;
+import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository;
+import dev.polyqueue.engine.message.fifo.FifoKey;
+import dev.polyqueue.engine.message.fifo.FifoRow;
+import dev.polyqueue.engine.message.fifo.MessageGroupKey;
+import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
+import dev.polyqueue.engine.message.fifo.NewFifoDelivery;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.standard.DeliveryRepository;
+import dev.polyqueue.engine.message.standard.DeliveryRow;
+import dev.polyqueue.engine.message.standard.NewDelivery;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.redrive.MoveTaskStore.Destinations;
 import dev.polyqueue.engine.time.UniqueIds;
-import dev.polyqueue.store.message.ClaimStatements;
-import dev.polyqueue.store.message.ClaimStatements.ClaimedRow;
-import dev.polyqueue.store.message.FifoClaimStatements.FifoClaimedRow;
-import dev.polyqueue.store.message.FifoClaimStatements.FifoHead;
-import dev.polyqueue.store.message.FifoGroupStatements;
-import dev.polyqueue.store.message.FifoGroupStatements.Group;
-import dev.polyqueue.store.message.FifoSendStatements;
-import dev.polyqueue.store.message.FifoSendStatements.FifoRow;
-import dev.polyqueue.store.message.FifoSettleStatements;
-import dev.polyqueue.store.message.SendStatements;
-import dev.polyqueue.store.message.SendStatements.QueueStamp;
-import dev.polyqueue.store.message.Sql;
-import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -27,9 +27,8 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Removes messages from a queue and adds them to others as new messages, in a transaction of the caller. */
 final class Transfer {
@@ -38,23 +37,23 @@ final class Transfer {
      * Keeps queues from being purged or deleted until the end of the transaction, because messages moved there in the meantime would be
      * lost.
      */
-    private static final Sql LOCK_QUEUES = Sql.of("""
+    private static final String LOCK_QUEUES = """
             SELECT queue.id FROM unnest(:queueIds::int8[], :queueVersions::int8[]) AS known(id, version)
             JOIN queue ON queue.id = known.id AND queue.version = known.version
             ORDER BY queue.id FOR SHARE OF queue
-            """);
+            """;
 
-    private static final Sql SEEN = Sql.of("""
+    private static final String SEEN = """
             SELECT '', delivery.visible_at, delivery.id, delivery.sent_at, delivery.source,
                    coalesce(octet_length(delivery.attributes), 0) + coalesce(octet_length(delivery.body), 0), delivery.bucket
             FROM unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
                  AS seen(group_id, bucket, visible_at, id)
             JOIN delivery ON delivery.group_id = seen.group_id AND delivery.bucket = seen.bucket
               AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
-            """);
+            """;
 
     // Of a message group, only the messages before the first hidden one can be moved, as in a receive.
-    private static final Sql SEEN_FIFO = Sql.of("""
+    private static final String SEEN_FIFO = """
             SELECT message.message_group, message.visible_at, message.sequence, message.sent_at, message.source,
                    coalesce(octet_length(message.attributes), 0) + octet_length(message.body), 0
             FROM unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[]) AS seen(group_id, message_group, sequence)
@@ -64,9 +63,9 @@ final class Transfer {
               SELECT 1 FROM fifo_delivery AS earlier
               WHERE earlier.group_id = seen.group_id AND earlier.message_group = seen.message_group
                 AND earlier.sequence <= seen.sequence AND earlier.visible_at > :now)
-            """);
+            """;
 
-    private static final Sql REMOVE = Sql.of("""
+    private static final String REMOVE = """
             DELETE FROM delivery WHERE ctid = ANY (ARRAY(
               SELECT delivery.ctid
               FROM unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
@@ -75,8 +74,8 @@ final class Transfer {
                 AND delivery.visible_at = wanted.visible_at AND delivery.id = wanted.id
               FOR UPDATE OF delivery SKIP LOCKED))
             RETURNING bucket, visible_at, id, receive_count, coalesce(first_received_at, 0), sent_at, source,
-                      channel, attributes, body, previous_receives
-            """);
+                      channel, attributes, body
+            """;
 
     /**
      * A position in the key of a queue's messages.
@@ -109,42 +108,51 @@ final class Transfer {
         }
     }
 
-    private final Connection connection;
+    /** What transfers work with. */
+    record Tables(
+            JdbcClient jdbc,
+            DeliveryRepository standard,
+            FifoDeliveryRepository fifo,
+            MessageGroupRepository messageGroups,
+            UniqueIds ids) {}
+
+    private final Tables tables;
+    private final JdbcClient jdbc;
     private final Queue source;
     private final Destinations destinations;
-    private final UniqueIds ids;
     private final long now;
-    private final Set<QueueStamp> queues = new HashSet<>();
+    private final Set<Queue> queues = new HashSet<>();
 
-    Transfer(Connection connection, Queue source, Destinations destinations, UniqueIds ids, long now) {
-        this.connection = connection;
+    Transfer(Tables tables, Queue source, Destinations destinations, long now) {
+        this.tables = tables;
+        this.jdbc = tables.jdbc();
         this.source = source;
         this.destinations = destinations;
-        this.ids = ids;
         this.now = now;
-        queues.add(QueueStamp.of(source));
+        queues.add(source);
     }
 
     /** The messages that are still where somebody has seen them and can be moved. */
-    List<Candidate> seen(List<Position> messages) throws SQLException {
+    List<Candidate> seen(List<MessagePosition> messages) {
         int groupId = source.primary().id();
         if (source.isFifo()) {
-            return SEEN_FIFO
-                    .on(connection)
-                    .ints("groupId", messages, message -> groupId)
-                    .texts("messageGroup", messages, Position::messageGroup)
-                    .longs("sequence", messages, Position::sequence)
-                    .set("now", now)
-                    .list(Candidate::of);
+            return jdbc.sql(SEEN_FIFO)
+                    .param("groupId", ints(messages, message -> groupId))
+                    .param("messageGroup", texts(messages, MessagePosition::messageGroup))
+                    .param("sequence", longs(messages, MessagePosition::sequence))
+                    .param("now", now)
+                    .query((row, n) -> Candidate.of(row))
+                    .list();
         }
-        List<Position> visible =
+        List<MessagePosition> visible =
                 messages.stream().filter(message -> message.visibleAt() <= now).toList();
-        return SEEN.on(connection)
-                .ints("groupId", visible, message -> groupId)
-                .ints("bucket", visible, Position::bucket)
-                .longs("visibleAt", visible, Position::visibleAt)
-                .longs("id", visible, Position::id)
-                .list(Candidate::of);
+        return jdbc.sql(SEEN)
+                .param("groupId", ints(visible, message -> groupId))
+                .param("bucket", ints(visible, MessagePosition::bucket))
+                .param("visibleAt", longs(visible, MessagePosition::visibleAt))
+                .param("id", longs(visible, MessagePosition::id))
+                .query((row, n) -> Candidate.of(row))
+                .list();
     }
 
     /**
@@ -153,25 +161,27 @@ final class Transfer {
      *
      * @throws QueueChanged if one of the queues is outdated
      */
-    List<Moved> move(List<Candidate> messages) throws SQLException {
+    List<Moved> move(List<Candidate> messages) {
         List<Moved> moved =
                 messages.isEmpty() ? List.of() : source.isFifo() ? moveFifo(messages) : moveStandard(messages);
-        if (QueueStamp.bind(LOCK_QUEUES.on(connection), queues)
-                        .list(row -> true)
-                        .size()
-                < queues.size()) {
+        List<Long> current = jdbc.sql(LOCK_QUEUES)
+                .param("queueIds", longs(queues, Queue::id))
+                .param("queueVersions", longs(queues, Queue::version))
+                .query((row, n) -> row.getLong(1))
+                .list();
+        if (current.size() < queues.size()) {
             throw new QueueChanged();
         }
         return moved;
     }
 
-    private List<Moved> moveStandard(List<Candidate> messages) throws SQLException {
-        List<SendStatements.Row> rows = new ArrayList<>();
+    private List<Moved> moveStandard(List<Candidate> messages) {
+        List<NewDelivery> rows = new ArrayList<>();
         List<Moved> moved = new ArrayList<>();
-        for (ClaimedRow row : remove(messages)) {
+        for (DeliveryRow row : remove(messages)) {
             Moved message = moved(row.id(), row.source());
             moved.add(message);
-            rows.add(new SendStatements.Row(
+            rows.add(new NewDelivery(
                     message.destination().primary().id(),
                     Channel.NO_BUCKET,
                     now,
@@ -182,7 +192,7 @@ final class Transfer {
                     row.body()));
         }
         if (!rows.isEmpty()) {
-            SendStatements.insert(connection, queues, rows);
+            tables.standard().insert(queues, rows);
         }
         return moved;
     }
@@ -191,56 +201,45 @@ final class Transfer {
      * Removes messages of a standard queue, except those that a consumer has received or is receiving. Returns them in
      * the order of their key.
      */
-    private List<ClaimedRow> remove(List<Candidate> messages) throws SQLException {
+    private List<DeliveryRow> remove(List<Candidate> messages) {
         int groupId = source.primary().id();
-        List<ClaimedRow> removed = REMOVE.on(connection)
-                .ints("groupId", messages, message -> groupId)
-                .ints("bucket", messages, Candidate::bucket)
-                .longs("visibleAt", messages, message -> message.key().visibleAt())
-                .longs("id", messages, message -> message.key().id())
-                .list(ClaimStatements::row);
-        removed.sort(Comparator.comparingLong(ClaimedRow::claimedFrom).thenComparingLong(ClaimedRow::id));
+        List<DeliveryRow> removed = jdbc.sql(REMOVE)
+                .param("groupId", ints(messages, message -> groupId))
+                .param("bucket", ints(messages, Candidate::bucket))
+                .param("visibleAt", longs(messages, message -> message.key().visibleAt()))
+                .param("id", longs(messages, message -> message.key().id()))
+                .query(DeliveryRow::read)
+                .list();
+        removed.sort(Comparator.comparingLong(DeliveryRow::visibleAt).thenComparingLong(DeliveryRow::id));
         return removed;
     }
 
-    private List<Moved> moveFifo(List<Candidate> messages) throws SQLException {
+    private List<Moved> moveFifo(List<Candidate> messages) {
         int groupId = source.primary().id();
-        List<FifoHead> heads = messages.stream()
-                .map(message -> new FifoHead(
-                        message.key().messageGroup(),
-                        message.key().id(),
-                        0,
-                        message.key().visibleAt(),
-                        0,
-                        message.sentAt()))
+        List<FifoKey> keys = messages.stream()
+                .map(message -> new FifoKey(
+                        groupId, message.key().messageGroup(), message.key().id()))
                 .toList();
-        List<FifoRow> rows = new ArrayList<>();
+        List<NewFifoDelivery> rows = new ArrayList<>();
         List<Moved> moved = new ArrayList<>();
-        SortedSet<Group> groups = new TreeSet<>();
-        for (FifoClaimedRow row : FifoSettleStatements.remove(connection, groupId, heads)) {
-            groups.add(new Group(groupId, row.messageGroup()));
+        List<MessageGroupKey> left = new ArrayList<>();
+        for (FifoRow row : tables.fifo().remove(keys)) {
+            left.add(new MessageGroupKey(groupId, row.messageGroup()));
             Moved message = moved(row.id(), row.source());
             moved.add(message);
-            rows.add(FifoRow.sent(
-                    message.destination().primary().id(),
-                    row.messageGroup(),
-                    "",
-                    null,
-                    now,
-                    message.newId(),
-                    now,
-                    row.attributes(),
-                    row.body()));
+            rows.add(NewFifoDelivery.redriven(
+                    row, message.destination().primary().id(), message.newId(), now));
         }
-        FifoGroupStatements.update(connection, List.copyOf(groups), false, now);
-        FifoSendStatements.append(connection, queues, rows, now, now);
+        tables.messageGroups().updateHeads(left, now);
+        tables.messageGroups().lock(rows.stream().map(NewFifoDelivery::group).toList());
+        tables.fifo().append(queues, rows);
         return moved;
     }
 
     /** Chooses the destination and the new id of a message. */
     private Moved moved(long id, @Nullable String origin) {
         Queue destination = destinations.find(origin).orElseThrow();
-        queues.add(QueueStamp.of(destination));
-        return new Moved(id, ids.next(), destination);
+        queues.add(destination);
+        return new Moved(id, tables.ids().next(), destination);
     }
 }

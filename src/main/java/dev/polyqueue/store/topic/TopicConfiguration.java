@@ -1,18 +1,20 @@
 package dev.polyqueue.store.topic;
 
+import dev.polyqueue.engine.database.DatabaseTimeouts;
+import dev.polyqueue.engine.database.TransactionRetry;
 import dev.polyqueue.engine.topic.TopicStore;
-import dev.polyqueue.store.queue.OutageTranslation;
+import dev.polyqueue.store.cluster.ChangeCounter;
 import jakarta.persistence.EntityManagerFactory;
 import java.util.Objects;
-import javax.sql.DataSource;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.data.jpa.repository.support.JpaRepositoryFactoryBean;
+import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
-import org.springframework.transaction.PlatformTransactionManager;
 
 /** Wires the store of topics. */
 @Configuration(proxyBeanMethods = false)
@@ -34,8 +36,11 @@ public class TopicConfiguration {
     @Bean
     TopicStore topicStore(
             ObjectProvider<TopicRepository> topics,
-            ObjectProvider<PlatformTransactionManager> transactions,
-            DataSource dataSource) {
-        return OutageTranslation.guarded(TopicStore.class, new TopicTable(topics, transactions, dataSource));
+            ObjectProvider<JpaTransactionManager> transactions,
+            ChangeCounter changes,
+            DatabaseTimeouts timeouts) {
+        ProxyFactory store = new ProxyFactory(new TopicTable(topics, transactions, changes));
+        store.addAdvice(new TransactionRetry(timeouts));
+        return (TopicStore) store.getProxy();
     }
 }

@@ -1,6 +1,7 @@
 package dev.polyqueue.store.topic;
 
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.store.cluster.ChangeCounter;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.data.jpa.repository.JpaRepository;
@@ -53,6 +54,6 @@ interface TopicRepository extends JpaRepository<TopicEntity, Long> {
     int remove(String dialect, String account, String region, String name);
 
     @Modifying
-    @Query(nativeQuery = true, value = "UPDATE cluster SET change_number = change_number + 1")
+    @Query(nativeQuery = true, value = ChangeCounter.RAISE)
     void countChange();
 }

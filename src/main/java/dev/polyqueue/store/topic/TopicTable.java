@@ -6,7 +6,7 @@ import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.engine.topic.TopicStore;
 import dev.polyqueue.engine.topic.TopicStore.TopicListing;
-import dev.polyqueue.store.cluster.ClusterRow;
+import dev.polyqueue.store.cluster.ChangeCounter;
 import jakarta.persistence.PersistenceException;
 import java.util.List;
 import java.util.Objects;
@@ -14,14 +14,12 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.dao.support.DataAccessUtils;
-import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.vendor.HibernateJpaDialect;
-import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The store of topics. */
@@ -30,17 +28,17 @@ class TopicTable implements TopicStore {
     private static final int MAX_TRIES = 20;
 
     private final ObjectProvider<TopicRepository> topics;
-    private final ObjectProvider<PlatformTransactionManager> transactions;
-    private final JdbcClient jdbc;
+    private final ObjectProvider<JpaTransactionManager> transactions;
+    private final ChangeCounter changes;
 
     // Providers, because Hibernate may still be starting when the first request arrives.
     TopicTable(
             ObjectProvider<TopicRepository> topics,
-            ObjectProvider<PlatformTransactionManager> transactions,
-            DataSource dataSource) {
+            ObjectProvider<JpaTransactionManager> transactions,
+            ChangeCounter changes) {
         this.topics = topics;
         this.transactions = transactions;
-        this.jdbc = JdbcClient.create(dataSource);
+        this.changes = changes;
     }
 
     @Override
@@ -139,7 +137,7 @@ class TopicTable implements TopicStore {
     /** Polled regularly, so it does not wait for JPA. */
     @Override
     public long changeNumber() {
-        return ClusterRow.changeNumber(jdbc);
+        return changes.read();
     }
 
     /** Applies a change to a topic; empty if the topic does not exist or there is nothing to do. */

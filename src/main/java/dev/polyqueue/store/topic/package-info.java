@@ -1,6 +1,5 @@
 /**
- * Stores topics and subscriptions through JPA. Published messages are stored in batches by a
- * {@link dev.polyqueue.store.message.Lane}.
+ * Stores topics and subscriptions through JPA.
  */
 @NullMarked
 package dev.polyqueue.store.topic;

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.topic.InFlightPushes.InFlightPush;
-import dev.polyqueue.engine.topic.PushStore.Lease;
 import dev.polyqueue.engine.topic.Subscription.Endpoint;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;

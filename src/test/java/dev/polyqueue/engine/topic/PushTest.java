@@ -7,7 +7,6 @@ import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.UniqueIds;
 import dev.polyqueue.engine.topic.Push.Outcome;
-import dev.polyqueue.engine.topic.PushStore.Lease;
 import dev.polyqueue.engine.topic.Subscription.Endpoint;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.TopicFixture.StoredPush;
@@ -309,7 +308,7 @@ class PushTest {
         await().until(() -> PUSH_SENDER.outcomes("unseen").size() == 1);
 
         long later = engine.clock.now() + Duration.ofDays(2).toMillis();
-        PushStore store = server.bean(PushStore.class);
+        PushService store = server.bean(PushService.class);
 
         assertThat(TopicFixture.get(store.removeExpired(later))).isPositive();
         assertThat(engine.stored(topic)).isEmpty();
@@ -329,7 +328,7 @@ class PushTest {
                 new Publication.Draft(new byte[0], Attributes.NONE, null, ""));
         Lease due = new Lease(
                 topic.id(), publication.id(), topic.subscriptions().get(0).id(), now);
-        TopicFixture.get(server.bean(PushStore.class).add(publication, List.of(due)));
+        TopicFixture.get(server.bean(PushService.class).add(publication, List.of(due)));
         server.bean(Dispatcher.class).wake();
         await().until(() -> PUSH_SENDER.outcomes(address).size() == 1);
     }

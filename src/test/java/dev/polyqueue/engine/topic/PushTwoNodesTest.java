@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.time.UniqueIds;
-import dev.polyqueue.engine.topic.PushStore.Lease;
 import dev.polyqueue.engine.topic.Subscription.Endpoint;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
@@ -81,8 +80,8 @@ class PushTwoNodesTest {
                 .subscription("t")
                 .orElseThrow()
                 .id();
-        PushStore ofA = serverA.bean(PushStore.class);
-        PushStore ofB = serverB.bean(PushStore.class);
+        PushService ofA = serverA.bean(PushService.class);
+        PushService ofB = serverB.bean(PushService.class);
         List<CompletableFuture<Boolean>> ended = new ArrayList<>();
         long now = a.clock.now();
         for (int i = 0; i < 100; i++) {
@@ -115,7 +114,7 @@ class PushTwoNodesTest {
                 new Publication.Draft("left".getBytes(StandardCharsets.UTF_8), Attributes.NONE, null, ""));
         long subscription = topic.subscriptions().get(0).id();
         Lease ofTheDead = new Lease(topic.id(), publication.id(), subscription, now + 100_000);
-        TopicFixture.get(serverA.bean(PushStore.class).add(publication, List.of(ofTheDead)));
+        TopicFixture.get(serverA.bean(PushService.class).add(publication, List.of(ofTheDead)));
         await().during(Duration.ofSeconds(2)) // in which both look more than once
                 .atMost(Duration.ofSeconds(4))
                 .until(() -> OF_A.tries("dead").isEmpty() && OF_B.tries("dead").isEmpty());

@@ -3,7 +3,7 @@ package dev.polyqueue.engine.topic;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.message.Delivery;
-import dev.polyqueue.engine.message.Messages;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
@@ -87,7 +87,7 @@ final class TopicFixture {
     }
 
     List<String> receive(Queue queue) {
-        List<Delivery> got = get(server.bean(Messages.class)
+        List<Delivery> got = get(server.bean(MessageService.class)
                 .receive(new Receive(queue, queue.primary(), 10, 30_000, 0, () -> true, null)));
         return got.stream()
                 .map(delivery -> new String(delivery.message().body(), StandardCharsets.UTF_8))

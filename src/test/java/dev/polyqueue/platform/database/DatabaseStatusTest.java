@@ -2,6 +2,7 @@ package dev.polyqueue.platform.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.engine.database.Outage;
 import dev.polyqueue.testing.LogCapture;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
@@ -82,13 +83,13 @@ class DatabaseStatusTest {
         assertThat(status.outage()).isEqualTo(Outage.DISK_FULL);
     }
 
-    private void store() throws SQLException {
+    private void store() {
         now++;
         if (requestsFail) {
             status.failed(Outage.DISK_FULL, FULL);
         }
         if (trial != null) {
-            throw trial;
+            throw new IllegalStateException(trial);
         }
     }
 

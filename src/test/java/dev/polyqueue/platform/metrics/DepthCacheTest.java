@@ -2,7 +2,7 @@ package dev.polyqueue.platform.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.engine.message.QueueDepths;
+import dev.polyqueue.engine.message.search.QueueDepths;
 import dev.polyqueue.engine.time.SteadyClock;
 import java.time.Duration;
 import java.util.List;

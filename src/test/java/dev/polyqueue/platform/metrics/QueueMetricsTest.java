@@ -178,17 +178,18 @@ class QueueMetricsTest {
     }
 
     @Test
-    void metricsCoverLanesAndConnectionPools() {
-        requests.sqs("CreateQueue", "{'QueueName':'lanes'}");
-        requests.sqs("SendMessage", "{'QueueUrl':'lanes','MessageBody':'x'}");
+    void metricsCoverBatchesAndConnectionPools() {
+        requests.sqs("CreateQueue", "{'QueueName':'batches'}");
+        requests.sqs("SendMessage", "{'QueueUrl':'batches','MessageBody':'x'}");
 
         Scrape scrape = Scrape.of(server.url());
 
-        assertThat(scrape.sum("polyqueue_lane_calls_total", "lane=\"write\"")).isPositive();
-        assertThat(scrape.sum("polyqueue_lane_batch_seconds_total", "lane=\"write\""))
+        assertThat(scrape.sum("polyqueue_batch_requests_total", "executor=\"writer-1\""))
                 .isPositive();
-        assertThat(scrape.sum("hikaricp_connections", "pool=\"lanes\"")).isPositive();
-        eventually(8, "hikaricp_connections_max", "pool=\"management\"");
+        assertThat(scrape.sum("polyqueue_batch_seconds_total", "executor=\"writer-1\""))
+                .isPositive();
+        assertThat(scrape.sum("hikaricp_connections", "pool=\"polyqueue\"")).isPositive();
+        eventually(20, "hikaricp_connections_max", "pool=\"polyqueue\"");
     }
 
     /** Waits for the value, because message counts are cached and a queue gets its own series only once it was counted. */

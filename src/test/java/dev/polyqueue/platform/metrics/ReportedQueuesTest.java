@@ -2,7 +2,7 @@ package dev.polyqueue.platform.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.engine.message.QueueDepths.Depth;
+import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.metrics.MessageEventCounts.Event;

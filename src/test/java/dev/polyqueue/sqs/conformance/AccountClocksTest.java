@@ -3,7 +3,7 @@ package dev.polyqueue.sqs.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.engine.message.Housekeeping;
+import dev.polyqueue.engine.message.maintenance.MessageMaintenanceService;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +64,7 @@ class AccountClocksTest {
 
             moved.advanceClock(Duration.ofMinutes(2));
             other.advanceClock(Duration.ofSeconds(30));
-            Housekeeping housekeeping = moved.server.bean(Housekeeping.class);
+            MessageMaintenanceService housekeeping = moved.server.bean(MessageMaintenanceService.class);
             await().until(() -> housekeeping.removeExpired() == 0);
 
             assertThat(moved.bodies(here)).isEmpty();

@@ -22,15 +22,15 @@ class ClusterRowTest {
         try (Connection connection = TestServer.shared().database().connect()) {
             connection.setAutoCommit(false);
             SingleConnectionDataSource database = new SingleConnectionDataSource(connection, true);
-            int known = ClusterRow.join(database).node();
-            assertThat(ClusterRow.join(database).node()).isEqualTo(known + 1);
+            int known = ClusterRow.join(JdbcClient.create(database)).node();
+            assertThat(ClusterRow.join(JdbcClient.create(database)).node()).isEqualTo(known + 1);
 
             JdbcClient.create(database)
                     .sql("UPDATE cluster SET next_node = ?, server_started = server_started - interval '1 day'")
                     .param(known)
                     .update();
 
-            assertThat(ClusterRow.join(database).node()).isGreaterThan(known + 1);
+            assertThat(ClusterRow.join(JdbcClient.create(database)).node()).isGreaterThan(known + 1);
             connection.rollback();
         }
     }
@@ -47,7 +47,7 @@ class ClusterRowTest {
 
     private static long changeNumber(Connection connection) {
         JdbcClient jdbc = JdbcClient.create(new SingleConnectionDataSource(connection, true));
-        jdbc.sql("CREATE TABLE cluster AS SELECT 7 AS change_number").update();
-        return ClusterRow.changeNumber(jdbc);
+        jdbc.sql("CREATE TABLE change_counter AS SELECT 7 AS changes").update();
+        return new ChangeCounter(jdbc).read();
     }
 }

@@ -7,6 +7,9 @@ import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.transaction.support.TransactionOperations;
 
 class NotifiedWakeupsTest {
 
@@ -16,10 +19,8 @@ class NotifiedWakeupsTest {
         TestDatabase database = TestPostgres.newDatabase();
         AtomicInteger calls = new AtomicInteger();
         AtomicInteger heard = new AtomicInteger();
-        try (NotifiedWakeups one = new NotifiedWakeups(
-                        database.url(), database.user(), database.password(), 1, new ClusterLock(true), true);
-                NotifiedWakeups other = new NotifiedWakeups(
-                        database.url(), database.user(), database.password(), 2, new ClusterLock(true), true)) {
+        try (NotifiedWakeups one = node(database, 1);
+                NotifiedWakeups other = node(database, 2)) {
             other.onQueuesAnnounced(() -> {
                 if (calls.incrementAndGet() == 1) {
                     throw new StoreUnavailable(new IllegalStateException("no database"));
@@ -32,5 +33,11 @@ class NotifiedWakeupsTest {
                 return heard.get() > 0;
             });
         }
+    }
+
+    private static NotifiedWakeups node(TestDatabase database, int number) {
+        JdbcClient jdbc =
+                JdbcClient.create(new DriverManagerDataSource(database.url(), database.user(), database.password()));
+        return new NotifiedWakeups(database::connect, jdbc, TransactionOperations.withoutTransaction(), number);
     }
 }

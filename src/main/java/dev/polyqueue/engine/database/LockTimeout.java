@@ -1,0 +1,29 @@
+package dev.polyqueue.engine.database;
+
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Changes how long the current transaction waits for locks. */
+@Component
+public class LockTimeout {
+
+    private static final String SET = "SELECT set_config('lock_timeout', :millis, true)";
+
+    private final JdbcClient jdbc;
+
+    LockTimeout(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /** Applies the lock timeout of a batch, if it has one of its own. */
+    public void applyTo(Batch<?> batch) {
+        if (batch.lockTimeout() != null) {
+            jdbc.sql(SET)
+                    .param(
+                            "millis",
+                            Long.toString(Math.max(1, batch.lockTimeout().toMillis())))
+                    .query(String.class)
+                    .single();
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package dev.polyqueue.engine.message;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Tells when the receivers of a consumer group have got the messages that are visible now, which may take several claims. Guarded by
+ * the lock of {@link ConsumerGroupReceivers}.
+ */
+final class ClaimBarrier {
+
+    private static final CompletableFuture<?> DONE = CompletableFuture.completedFuture(null);
+
+    private static final class Waiter {
+
+        private final CompletableFuture<?> served = new CompletableFuture<>();
+        /** Each claim serves at least the receiver that has waited longest, so there are never more than receivers. */
+        private int claimsLeft;
+
+        private boolean begun;
+
+        Waiter(int receivers) {
+            this.claimsLeft = receivers;
+        }
+    }
+
+    private final List<Waiter> waiters = new ArrayList<>(0);
+    /** The number of claims whose messages are being delivered. */
+    private int delivering;
+
+    /**
+     * Completes when the claims that begin from now on have left no receiver unserved.
+     *
+     * @param receivers how many wait now
+     */
+    CompletableFuture<?> await(int receivers) {
+        if (receivers == 0 && delivering == 0) {
+            return DONE;
+        }
+        Waiter waiter = new Waiter(receivers);
+        waiters.add(waiter);
+        return waiter.served;
+    }
+
+    /** Must be called when a claim begins. */
+    void begin() {
+        waiters.forEach(waiter -> waiter.begun = true);
+    }
+
+    /**
+     * Must be called when a claim has ended, before its messages are delivered.
+     *
+     * @param full whether it may have left visible messages
+     * @param followed whether another claim follows
+     */
+    void end(boolean full, boolean followed) {
+        delivering++;
+        for (Waiter waiter : waiters) {
+            if (!followed || waiter.begun && !full) {
+                waiter.claimsLeft = 0;
+            } else if (waiter.begun) {
+                waiter.claimsLeft--;
+            }
+        }
+    }
+
+    /** Must be called when the messages of a claim are delivered. */
+    void delivered() {
+        delivering--;
+        complete();
+    }
+
+    /** Must be called when no claim follows, although none has ended. */
+    void stop() {
+        waiters.forEach(waiter -> waiter.claimsLeft = 0);
+        complete();
+    }
+
+    private void complete() {
+        if (delivering == 0 && !waiters.isEmpty()) {
+            waiters.stream()
+                    .filter(waiter -> waiter.claimsLeft <= 0)
+                    .forEach(waiter ->
+                            waiter.served.completeAsync(() -> null)); // not on this thread, which holds the lock
+            waiters.removeIf(waiter -> waiter.claimsLeft <= 0);
+        }
+    }
+}

@@ -1,0 +1,528 @@
+package dev.polyqueue.engine.message;
+
+import dev.polyqueue.engine.EngineException.QueueMissing;
+import dev.polyqueue.engine.message.Receiver.State;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueCache;
+import dev.polyqueue.engine.time.Alarms;
+import dev.polyqueue.engine.time.Clock;
+import dev.polyqueue.engine.time.Clocks;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The receivers of one consumer group, or of one of its channels, served in order of arrival. At most one claim runs at
+ * a time; receivers that arrive or are woken meanwhile are served by the next one.
+ */
+final class ConsumerGroupReceivers implements Claim {
+
+    private static final int MAX_PER_CLAIM = 256;
+    private static final long IDLE_MILLIS = 60_000;
+    private static final long RETRY_MILLIS = 5;
+    /** If the two deadlines of a receiver differ by less, one alarm is enough. */
+    private static final long SAME_TIME_MILLIS = 10;
+
+    /** How far to look ahead. {@link Receivers#poll} finds deliveries that become visible later. */
+    private static final long LOOK_AHEAD_MILLIS = 1_000;
+
+    private static final long UNKNOWN = Long.MAX_VALUE;
+
+    private final int groupId;
+    private final @Nullable Channel channel;
+    private final Receivers allReceivers;
+    private final MessageStore store;
+    private final QueueCache queues;
+    private final Clock clock;
+    private final Clock realClock;
+    private final Alarms.Alarm alarm;
+    private final Alarms.Alarm realAlarm;
+
+    private final Set<Receiver> receivers = new LinkedHashSet<>();
+    private final ClaimBarrier barrier = new ClaimBarrier();
+    private List<Receiver> served = List.of();
+    private volatile @Nullable DeadLetterTarget deadLetters;
+    private Queue queue;
+    private ConsumerGroup group;
+    private boolean claiming;
+    /** Takes over the receivers when this object is retired; null while it is in use. */
+    private @Nullable Consumer<Receiver> successor;
+
+    /** Number of deliveries that became visible since the last request; {@link #MAX_PER_CLAIM} if unknown. */
+    private int expected;
+    /** The earliest time at which a delivery that was reported since the last request became visible. */
+    private long visibleSince = UNKNOWN;
+    /** Lower bound for the time at which the next hidden delivery becomes visible, known once {@link #lookedAhead}. */
+    private long nextVisible = UNKNOWN;
+
+    private boolean lookedAhead;
+    private long lastRequestAt;
+    /** When the last claim began that has left no visible message. */
+    private long emptyAt;
+
+    private long lastUsed;
+
+    ConsumerGroupReceivers(
+            Queue queue,
+            ConsumerGroup group,
+            @Nullable Channel channel,
+            Receivers allReceivers,
+            MessageStore store,
+            QueueCache queues,
+            Alarms alarms,
+            Clocks clocks) {
+        this.queue = queue;
+        this.group = group;
+        this.groupId = group.id();
+        this.channel = channel;
+        this.allReceivers = allReceivers;
+        this.store = store;
+        this.queues = queues;
+        this.clock = clocks.of(queue.account());
+        this.realClock = clocks.service();
+        this.alarm = alarms.create(clock, this::onAlarm);
+        this.realAlarm = alarms.create(realClock, this::onAlarm);
+        this.lastUsed = clock.now();
+    }
+
+    int groupId() {
+        return groupId;
+    }
+
+    /** Where to look for deliveries that became visible in the past or will become visible in the near future. */
+    synchronized VisibilityWindow window(long pastMillis, long aheadMillis) {
+        long now = clock.now();
+        return new VisibilityWindow(queue, groupId, channel, Math.max(0, now - pastMillis), now + aheadMillis);
+    }
+
+    @Override
+    public synchronized ConsumerGroup group() {
+        return group;
+    }
+
+    @Override
+    public synchronized Queue queue() {
+        return queue;
+    }
+
+    synchronized int waiting() {
+        return receivers.size();
+    }
+
+    synchronized List<Receive> requests() {
+        return receivers.stream().map(Receiver::request).toList();
+    }
+
+    /** Takes over a changed queue and wakes the receivers, because a shorter delay may have made messages visible. */
+    void renew(Queue changed) {
+        synchronized (this) {
+            queue = changed;
+            group = changed.group(groupId).orElse(group);
+        }
+        wake(0);
+    }
+
+    /** Adds a receiver; false if this object is retired and the caller must look up another one. */
+    boolean add(Receiver receiver, Queue current, ConsumerGroup definition) {
+        synchronized (this) {
+            if (successor != null) {
+                return false;
+            }
+            receivers.add(receiver);
+            queue = current;
+            group = definition;
+            if (receiver.state() == State.WAITING) {
+                expected = MAX_PER_CLAIM; // its group got a new id, under which messages may already have arrived
+            }
+            if (!startClaim()) {
+                return true;
+            }
+        }
+        store.claim(this);
+        return true;
+    }
+
+    /** Reports that a delivery is, or becomes, visible at the given time. */
+    void expect(long visibleAt) {
+        synchronized (this) {
+            if (visibleAt > clock.now()) {
+                sleepUntil(visibleAt);
+                return;
+            }
+            expected++;
+            visibleSince = Math.min(visibleSince, visibleAt);
+            if (!startClaim()) {
+                return;
+            }
+        }
+        store.claim(this);
+    }
+
+    /** Reports that deliveries may have become visible, if it is not known when. */
+    void wake() {
+        wake(UNKNOWN);
+    }
+
+    /** Reports that deliveries may have become visible at the given time or later. */
+    void wake(long since) {
+        synchronized (this) {
+            expected = MAX_PER_CLAIM;
+            visibleSince = Math.min(visibleSince, since);
+            lookedAhead = false;
+            if (!startClaim()) {
+                return;
+            }
+        }
+        store.claim(this);
+    }
+
+    /** Looks for messages again. Completes when the receivers that wait now have got what is visible now. */
+    CompletableFuture<?> serve() {
+        CompletableFuture<?> delivered;
+        synchronized (this) {
+            delivered = barrier.await(receivers.size());
+        }
+        wake();
+        return delivered;
+    }
+
+    /**
+     * Prepares a claim, which the caller must then request outside the lock. False if nobody waits, or if a claim is
+     * already running: {@link #next} then decides whether another claim follows.
+     */
+    private boolean startClaim() {
+        if (claiming || receivers.isEmpty()) {
+            return false;
+        }
+        claiming = true;
+        return true;
+    }
+
+    @Override
+    public synchronized @Nullable ClaimRequest request() {
+        served = choose();
+        expected = 0;
+        lastRequestAt = clock.now();
+        if (served.isEmpty()) {
+            claiming = false;
+            barrier.stop();
+            return null;
+        }
+        barrier.begin();
+        int[] limits = served.stream().mapToInt(Receiver::limit).toArray();
+        deadLetters = null;
+        long since = visibleSince;
+        visibleSince = UNKNOWN;
+        Queue from = queue;
+        ConsumerGroup of = group;
+        return new ClaimRequest(
+                from,
+                of,
+                channel,
+                limits,
+                served.get(0).visibilityTimeout(),
+                () -> deadLetters = DeadLetterTarget.of(from, of, queues),
+                since);
+    }
+
+    /**
+     * The receivers to claim for: all new ones, and as many waiting ones as there are messages expected, as far as they
+     * have the same visibility timeout. Removes those whose clients have disconnected.
+     */
+    private List<Receiver> choose() {
+        List<Receiver> chosen = new ArrayList<>();
+        int total = 0;
+        for (Iterator<Receiver> each = receivers.iterator(); each.hasNext() && total < MAX_PER_CLAIM; ) {
+            Receiver receiver = each.next();
+            boolean wanted = receiver.state() == State.NEW || total < expected;
+            boolean fits = chosen.isEmpty()
+                    || (receiver.visibilityTimeout() == chosen.get(0).visibilityTimeout()
+                            && total + receiver.limit() <= MAX_PER_CLAIM);
+            if (wanted && fits) {
+                if (receiver.isCallerWaiting()) {
+                    total += receiver.limit();
+                    chosen.add(receiver);
+                } else {
+                    each.remove();
+                    receiver.future().cancel(false);
+                }
+            }
+        }
+        chosen.forEach(receiver -> receiver.enter(State.CLAIMING));
+        return chosen;
+    }
+
+    @Override
+    public void committed(List<List<Delivery>> shares) {
+        List<Receiver> claimedFor;
+        synchronized (this) {
+            claimedFor = served;
+        }
+        for (int i = 0; i < shares.size(); i++) {
+            if (!shares.get(i).isEmpty()) {
+                allReceivers.observer().received(claimedFor.get(i).request(), shares.get(i));
+            }
+        }
+    }
+
+    @Override
+    public void claimed(List<List<Delivery>> shares) {
+        long now = clock.now();
+        long realNow = realClock.now();
+        List<Runnable> answers = new ArrayList<>();
+        Runnable next;
+        synchronized (this) {
+            boolean full = true;
+            for (int i = 0; i < served.size(); i++) {
+                Receiver receiver = served.get(i);
+                if (i >= shares.size() && !receiver.isOverdue(realNow) && !allReceivers.isDraining()) {
+                    receiver.enter(State.NEW); // the claim has stopped before its turn
+                    continue;
+                }
+                List<Delivery> share = i < shares.size() ? shares.get(i) : List.of();
+                full &= share.size() == receiver.limit();
+                receiver.enter(State.WAITING);
+                if (!share.isEmpty() || receiver.isOver(now, realNow) || allReceivers.isDraining()) {
+                    receivers.remove(receiver);
+                    answers.add(() -> answer(receiver, share));
+                }
+                if (!share.isEmpty()) {
+                    sleepUntil(now + receiver.visibilityTimeout());
+                }
+            }
+            if (full) {
+                expected = MAX_PER_CLAIM;
+            } else {
+                emptyAt = lastRequestAt;
+            }
+            served = List.of();
+            lastUsed = now;
+            next = next();
+            barrier.end(full, claiming);
+        }
+        shares.forEach(this::announceDeadLetters);
+        next.run();
+        answers.forEach(Runnable::run);
+        synchronized (this) {
+            barrier.delivered();
+        }
+    }
+
+    /**
+     * Wakes receivers of the dead-letter group when messages that have just been delivered for the last time can move
+     * to it.
+     */
+    private void announceDeadLetters(List<Delivery> share) {
+        DeadLetterTarget target = deadLetters;
+        if (target == null || target.source() != null) {
+            return;
+        }
+        for (Delivery delivery : share) {
+            if (delivery.receiveCount() >= target.maxReceiveCount()) {
+                Receipt receipt = delivery.receipt();
+                allReceivers.expect(target.groupId(), receipt.bucket(), receipt.visibleAt());
+            }
+        }
+    }
+
+    @Override
+    public void failed(RuntimeException failure) {
+        List<Receiver> failing;
+        Runnable next;
+        synchronized (this) {
+            // If the claim has not even begun, the server is stopping or has no database: then all receivers fail.
+            failing = served.isEmpty() ? List.copyOf(receivers) : served;
+            served = List.of();
+            failing.forEach(receivers::remove);
+            visibleSince = 0; // the next claim must find the messages that this claim has missed
+            next = next();
+            barrier.stop();
+        }
+        failing.forEach(receiver -> receiver.future().completeExceptionally(failure));
+        next.run();
+    }
+
+    @Override
+    public void deadLettered() {
+        allReceivers.wake(Objects.requireNonNull(deadLetters).groupId(), lastRequestAt);
+    }
+
+    /** Fails all waiting receivers because the queue or the group no longer exists. */
+    void close() {
+        retire(receiver -> receiver.future().completeExceptionally(new QueueMissing()));
+    }
+
+    /**
+     * Retires this object and hands over its receivers; those served by a running claim are handed over when it ends.
+     */
+    void retire(Consumer<Receiver> newSuccessor) {
+        List<Receiver> remaining;
+        synchronized (this) {
+            successor = newSuccessor;
+            barrier.stop();
+            remaining = remove(receiver -> receiver.state() != State.CLAIMING);
+        }
+        remaining.forEach(newSuccessor);
+    }
+
+    /** Answers the waiting receivers with an empty list. The others are answered after their next claim. */
+    void drain() {
+        endWaits(Long.MAX_VALUE, Long.MAX_VALUE);
+    }
+
+    /**
+     * Answers the waiting receivers whose wait is over with an empty list. If the clock was moved beyond the end of a wait, messages
+     * may have become visible, and the receiver gets them first.
+     */
+    private void endWaits(long now, long realNow) {
+        List<Receiver> ended;
+        synchronized (this) {
+            ended = remove(receiver -> receiver.state() == State.WAITING
+                    && (receiver.realDeadline() <= realNow || receiver.deadline() <= Math.min(now, emptyAt)));
+        }
+        ended.forEach(receiver -> receiver.future().complete(List.of()));
+    }
+
+    private List<Receiver> remove(Predicate<Receiver> condition) {
+        List<Receiver> removed = receivers.stream().filter(condition).toList();
+        removed.forEach(receivers::remove);
+        return removed;
+    }
+
+    synchronized boolean retireIfIdle() {
+        if (!receivers.isEmpty() || claiming || clock.now() - lastUsed < IDLE_MILLIS) {
+            return false;
+        }
+        successor = receiver -> {};
+        return true;
+    }
+
+    /** Decides what follows a claim and sets {@link #claiming}. Returns what to do outside the lock. */
+    private Runnable next() {
+        if (successor != null) {
+            claiming = false;
+            Consumer<Receiver> to = successor;
+            List<Receiver> remaining = remove(receiver -> true);
+            return () -> remaining.forEach(to);
+        }
+        boolean anyNew = receivers.stream().anyMatch(receiver -> receiver.state() == State.NEW);
+        claiming = anyNew || (expected > 0 && !receivers.isEmpty());
+        if (!claiming && !receivers.isEmpty()) {
+            lookAhead();
+        }
+        setAlarm();
+        return claiming ? () -> store.claim(this) : () -> {};
+    }
+
+    /** Runs when the next delivery becomes visible or a receiver's wait is over. */
+    private void onAlarm() {
+        long now = clock.now();
+        endWaits(now, realClock.now());
+        boolean claim;
+        synchronized (this) {
+            if (nextVisible <= now) {
+                nextVisible = UNKNOWN;
+                lookedAhead = false;
+                expected = MAX_PER_CLAIM;
+            }
+            if (receivers.stream().anyMatch(receiver -> isLate(receiver, now))) {
+                expected = MAX_PER_CLAIM;
+            }
+            claim = expected > 0 && startClaim();
+            setAlarm();
+        }
+        if (claim) {
+            store.claim(this);
+        }
+    }
+
+    /** Whether the clock was moved beyond the end of a receiver's wait. */
+    private static boolean isLate(Receiver receiver, long now) {
+        return receiver.state() == State.WAITING && receiver.deadline() <= now;
+    }
+
+    private void sleepUntil(long visibleAt) {
+        if (visibleAt < nextVisible) {
+            nextVisible = visibleAt;
+            setAlarm();
+        }
+    }
+
+    private void setAlarm() {
+        if (receivers.isEmpty()) {
+            return;
+        }
+        long now = clock.now();
+        long deadline = Long.MAX_VALUE;
+        long realDeadline = Long.MAX_VALUE;
+        for (Receiver receiver : receivers) {
+            if (receiver.state() == State.WAITING) { // the alarm is set again for the others after their claim
+                deadline = claiming && isLate(receiver, now) ? deadline : Math.min(deadline, receiver.deadline());
+                realDeadline = Math.min(realDeadline, receiver.realDeadline());
+            }
+        }
+        alarm.setNoLaterThan(Math.min(nextVisible, deadline));
+        if (clock.realMillisUntil(deadline) - realClock.realMillisUntil(realDeadline) > SAME_TIME_MILLIS) {
+            realAlarm.setNoLaterThan(realDeadline);
+        }
+    }
+
+    private void lookAhead() {
+        if (!lookedAhead) {
+            lookedAhead = true;
+            long until = lastRequestAt + LOOK_AHEAD_MILLIS;
+            List<VisibilityWindow> windows =
+                    new ArrayList<>(List.of(new VisibilityWindow(queue, groupId, channel, lastRequestAt, until)));
+            // A message may move to a dead-letter group once its last visibility timeout in the group is over.
+            if (group.deadLettersOf() != null) {
+                queue.group(group.deadLettersOf())
+                        .ifPresent(above ->
+                                windows.add(new VisibilityWindow(queue, above.id(), channel, lastRequestAt, until)));
+            }
+            store.nextVisible(windows).thenAccept(next -> handleNextVisible(Collections.min(next)));
+        }
+    }
+
+    /** Takes the result of a poll: when the next delivery becomes visible, {@link Long#MAX_VALUE} if that is not known. */
+    void polled(long visibleAt) {
+        if (visibleAt <= clock.now()) {
+            wake(visibleAt);
+        } else {
+            handleNextVisible(visibleAt);
+        }
+    }
+
+    /** @param visibleAt when the next delivery becomes visible, {@link Long#MAX_VALUE} if that is not known */
+    private synchronized void handleNextVisible(long visibleAt) {
+        if (visibleAt < Long.MAX_VALUE) {
+            // If it is already visible, the claim missed it because another node held its lock: retry a little later.
+            sleepUntil(Math.max(visibleAt, clock.now() + RETRY_MILLIS));
+        }
+    }
+
+    /** If the receive was cancelled meanwhile, its messages become visible again, unless somebody else has got them since. */
+    private void answer(Receiver receiver, List<Delivery> share) {
+        if (!receiver.future().complete(share) && !share.isEmpty()) {
+            List<VisibilityChange> back = share.stream()
+                    .map(delivery -> new VisibilityChange(delivery.receipt(), 0))
+                    .toList();
+            long since = clock.now();
+            Queue from = queue();
+            store.changeVisibility(
+                            from,
+                            back,
+                            ReceiptRule.IN_FLIGHT,
+                            settled -> allReceivers.observer().visibilityChanged(from, back, settled))
+                    .thenRun(() -> wake(since));
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package dev.polyqueue.engine.message;
+
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueCache;
+import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where to move messages that were received too often.
+ *
+ * @param groupId the group that they are moved to
+ * @param maxReceiveCount deliveries allowed
+ * @param source name of the queue that they come from, or null if the target is the group's own dead-letter group
+ */
+public record DeadLetterTarget(
+        int groupId, int maxReceiveCount, @Nullable String source) {
+
+    /** Null if a group keeps its messages. Blocks for a database round trip if the dead-letter queue is not cached. */
+    static @Nullable DeadLetterTarget of(Queue queue, ConsumerGroup group, QueueCache queues) {
+        Redrive redrive = queue.settings().redrive();
+        if (redrive == null || redrive.deadLetterQueue() == null) {
+            int max = queue.maxReceiveCount(group);
+            return queue.deadLetterGroup(group)
+                    .filter(target -> max > 0)
+                    .map(target -> new DeadLetterTarget(target.id(), max, null))
+                    .orElse(null);
+        }
+        return queues.find(queue.key().sibling(redrive.deadLetterQueue()))
+                .filter(target -> target.kind() == queue.kind() && target.id() != queue.id())
+                .map(target -> new DeadLetterTarget(
+                        target.primary().id(),
+                        redrive.maxReceiveCount(),
+                        queue.key().name()))
+                .orElse(null);
+    }
+}

@@ -1,0 +1,320 @@
+package dev.polyqueue.engine.message;
+
+import dev.polyqueue.engine.EngineException;
+import dev.polyqueue.engine.EngineException.AttemptNotRepeatable;
+import dev.polyqueue.engine.EngineException.QueueChanged;
+import dev.polyqueue.engine.message.Browse.Browsed;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueCache;
+import dev.polyqueue.engine.time.Clocks;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+
+/**
+ * Sends, receives, deletes and reads messages. Calls return immediately. Their futures complete on a thread of the store, so dependent
+ * actions must be short, and fail with {@link dev.polyqueue.engine.EngineException}. Results are in the order of the
+ * request.
+ */
+@Service
+public class MessageService {
+
+    private static final int MAX_TRIES = 10;
+    private static final CompletableFuture<?> READY = CompletableFuture.completedFuture(null);
+
+    private final MessageStore store;
+    private final Receivers receivers;
+    private final Recipients recipients;
+    private final QueueCache queues;
+    private final Clocks clocks;
+    private final MessageObserver observer;
+
+    /** @param languages the filter language of each API that has one */
+    public MessageService(
+            MessageStore store,
+            Receivers receivers,
+            List<AttributeFilter.Language> languages,
+            QueueCache queues,
+            Clocks clocks,
+            MessageObserver observer) {
+        this.store = store;
+        this.receivers = receivers;
+        this.recipients = new Recipients(languages);
+        this.queues = queues;
+        this.clocks = clocks;
+        this.observer = observer;
+    }
+
+    /**
+     * Runs a call that looks up a queue and sends to it. Repeats the call if another node has changed the queue in
+     * between.
+     */
+    public static <T> CompletableFuture<T> onCurrentQueue(Supplier<CompletableFuture<T>> call) {
+        return onCurrentQueue(call, MAX_TRIES);
+    }
+
+    private static <T> CompletableFuture<T> onCurrentQueue(Supplier<CompletableFuture<T>> call, int triesLeft) {
+        return call.get()
+                .exceptionallyCompose(
+                        failure -> EngineException.causeOf(failure) instanceof QueueChanged && triesLeft > 1
+                                ? onCurrentQueue(call, triesLeft - 1)
+                                : CompletableFuture.failedFuture(failure));
+    }
+
+    /**
+     * Stores messages in the given order, all or none; they are durable when the future completes. Fails with
+     * {@link QueueChanged} if the given queue is outdated, see {@link #onCurrentQueue}.
+     */
+    public CompletableFuture<List<SentMessage>> send(Queue queue, List<NewMessage> messages) {
+        return send(List.of(new SendRequest(queue, messages)));
+    }
+
+    /**
+     * Sends to several queues of the same kind; either all messages are stored or none. The results are in the order of
+     * the requests and, within each, of its messages.
+     */
+    public CompletableFuture<List<SentMessage>> send(List<SendRequest> requests) {
+        List<Queue> targets = requests.stream().map(SendRequest::queue).toList();
+        List<RoutedMessage> routed = new ArrayList<>();
+        for (SendRequest request : requests) {
+            for (NewMessage message : request.messages()) {
+                routed.add(new RoutedMessage(request.queue(), message, recipients.of(request.queue(), message)));
+            }
+        }
+        return store.send(targets, routed, sent -> reportSent(requests, sent)).whenComplete((sent, failure) -> {
+            if (sent != null) {
+                for (int i = 0; i < routed.size(); i++) {
+                    wakeReceivers(routed.get(i), sent.get(i));
+                }
+            } else if (EngineException.causeOf(failure) instanceof QueueChanged) {
+                targets.forEach(queues::invalidate);
+            }
+        });
+    }
+
+    private void reportSent(List<SendRequest> requests, List<SentMessage> sent) {
+        int from = 0;
+        for (SendRequest request : requests) {
+            int to = from + request.messages().size();
+            observer.sent(request.queue(), request.messages(), sent.subList(from, to));
+            from = to;
+        }
+    }
+
+    private void wakeReceivers(RoutedMessage routed, SentMessage sent) {
+        if (!sent.duplicate()) {
+            for (ConsumerGroup group : routed.recipients()) {
+                receivers.expect(group.id(), routed.message().bucket(), sent.visibleAt());
+            }
+        }
+    }
+
+    /**
+     * Receives messages; the list is empty if none arrived in time. Cancelling the future withdraws the request, unless
+     * it has an attempt id.
+     */
+    public CompletableFuture<List<Delivery>> receive(Receive receive) {
+        String attemptId = receive.queue().isFifo() ? receive.attemptId() : null;
+        if (attemptId == null) {
+            return receivers.add(receive);
+        }
+        return store.repeat(receive.queue(), receive.group(), attemptId, receive.visibilityTimeoutMillis())
+                .thenCompose(attempt -> {
+                    if (attempt instanceof Attempt.Repeated repeated) {
+                        return CompletableFuture.completedFuture(repeated.deliveries());
+                    }
+                    if (attempt instanceof Attempt.NotRepeatable) {
+                        return CompletableFuture.failedFuture(new AttemptNotRepeatable());
+                    }
+                    return receivers.add(receive).thenCompose(deliveries -> remember(receive, attemptId, deliveries));
+                });
+    }
+
+    private CompletableFuture<List<Delivery>> remember(Receive receive, String attemptId, List<Delivery> deliveries) {
+        if (deliveries.isEmpty()) {
+            return CompletableFuture.completedFuture(deliveries);
+        }
+        List<Receipt> receipts = deliveries.stream().map(Delivery::receipt).toList();
+        return store.remember(receive.queue(), receive.group(), attemptId, receipts)
+                .thenApply(remembered -> deliveries);
+    }
+
+    /** Deletes deliveries. A deletion is durable when the future completes. */
+    public CompletableFuture<List<Settled>> delete(Queue queue, List<Receipt> receipts, ReceiptRule rule) {
+        long startedAt = clocks.now(queue.account());
+        return settle(
+                        queue,
+                        receipts,
+                        receipt -> receipt,
+                        rule,
+                        current -> store.delete(
+                                queue, current, rule, settled -> observer.deleted(queue, current, settled)))
+                .whenComplete((settled, failure) -> {
+                    if (queue.isFifo()) {
+                        receivers.wake(queue.primary().id(), startedAt);
+                    }
+                });
+    }
+
+    /** Hides deliveries for a new visibility timeout, counted from now. */
+    public CompletableFuture<List<Settled>> changeVisibility(
+            Queue queue, List<VisibilityChange> changes, ReceiptRule rule) {
+        long startedAt = clocks.now(queue.account());
+        return settle(
+                        queue,
+                        changes,
+                        VisibilityChange::receipt,
+                        rule,
+                        current -> store.changeVisibility(
+                                queue, current, rule, settled -> observer.visibilityChanged(queue, current, settled)))
+                .whenComplete((settled, failure) -> {
+                    long now = clocks.now(queue.account());
+                    for (VisibilityChange change : changes) {
+                        long timeout = change.timeoutMillis();
+                        expect(queue, change.receipt(), timeout == 0 ? startedAt : now + timeout);
+                    }
+                });
+    }
+
+    private void expect(Queue queue, Receipt receipt, long visibleAt) {
+        receivers.expect(receipt.groupId(), receipt.bucket(), visibleAt);
+        if (queue.groups().size() > 1) {
+            queue.group(receipt.groupId())
+                    .flatMap(queue::deadLetterGroup)
+                    .ifPresent(deadLetterGroup -> receivers.expect(deadLetterGroup.id(), receipt.bucket(), visibleAt));
+        }
+    }
+
+    private <T> CompletableFuture<List<Settled>> settle(
+            Queue queue,
+            List<T> items,
+            Function<T, Receipt> receipt,
+            ReceiptRule rule,
+            Function<List<T>, CompletableFuture<List<Settled>>> call) {
+        CompletableFuture<?> ready = rule == ReceiptRule.LATEST
+                ? deadLetterExhausted(queue, items.stream().map(receipt).toList())
+                : READY;
+        return ready.thenCompose(moved -> settleCurrent(queue, items, receipt, call));
+    }
+
+    /**
+     * Settles the items whose message has not expired and whose group still has the same id (a purge changes it). The
+     * others are {@link Settled#GONE}.
+     */
+    private <T> CompletableFuture<List<Settled>> settleCurrent(
+            Queue queue,
+            List<T> items,
+            Function<T, Receipt> receipt,
+            Function<List<T>, CompletableFuture<List<Settled>>> call) {
+        long sentAfter = queue.expiredUntil(clocks.now(queue.account()));
+        List<T> current = new ArrayList<>(items);
+        current.removeIf(item -> !isCurrent(queue, receipt.apply(item), sentAfter));
+        CompletableFuture<List<Settled>> done =
+                current.isEmpty() ? CompletableFuture.completedFuture(List.of()) : call.apply(current);
+        if (current.size() == items.size()) {
+            return done;
+        }
+        return done.thenApply(settled -> {
+            Iterator<Settled> results = settled.iterator();
+            return items.stream()
+                    .map(item -> current.contains(item) ? results.next() : Settled.GONE)
+                    .toList();
+        });
+    }
+
+    private static boolean isCurrent(Queue queue, Receipt receipt, long sentAfter) {
+        if (receipt.sentAt() <= sentAfter) {
+            return false;
+        }
+        for (ConsumerGroup group : queue.groups()) {
+            if (group.id() == receipt.groupId()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Before receipts are used under {@link ReceiptRule#LATEST}, moves messages that have reached the maximum receive
+     * count to the dead-letter group, where these receipts are no longer valid.
+     */
+    private CompletableFuture<?> deadLetterExhausted(Queue queue, List<Receipt> receipts) {
+        long now = clocks.now(queue.account());
+        return CompletableFuture.allOf(queue.consumerGroups().stream()
+                .filter(group -> receipts.stream()
+                        .anyMatch(receipt -> receipt.groupId() == group.id()
+                                && receipt.visibleAt() <= now
+                                && receipt.receiveCount() >= queue.maxReceiveCount(group)))
+                .map(group -> deadLetterExhausted(queue, group))
+                .toArray(CompletableFuture[]::new));
+    }
+
+    /** Returns the messages that a receive would find first, in the same order, without changing anything. */
+    public CompletableFuture<List<Peeked>> peek(Queue queue, ConsumerGroup group, int limit) {
+        return store.peek(queue, group, limit);
+    }
+
+    /** Returns the messages of a queue, on request including hidden ones, without changing anything. */
+    public CompletableFuture<List<Browsed>> browse(Queue queue, ConsumerGroup group, Browse browse) {
+        return store.browse(queue, group, browse);
+    }
+
+    public CompletableFuture<MessageCounts> counts(Queue queue, ConsumerGroup group) {
+        return store.count(queue, group, null);
+    }
+
+    /** Counts the messages of a channel, or of the whole group if null. */
+    public CompletableFuture<MessageCounts> counts(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
+        return store.count(queue, group, channel);
+    }
+
+    /** Counts the messages in flight. Unlike {@link #counts}, the result is never cached, even for a large queue. */
+    public CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup group) {
+        return store.countInFlight(queue, group);
+    }
+
+    /**
+     * The size of a channel, or of the whole group if null: the bytes of message bodies and of the names and values of
+     * user attributes.
+     */
+    public CompletableFuture<Long> size(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
+        return store.size(queue, group, channel);
+    }
+
+    /** The names of the channels that have messages in the group, in code point order. */
+    public CompletableFuture<List<String>> channels(Queue queue, ConsumerGroup group) {
+        return store.channels(queue, group);
+    }
+
+    /** Deletes the messages of the given channels from the given groups. */
+    public CompletableFuture<Boolean> purge(Queue queue, List<ConsumerGroup> groups, List<Channel> channels) {
+        return store.purge(queue, groups, channels);
+    }
+
+    /**
+     * Moves visible messages that have reached the group's maximum receive count to its dead-letter group, as the next
+     * receive would. Completes with the number of messages moved.
+     */
+    public CompletableFuture<Integer> deadLetterExhausted(Queue queue, ConsumerGroup group) {
+        int maxReceiveCount = queue.maxReceiveCount(group);
+        Optional<ConsumerGroup> deadLetterGroup = queue.deadLetterGroup(group);
+        if (maxReceiveCount == 0 || deadLetterGroup.isEmpty()) {
+            return CompletableFuture.completedFuture(0);
+        }
+        long startedAt = clocks.now(queue.account());
+        return store.deadLetter(queue, group, deadLetterGroup.get(), maxReceiveCount)
+                .thenApply(moved -> {
+                    if (moved > 0) {
+                        receivers.wake(deadLetterGroup.get().id(), startedAt);
+                    }
+                    return moved;
+                });
+    }
+}

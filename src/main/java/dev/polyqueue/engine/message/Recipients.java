@@ -1,0 +1,60 @@
+package dev.polyqueue.engine.message;
+
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Queue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/** Finds the consumer groups that a message goes to. Caches compiled filters. */
+final class Recipients {
+
+    private record Filter(Dialect dialect, String text) {}
+
+    private static final int MAX_CACHED_FILTERS = 10_000;
+
+    private final Map<Dialect, AttributeFilter.Language> languages;
+    private final Map<Filter, AttributeFilter> compiled = new ConcurrentHashMap<>();
+
+    /** @param languages the filter language of each dialect that has one */
+    Recipients(List<AttributeFilter.Language> languages) {
+        this.languages = languages.stream()
+                .collect(Collectors.toUnmodifiableMap(AttributeFilter.Language::dialect, language -> language));
+    }
+
+    /** The enabled groups whose filter selects the message, in the order of the queue's groups. */
+    List<ConsumerGroup> of(Queue queue, NewMessage message) {
+        List<ConsumerGroup> groups = queue.groups();
+        if (groups.size() == 1 && groups.get(0).enabled() && groups.get(0).filter() == null) {
+            return groups;
+        }
+        List<ConsumerGroup> chosen = new ArrayList<>(groups.size());
+        for (ConsumerGroup group : groups) {
+            if (group.enabled() && filter(queue, group).selects(message.attributes())) {
+                chosen.add(group);
+            }
+        }
+        return chosen;
+    }
+
+    private AttributeFilter filter(Queue queue, ConsumerGroup group) {
+        if (group.filter() == null) {
+            return AttributeFilter.ALL;
+        }
+        if (compiled.size() > MAX_CACHED_FILTERS) {
+            compiled.clear();
+        }
+        return compiled.computeIfAbsent(new Filter(queue.key().dialect(), group.filter()), this::compile);
+    }
+
+    private AttributeFilter compile(Filter filter) {
+        AttributeFilter.Language language = languages.get(filter.dialect());
+        if (language == null) {
+            throw new IllegalStateException("dialect " + filter.dialect() + " has no filter language");
+        }
+        return language.compile(filter.text());
+    }
+}

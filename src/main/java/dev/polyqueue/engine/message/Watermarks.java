@@ -1,0 +1,91 @@
+package dev.polyqueue.engine.message;
+
+import dev.polyqueue.engine.time.Clocks;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/**
+ * Remembers where the next claim on an index range starts, so that it skips the dead entries left by earlier claims. A claim starts
+ * earlier if this node has committed rows there since. Once a second, or less often if that is expensive, it starts at the beginning to
+ * find rows that were locked, or that other nodes have committed late.
+ */
+@Component
+public class Watermarks {
+
+    private static final long LATE_MILLIS = 200;
+    private static final long FULL_SCAN_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final int FULL_SCAN_PAUSE_FACTOR = 50;
+    private static final int MAX_RANGES = 100_000;
+
+    private record Range(String account, int groupId, int bucket) {}
+
+    private record Mark(long visibleAt, long id, long fullScanDue) {
+
+        Mark notAfter(long time) {
+            return visibleAt < time ? this : new Mark(time, 0, fullScanDue);
+        }
+    }
+
+    private final Map<Range, Mark> marks = new ConcurrentHashMap<>();
+
+    /** Forgets the marks of an account whose clock is moved. */
+    Watermarks(Clocks clocks) {
+        clocks.onChange(changed -> marks.keySet().removeIf(range -> changed.test(range.account)));
+    }
+
+    /** Where a claim starts to read a bucket. */
+    public Scan begin(ClaimRequest request, int bucket) {
+        Range range = new Range(request.queue().account(), request.group().id(), bucket);
+        // Stored in the mark, because the claim may find enough messages before it reaches this range.
+        Mark mark = marks.computeIfPresent(range, (any, known) -> known.notAfter(request.visibleSince()));
+        return new Scan(range, mark == null || System.nanoTime() - mark.fullScanDue >= 0 ? null : mark);
+    }
+
+    /** One claim's reading of one bucket. */
+    public final class Scan {
+
+        private final Range range;
+        private final long startedAt = System.nanoTime();
+
+        /** Null if it starts at the beginning. */
+        private final @Nullable Mark start;
+
+        private Scan(Range range, @Nullable Mark start) {
+            this.range = range;
+            this.start = start;
+        }
+
+        public int bucket() {
+            return range.bucket;
+        }
+
+        /** With {@link #startId}, the first key to read. */
+        public long startVisibleAt() {
+            return start == null ? 0 : start.visibleAt;
+        }
+
+        public long startId() {
+            return start == null ? 0 : start.id;
+        }
+
+        /** Records the first key that the claim has found. The next one starts there, which is right even after a rollback. */
+        public void found(long visibleAt, long id, long now) {
+            long nanos = System.nanoTime();
+            long due = start == null
+                    ? nanos + Math.max(FULL_SCAN_NANOS, FULL_SCAN_PAUSE_FACTOR * (nanos - startedAt))
+                    : start.fullScanDue;
+            if (marks.size() > MAX_RANGES) {
+                marks.clear();
+            }
+            marks.put(range, new Mark(visibleAt, id, due).notAfter(now - LATE_MILLIS));
+        }
+
+        /** Records that the bucket has no visible row. */
+        public void foundNothing(long now) {
+            found(now, 0, now);
+        }
+    }
+}

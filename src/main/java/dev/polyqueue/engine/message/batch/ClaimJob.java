@@ -1,0 +1,89 @@
+package dev.polyqueue.engine.message.batch;
+
+import dev.polyqueue.engine.message.Claim;
+import dev.polyqueue.engine.message.ClaimRequest;
+import dev.polyqueue.engine.message.ClaimResult;
+import dev.polyqueue.engine.message.MessageObserver;
+import org.jspecify.annotations.Nullable;
+
+/** Claims messages for the receivers of a consumer group. */
+final class ClaimJob extends MessageJob<ClaimResult> {
+
+    /** Each claim needs statements of its own, which cost about as much as so many rows. */
+    private static final int WEIGHT = 16;
+
+    private final Claim claim;
+    private final long queueId;
+    private final MessageObserver observer;
+    private boolean asked;
+    private @Nullable ClaimRequest request;
+
+    ClaimJob(Claim claim, MessageObserver observer) {
+        this(claim, claim.queue().id(), observer);
+    }
+
+    private ClaimJob(Claim claim, long queueId, MessageObserver observer) {
+        super(queueId);
+        this.claim = claim;
+        this.queueId = queueId;
+        this.observer = observer;
+    }
+
+    /** A new job for the same receivers. */
+    ClaimJob again() {
+        ClaimJob job = new ClaimJob(claim, queueId, observer);
+        job.asked = asked;
+        job.request = request;
+        return job;
+    }
+
+    /** What the receivers wanted when the job first ran; null if nothing. */
+    @Nullable
+    ClaimRequest request() {
+        if (!asked) {
+            asked = true;
+            request = claim.request();
+        }
+        return request;
+    }
+
+    @Override
+    protected int rows() {
+        return WEIGHT;
+    }
+
+    @Override
+    void report() {
+        ClaimResult result = result();
+        if (!result.expired().isEmpty()) {
+            observer.expired(queueId, result.expired());
+        }
+        if (!result.deadLettered().isEmpty()) {
+            observer.deadLettered(queueId, result.deadLettered());
+        }
+        if (!result.shares().isEmpty()) {
+            claim.committed(result.shares());
+        }
+    }
+
+    /** Ends the claim with what the job has got. */
+    void deliver(ClaimResult result) {
+        if (request != null) {
+            if (!result.deadLettered().isEmpty()) {
+                claim.deadLettered();
+            }
+            claim.claimed(result.shares());
+        }
+    }
+
+    /** Ends the claim with a failure, unless it is over because nobody wanted anything. */
+    void abandon(RuntimeException failure) {
+        if (!asked || request != null) {
+            claim.failed(failure);
+        }
+    }
+
+    boolean lacksMemory(ClaimResult result) {
+        return request != null && result.lacksMemory();
+    }
+}

@@ -1,0 +1,198 @@
+package dev.polyqueue.engine.message.batch;
+
+import dev.polyqueue.engine.EngineException;
+import dev.polyqueue.engine.EngineException.StoreUnavailable;
+import dev.polyqueue.engine.database.CommitOrder;
+import dev.polyqueue.engine.database.TransactionExecutor;
+import dev.polyqueue.engine.message.Attempt;
+import dev.polyqueue.engine.message.Browse;
+import dev.polyqueue.engine.message.Browse.Browsed;
+import dev.polyqueue.engine.message.Channel;
+import dev.polyqueue.engine.message.Claim;
+import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.engine.message.MessageCounts;
+import dev.polyqueue.engine.message.MessageObserver;
+import dev.polyqueue.engine.message.MessageStore;
+import dev.polyqueue.engine.message.Peeked;
+import dev.polyqueue.engine.message.Receipt;
+import dev.polyqueue.engine.message.ReceiptRule;
+import dev.polyqueue.engine.message.RoutedMessage;
+import dev.polyqueue.engine.message.SentMessage;
+import dev.polyqueue.engine.message.Settled;
+import dev.polyqueue.engine.message.VisibilityChange;
+import dev.polyqueue.engine.message.VisibilityWindow;
+import dev.polyqueue.engine.message.fifo.ReceiveAttempts;
+import dev.polyqueue.engine.message.search.MessageQueryService;
+import dev.polyqueue.engine.message.standard.DeliveryRepository;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.time.Clocks;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Keeps messages in PostgreSQL. Changes go to the {@link MessageWriter}, except those that may read a whole queue. */
+@Component("messageStore")
+class DatabaseMessageStore implements MessageStore {
+
+    private static final int MAX_DEAD_LETTERS_PER_STEP = 1_000;
+
+    private final MessageWriter writer;
+    private final MessageQueryService queries;
+    private final ReceiveAttempts attempts;
+    private final DeliveryRepository deliveries;
+    private final TransactionExecutor longTransactions;
+    private final CommitOrder commitOrder;
+    private final MessageObserver observer;
+    private final MemoryBudget memory;
+    private final Clocks clocks;
+
+    DatabaseMessageStore(
+            MessageWriter writer,
+            MessageQueryService queries,
+            ReceiveAttempts attempts,
+            DeliveryRepository deliveries,
+            TransactionExecutor longTransactions,
+            CommitOrder commitOrder,
+            MessageObserver observer,
+            MemoryBudget memory,
+            Clocks clocks) {
+        this.writer = writer;
+        this.queries = queries;
+        this.attempts = attempts;
+        this.deliveries = deliveries;
+        this.longTransactions = longTransactions;
+        this.commitOrder = commitOrder;
+        this.observer = observer;
+        this.memory = memory;
+        this.clocks = clocks;
+    }
+
+    @Override
+    public CompletableFuture<List<SentMessage>> send(
+            List<Queue> queues, List<RoutedMessage> messages, Consumer<List<SentMessage>> committed) {
+        return writer.send(new SendJob(queues, messages, committed));
+    }
+
+    /** Before a claim on a dead-letter group, moves the messages there that have reached the maximum receive count. */
+    @Override
+    public void claim(Claim claim) {
+        ConsumerGroup group = claim.group();
+        Queue queue = claim.queue();
+        ConsumerGroup source = group.deadLettersOf() == null
+                ? null
+                : queue.group(group.deadLettersOf()).orElse(null);
+        if (source == null || queue.maxReceiveCount(source) == 0) {
+            writer.claim(claim);
+            return;
+        }
+        deadLetterSome(queue, source, group, queue.maxReceiveCount(source)).whenComplete((moved, failure) -> {
+            if (failure == null) {
+                writer.claim(claim);
+            } else {
+                claim.failed(failure instanceof EngineException known ? known : new StoreUnavailable(failure));
+            }
+        });
+    }
+
+    @Override
+    public CompletableFuture<Attempt> repeat(Queue queue, ConsumerGroup group, String attemptId, long timeoutMillis) {
+        return writer.submit(new SingleJob<Attempt>(
+                queue.id(),
+                job -> attempts.repeat(
+                        group.id(),
+                        attemptId,
+                        timeoutMillis,
+                        clocks.now(queue.account()),
+                        () -> job.hold(memory.reserveForClaims()))));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> remember(
+            Queue queue, ConsumerGroup group, String attemptId, List<Receipt> receipts) {
+        return writer.submit(new SingleJob<>(queue.id(), job -> {
+            attempts.remember(group.id(), attemptId, receipts, clocks.now(queue.account()));
+            return true;
+        }));
+    }
+
+    @Override
+    public CompletableFuture<List<Settled>> delete(
+            Queue queue, List<Receipt> receipts, ReceiptRule rule, Consumer<List<Settled>> committed) {
+        return writer.submit(SettleJob.deleting(queue, receipts, rule, committed));
+    }
+
+    @Override
+    public CompletableFuture<List<Settled>> changeVisibility(
+            Queue queue, List<VisibilityChange> changes, ReceiptRule rule, Consumer<List<Settled>> committed) {
+        return writer.submit(SettleJob.hiding(queue, changes, rule, committed));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> purge(Queue queue, List<ConsumerGroup> groups, List<Channel> channels) {
+        return longTransactions.submit(() -> deliveries.purge(groups, channels) > 0);
+    }
+
+    @Override
+    public CompletableFuture<Integer> deadLetter(
+            Queue queue, ConsumerGroup group, ConsumerGroup deadLetterGroup, int maxReceiveCount) {
+        return deadLetterSome(queue, group, deadLetterGroup, maxReceiveCount)
+                .thenCompose(moved -> moved < MAX_DEAD_LETTERS_PER_STEP
+                        ? CompletableFuture.completedFuture(moved)
+                        : deadLetter(queue, group, deadLetterGroup, maxReceiveCount)
+                                .thenApply(more -> moved + more));
+    }
+
+    private CompletableFuture<Integer> deadLetterSome(
+            Queue queue, ConsumerGroup group, ConsumerGroup deadLetterGroup, int maxReceiveCount) {
+        return longTransactions.submit(() -> {
+            List<Long> moved = deliveries.moveExhausted(
+                    group.id(),
+                    deadLetterGroup.id(),
+                    maxReceiveCount,
+                    clocks.now(queue.account()),
+                    MAX_DEAD_LETTERS_PER_STEP);
+            if (!moved.isEmpty()) {
+                commitOrder.afterCommit(() -> observer.deadLettered(queue.id(), moved));
+            }
+            return moved.size();
+        });
+    }
+
+    @Override
+    public CompletableFuture<List<Peeked>> peek(Queue queue, ConsumerGroup group, int limit) {
+        return queries.peek(queue, group, limit);
+    }
+
+    @Override
+    public CompletableFuture<List<Browsed>> browse(Queue queue, ConsumerGroup group, Browse browse) {
+        return queries.browse(queue, group, browse);
+    }
+
+    @Override
+    public CompletableFuture<MessageCounts> count(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
+        return queries.count(queue, group, channel);
+    }
+
+    @Override
+    public CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup group) {
+        return queries.countInFlight(queue, group);
+    }
+
+    @Override
+    public CompletableFuture<Long> size(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
+        return queries.size(queue, group, channel);
+    }
+
+    @Override
+    public CompletableFuture<List<String>> channels(Queue queue, ConsumerGroup group) {
+        return queries.channels(queue, group);
+    }
+
+    @Override
+    public CompletableFuture<List<Long>> nextVisible(List<VisibilityWindow> windows) {
+        return queries.nextVisible(windows);
+    }
+}

@@ -1,0 +1,36 @@
+package dev.polyqueue.engine.message.batch;
+
+import dev.polyqueue.engine.database.Job;
+import dev.polyqueue.engine.message.MemoryBudget.Reservation;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request that changes the messages of a queue.
+ *
+ * @param <T> the result
+ */
+abstract class MessageJob<T> extends Job<T> {
+
+    private @Nullable Reservation memory;
+
+    MessageJob(long queueId) {
+        super(queueId);
+    }
+
+    /** Reports the result to whoever observes messages. Called after the commit, in the order of commits. */
+    void report() {}
+
+    /** Keeps memory for the messages that it reads, in place of what it had, until the caller has got them. Returns the bytes. */
+    final long hold(Reservation reservation) {
+        afterAttempt();
+        memory = reservation;
+        return reservation.bytes();
+    }
+
+    @Override
+    protected final void afterAttempt() {
+        if (memory != null) {
+            memory.close();
+        }
+    }
+}

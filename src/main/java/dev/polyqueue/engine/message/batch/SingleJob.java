@@ -1,0 +1,22 @@
+package dev.polyqueue.engine.message.batch;
+
+import java.util.function.Function;
+
+/**
+ * A request whose statements are its own, and that shares only the commit with others.
+ *
+ * @param <T> the result
+ */
+final class SingleJob<T> extends MessageJob<T> {
+
+    private final Function<SingleJob<T>, T> statements;
+
+    SingleJob(long queueId, Function<SingleJob<T>, T> statements) {
+        super(queueId);
+        this.statements = statements;
+    }
+
+    void run() {
+        setResult(statements.apply(this));
+    }
+}

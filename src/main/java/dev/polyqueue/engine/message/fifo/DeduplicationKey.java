@@ -1,0 +1,8 @@
+package dev.polyqueue.engine.message.fifo;
+
+/**
+ * Identifies a deduplication ID.
+ *
+ * @param scope the message group if deduplication IDs are unique within it, else empty
+ */
+record DeduplicationKey(int groupId, String scope, String deduplicationId) {}

@@ -1,0 +1,189 @@
+package dev.polyqueue.engine.message.fifo;
+
+import dev.polyqueue.engine.message.Channel;
+import dev.polyqueue.engine.message.ClaimRequest;
+import dev.polyqueue.engine.message.ClaimResult;
+import dev.polyqueue.engine.message.DeadLetterTarget;
+import dev.polyqueue.engine.message.Delivery;
+import dev.polyqueue.engine.message.Watermarks.Scan;
+import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository.Head;
+import dev.polyqueue.engine.message.fifo.MessageGroupRepository.Ready;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One claim on a FIFO queue. Of each message group, the messages before the first hidden one can be claimed, all by the same receiver. A
+ * receiver that wants more continues with the next message group. Messages in the way that have expired or were received too often are
+ * deleted or moved to the dead-letter queue.
+ */
+final class FifoClaim {
+
+    private static final int MAX_GROUPS = 256;
+
+    private final FifoDeliveryRepository deliveries;
+    private final MessageGroupRepository groups;
+    private final ClaimRequest request;
+    private final int groupId;
+    private final long now;
+    private final long maxBytes;
+    private @Nullable DeadLetterTarget target;
+
+    FifoClaim(
+            FifoDeliveryRepository deliveries,
+            MessageGroupRepository groups,
+            ClaimRequest request,
+            long now,
+            long maxBytes) {
+        this.deliveries = deliveries;
+        this.groups = groups;
+        this.request = request;
+        this.groupId = request.group().id();
+        this.now = now;
+        this.maxBytes = maxBytes;
+        this.target = request.deadLetters().get();
+    }
+
+    ClaimResult run(Scan scan) {
+        List<Ready> ready = groups.lockReady(groupId, scan, now, Math.min(MAX_GROUPS, request.total()));
+        if (ready.isEmpty()) {
+            scan.foundNothing(now);
+            return ClaimResult.empty(request.limits().length);
+        }
+        scan.found(ready.get(0).readyAt(), ready.get(0).firstSequence(), now);
+        int perGroup = Arrays.stream(request.limits()).max().orElseThrow();
+        List<Head> heads = deliveries.heads(groupId, ready, perGroup);
+        if (heads.stream().anyMatch(head -> isExpired(head) || isExhausted(head))) { // there may be many more
+            ready = groups.lockReady(groupId, scan, now, MAX_GROUPS);
+            heads = deliveries.heads(groupId, ready, perGroup + ClaimResult.MAX_REMOVALS / ready.size());
+        }
+        Plan plan = new Plan(ready, heads);
+        if (!plan.exhausted.isEmpty() && !deadLetter(plan.exhausted)) {
+            target = null; // it no longer exists, so the messages are delivered instead
+            plan = new Plan(ready, heads);
+        }
+        if (!plan.expired.isEmpty()) {
+            deliveries.remove(keys(plan.expired));
+        }
+        List<List<Delivery>> shares = claim(plan.shares);
+        groups.updateHeads(plan.visited, group -> now, true);
+        while (!plan.stopped() && shares.size() < request.limits().length) {
+            shares.add(List.of());
+        }
+        return new ClaimResult(shares, plan.bytes, ids(plan.expired), ids(plan.exhausted));
+    }
+
+    /** False if the target no longer exists. */
+    private boolean deadLetter(List<Head> exhausted) {
+        DeadLetterTarget to = Objects.requireNonNull(target);
+        List<MessageGroupKey> targetGroups = exhausted.stream()
+                .map(head -> new MessageGroupKey(to.groupId(), head.key().messageGroup()))
+                .toList();
+        if (!groups.lock(targetGroups)) {
+            return false;
+        }
+        List<NewFifoDelivery> rows = deliveries.remove(keys(exhausted)).stream()
+                .map(row -> NewFifoDelivery.deadLetter(row, to, now))
+                .toList();
+        deliveries.append(List.of(), rows);
+        return true;
+    }
+
+    private List<List<Delivery>> claim(List<List<Head>> planned) {
+        List<List<Delivery>> shares = new ArrayList<>();
+        if (!planned.isEmpty()) {
+            List<FifoKey> keys = keys(planned.stream().flatMap(List::stream).toList());
+            Map<Long, Delivery> claimed = new HashMap<>();
+            for (FifoRow row : deliveries.claim(keys, now, now + request.visibilityTimeoutMillis())) {
+                claimed.put(
+                        row.id(),
+                        request.delivery(
+                                row.message(), Channel.NO_BUCKET, row.receiveCount(), row.firstReceivedAt(), now));
+            }
+            planned.forEach(share -> shares.add(share.stream()
+                    .map(head -> Objects.requireNonNull(claimed.get(head.id())))
+                    .toList()));
+        }
+        return shares;
+    }
+
+    private boolean isExpired(Head head) {
+        return head.sentAt() <= request.queue().expiredUntil(now);
+    }
+
+    private boolean isExhausted(Head head) {
+        return target != null && head.visibleAt() <= now && head.receives() >= target.maxReceiveCount();
+    }
+
+    private static List<FifoKey> keys(List<Head> heads) {
+        return heads.stream().map(Head::key).toList();
+    }
+
+    private static List<Long> ids(List<Head> heads) {
+        return heads.stream().map(Head::id).toList();
+    }
+
+    /** What to do with the first messages of the locked message groups. */
+    private final class Plan {
+
+        /** The messages of each receiver that gets some. */
+        final List<List<Head>> shares = new ArrayList<>();
+
+        final List<Head> expired = new ArrayList<>();
+        final List<Head> exhausted = new ArrayList<>();
+
+        /** The message groups that have had their turn. */
+        final List<MessageGroupKey> visited = new ArrayList<>();
+
+        long bytes;
+        private long removedBytes;
+        private boolean full;
+
+        Plan(List<Ready> ready, List<Head> heads) {
+            Map<String, List<Head>> byGroup = heads.stream()
+                    .collect(Collectors.groupingBy(head -> head.key().messageGroup()));
+            int[] limits = request.limits();
+            List<Head> share = new ArrayList<>();
+            for (int i = 0; i < ready.size() && shares.size() < limits.length && !full; i++) {
+                String name = ready.get(i).name();
+                visited.add(new MessageGroupKey(groupId, name));
+                take(byGroup.getOrDefault(name, List.of()), share, limits[shares.size()]);
+                if (share.size() == limits[shares.size()]) {
+                    shares.add(share);
+                    share = new ArrayList<>();
+                }
+            }
+            if (!share.isEmpty()) {
+                shares.add(share);
+            }
+        }
+
+        private void take(List<Head> group, List<Head> share, int limit) {
+            for (int i = 0; i < group.size() && share.size() < limit && !full; i++) {
+                Head head = group.get(i);
+                if (isExpired(head) || isExhausted(head)) {
+                    (isExpired(head) ? expired : exhausted).add(head);
+                    removedBytes += head.bytes();
+                    full = removedBytes >= ClaimResult.MAX_REMOVED_BYTES;
+                } else if (head.visibleAt() > now) {
+                    return; // it blocks those behind it
+                } else if (bytes + head.bytes() > maxBytes) {
+                    full = true;
+                } else {
+                    share.add(head);
+                    bytes += head.bytes();
+                }
+            }
+        }
+
+        /** Whether more messages may be visible for the receivers that get none. */
+        boolean stopped() {
+            return full || !expired.isEmpty() || !exhausted.isEmpty();
+        }
+    }
+}

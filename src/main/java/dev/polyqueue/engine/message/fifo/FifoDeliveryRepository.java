@@ -1,0 +1,308 @@
+package dev.polyqueue.engine.message.fifo;
+
+import static dev.polyqueue.engine.database.SqlArrays.bytes;
+import static dev.polyqueue.engine.database.SqlArrays.ints;
+import static dev.polyqueue.engine.database.SqlArrays.longs;
+import static dev.polyqueue.engine.database.SqlArrays.texts;
+
+import dev.polyqueue.engine.EngineException.QueueChanged;
+import dev.polyqueue.engine.message.Receipt;
+import dev.polyqueue.engine.message.Settlement;
+import dev.polyqueue.engine.message.fifo.MessageGroupRepository.Ready;
+import dev.polyqueue.engine.queue.Queue;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
+import org.springframework.stereotype.Repository;
+
+/**
+ * The statements that change the messages of FIFO queues, for several queues at once. Their message groups must be locked before, and
+ * except after {@link #append} be updated afterwards, see {@link MessageGroupRepository}.
+ */
+@Repository
+public class FifoDeliveryRepository {
+
+    private static final long DEDUPLICATION_MILLIS = 300_000;
+
+    // A message gets the sequence number that its server proposes, unless its message group has reached a higher one
+    // through
+    // another server: then the messages of the batch are numbered after that. Also counts the queues that are as the
+    // sender knows them.
+    private static final String APPEND = """
+            WITH numbered AS MATERIALIZED (
+              SELECT message.*, latest.version, last.sequence IS NULL AS first,
+                     CASE WHEN message.first_proposed > greatest(last.sequence, latest.last_sequence, 0) THEN message.proposed
+                          ELSE greatest(last.sequence, latest.last_sequence) + message.number END AS sequence
+              FROM (
+                SELECT *, first_value(proposed) OVER same_group AS first_proposed, row_number() OVER same_group AS number
+                FROM unnest(:groupId::int4[], :messageGroup::text[], :scope::text[], :deduplication::text[], :visibleAt::int8[],
+                            :id::int8[], :proposedSequence::int8[], :sentAt::int8[], :receives::int4[],
+                            :firstReceivedAt::int8[], :source::text[], :attributes::bytea[], :body::bytea[])
+                     WITH ORDINALITY AS sent(group_id, message_group, scope, deduplication, visible_at, id, proposed,
+                                           sent_at, receives, first_received_at, source, attributes, body, position)
+                WINDOW same_group AS (PARTITION BY group_id, message_group ORDER BY position)) AS message
+              LEFT JOIN LATERAL (
+                SELECT version, ready_at, first_sequence, last_sequence FROM fifo_group
+                WHERE group_id = message.group_id AND message_group = message.message_group
+                ORDER BY version DESC LIMIT 1) AS latest ON true
+              LEFT JOIN LATERAL (
+                SELECT sequence FROM fifo_delivery
+                WHERE latest.ready_at < 9000000000000000000 AND group_id = message.group_id
+                  AND message_group = message.message_group AND sequence >= latest.first_sequence
+                ORDER BY sequence DESC LIMIT 1) AS last ON true),
+            admitted AS (
+              INSERT INTO fifo_deduplication AS taken (group_id, scope, deduplication, id, sequence, expires_at)
+              SELECT group_id, scope, deduplication, id, sequence, sent_at + :window FROM numbered
+              WHERE deduplication IS NOT NULL
+              ON CONFLICT (group_id, scope, deduplication) DO UPDATE
+                SET id = EXCLUDED.id, sequence = EXCLUDED.sequence, expires_at = EXCLUDED.expires_at
+                WHERE taken.expires_at <= EXCLUDED.expires_at - :window
+              RETURNING id),
+            accepted AS MATERIALIZED (
+              SELECT * FROM numbered WHERE deduplication IS NULL OR id = ANY (ARRAY(SELECT id FROM admitted))),
+            heads AS MATERIALIZED (
+              SELECT DISTINCT ON (group_id, message_group) group_id, message_group, version, sequence, visible_at
+              FROM accepted WHERE first ORDER BY group_id, message_group, sequence),
+            refilled AS (
+              UPDATE fifo_group
+              SET version = heads.version + 1, ready_at = heads.visible_at, first_sequence = heads.sequence
+              FROM heads WHERE fifo_group.group_id = heads.group_id
+                AND fifo_group.message_group = heads.message_group AND fifo_group.version = heads.version),
+            created AS (
+              INSERT INTO fifo_group (group_id, message_group, version, ready_at, first_sequence)
+              SELECT group_id, message_group, sequence, visible_at, sequence FROM heads WHERE version IS NULL),
+            inserted AS (
+              INSERT INTO fifo_delivery (group_id, message_group, sequence, visible_at, id, sent_at, receive_count,
+                                         previous_receives, first_received_at, source, attributes, body)
+              SELECT group_id, message_group, sequence, visible_at, id, sent_at, receives, receives,
+                     nullif(first_received_at, 0), source, attributes, body
+              FROM accepted
+              RETURNING id, sequence)
+            SELECT current.queues, inserted.id, inserted.sequence
+            FROM (SELECT count(*) AS queues FROM unnest(:queueId::int8[], :queueVersion::int8[]) AS known(id, version)
+                  JOIN queue ON queue.id = known.id AND queue.version = known.version) AS current
+            LEFT JOIN inserted ON true
+            """;
+
+    private static final String ORIGINALS = """
+            SELECT original.group_id, original.scope, original.deduplication, original.id, original.sequence
+            FROM unnest(:groupId::int4[], :scope::text[], :deduplication::text[]) AS duplicate(group_id, scope, deduplication)
+            JOIN fifo_deduplication AS original ON original.group_id = duplicate.group_id
+              AND original.scope = duplicate.scope AND original.deduplication = duplicate.deduplication
+            """;
+
+    private static final String HEADS = """
+            SELECT head.message_group, head.sequence, head.id, head.visible_at, head.sent_at,
+                   head.receive_count - head.previous_receives, octet_length(head.body) + coalesce(octet_length(head.attributes), 0)
+            FROM unnest(:messageGroup::text[], :firstSequence::int8[]) WITH ORDINALITY AS ready(message_group, first_sequence, position)
+            CROSS JOIN LATERAL (
+              SELECT * FROM fifo_delivery
+              WHERE group_id = :groupId AND message_group = ready.message_group AND sequence >= ready.first_sequence
+              ORDER BY sequence LIMIT :perGroup) AS head
+            ORDER BY ready.position, head.sequence
+            """;
+
+    private static final String CLAIM = """
+            UPDATE fifo_delivery AS message
+            SET visible_at = :hiddenUntil, receive_count = receive_count + 1, first_received_at = coalesce(first_received_at, :now)
+            FROM unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[]) AS key(group_id, message_group, sequence)
+            WHERE message.group_id = key.group_id AND message.message_group = key.message_group
+              AND message.sequence = key.sequence
+            RETURNING message.message_group, message.sequence, message.id, message.receive_count,
+                      message.first_received_at, message.sent_at, message.source, message.attributes, message.body
+            """;
+
+    private static final String DELETE_IN_FLIGHT = """
+            DELETE FROM fifo_delivery AS message
+            USING unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[], :receives::int4[], :now::int8[])
+                  AS key(group_id, message_group, sequence, receives, now)
+            WHERE message.group_id = key.group_id AND message.message_group = key.message_group
+              AND message.sequence = key.sequence AND message.receive_count = key.receives AND message.visible_at > key.now
+            RETURNING message.group_id, message.message_group, message.sequence, message.receive_count
+            """;
+
+    private static final String HIDE_IN_FLIGHT = """
+            UPDATE fifo_delivery AS message SET visible_at = key.hidden_until
+            FROM unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[], :receives::int4[], :now::int8[],
+                        :hiddenUntil::int8[]) AS key(group_id, message_group, sequence, receives, now, hidden_until)
+            WHERE message.group_id = key.group_id AND message.message_group = key.message_group
+              AND message.sequence = key.sequence AND message.receive_count = key.receives AND message.visible_at > key.now
+            RETURNING message.group_id, message.message_group, message.sequence, message.receive_count
+            """;
+
+    private static final String REMOVE = """
+            DELETE FROM fifo_delivery AS message
+            USING unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[]) AS key(group_id, message_group, sequence)
+            WHERE message.group_id = key.group_id AND message.message_group = key.message_group
+              AND message.sequence = key.sequence
+            RETURNING message.message_group, message.sequence, message.id, message.receive_count,
+                      message.first_received_at, message.sent_at, message.source, message.attributes, message.body
+            """;
+
+    private static final String EXISTING = """
+            SELECT message.group_id, message.message_group, message.sequence
+            FROM unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[]) AS key(group_id, message_group, sequence)
+            JOIN fifo_delivery AS message ON message.group_id = key.group_id AND message.message_group = key.message_group
+              AND message.sequence = key.sequence
+            """;
+
+    /** The message that was accepted with a deduplication ID. */
+    record Original(long id, long sequence) {}
+
+    /**
+     * One of the first messages of a message group.
+     *
+     * @param receives how often it was received from the queue that it is in
+     * @param bytes the size of its body and attributes
+     */
+    record Head(FifoKey key, long id, long visibleAt, long sentAt, int receives, long bytes) {}
+
+    /** A message during one of its receives. */
+    record Received(FifoKey key, int receiveCount) {
+
+        static Received of(Receipt receipt) {
+            return new Received(FifoKey.of(receipt), receipt.receiveCount());
+        }
+    }
+
+    private final JdbcClient jdbc;
+
+    FifoDeliveryRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /**
+     * Appends the messages whose deduplication IDs are free to their message groups, in the given order. Proposed sequence numbers must
+     * increase within a message group, and no deduplication ID may occur twice.
+     *
+     * @return the sequence numbers of the appended messages, by message ID
+     * @throws QueueChanged if one of the queues is outdated; the transaction must then roll back
+     */
+    public Map<Long, Long> append(Collection<Queue> queues, Collection<NewFifoDelivery> rows) {
+        Map<Long, Long> sequences = new HashMap<>();
+        jdbc.sql(APPEND)
+                .param("groupId", ints(rows, row -> row.group().groupId()))
+                .param("messageGroup", texts(rows, row -> row.group().name()))
+                .param("scope", texts(rows, NewFifoDelivery::scope))
+                .param("deduplication", texts(rows, NewFifoDelivery::deduplicationId))
+                .param("visibleAt", longs(rows, NewFifoDelivery::visibleAt))
+                .param("id", longs(rows, NewFifoDelivery::id))
+                .param("proposedSequence", longs(rows, NewFifoDelivery::sequence))
+                .param("sentAt", longs(rows, NewFifoDelivery::sentAt))
+                .param("receives", ints(rows, NewFifoDelivery::receives))
+                .param("firstReceivedAt", longs(rows, NewFifoDelivery::firstReceivedAt))
+                .param("source", texts(rows, NewFifoDelivery::source))
+                .param("attributes", bytes(rows, NewFifoDelivery::attributes))
+                .param("body", bytes(rows, NewFifoDelivery::body))
+                .param("window", DEDUPLICATION_MILLIS)
+                .param("queueId", longs(queues, Queue::id))
+                .param("queueVersion", longs(queues, Queue::version))
+                .query(row -> {
+                    if (row.getInt(1) < queues.size()) {
+                        throw new QueueChanged();
+                    }
+                    if (row.getLong(2) != 0) { // else all were duplicates
+                        sequences.put(row.getLong(2), row.getLong(3));
+                    }
+                });
+        return sequences;
+    }
+
+    /** Finds the messages that hold the given deduplication IDs. */
+    Map<DeduplicationKey, Original> originals(List<DeduplicationKey> keys) {
+        Map<DeduplicationKey, Original> originals = new HashMap<>();
+        jdbc.sql(ORIGINALS)
+                .param("groupId", ints(keys, DeduplicationKey::groupId))
+                .param("scope", texts(keys, DeduplicationKey::scope))
+                .param("deduplication", texts(keys, DeduplicationKey::deduplicationId))
+                .query(row -> {
+                    originals.put(
+                            new DeduplicationKey(row.getInt(1), row.getString(2), row.getString(3)),
+                            new Original(row.getLong(4), row.getLong(5)));
+                });
+        return originals;
+    }
+
+    /** The first messages of each message group, in the order of the groups. */
+    List<Head> heads(int groupId, List<Ready> groups, int perGroup) {
+        return jdbc.sql(HEADS)
+                .param("messageGroup", texts(groups, Ready::name))
+                .param("firstSequence", longs(groups, Ready::firstSequence))
+                .param("groupId", groupId)
+                .param("perGroup", perGroup)
+                .query((row, n) -> new Head(
+                        new FifoKey(groupId, row.getString(1), row.getLong(2)),
+                        row.getLong(3),
+                        row.getLong(4),
+                        row.getLong(5),
+                        row.getInt(6),
+                        row.getLong(7)))
+                .list();
+    }
+
+    /** Hides messages until the given time and counts the receive. Returns them in any order. */
+    List<FifoRow> claim(List<FifoKey> keys, long now, long hiddenUntil) {
+        return withKeys(CLAIM, keys)
+                .param("hiddenUntil", hiddenUntil)
+                .param("now", now)
+                .query(FifoRow::read)
+                .list();
+    }
+
+    /** Deletes the messages that are still in flight from the receives of the receipts, and returns those. */
+    Set<Received> deleteInFlight(Collection<Settlement> deletions) {
+        return settle(withReceipts(DELETE_IN_FLIGHT, deletions));
+    }
+
+    /** Hides the messages that are still in flight from the receives of the receipts, and returns those. */
+    Set<Received> hideInFlight(Collection<Settlement> changes, ToLongFunction<Settlement> hiddenUntil) {
+        return settle(withReceipts(HIDE_IN_FLIGHT, changes).param("hiddenUntil", longs(changes, hiddenUntil)));
+    }
+
+    /** Deletes messages, in flight or not, and returns them in the order of their sequence numbers. */
+    public List<FifoRow> remove(List<FifoKey> keys) {
+        return withKeys(REMOVE, keys).query(FifoRow::read).list().stream()
+                .sorted(Comparator.comparingLong(FifoRow::sequence))
+                .toList();
+    }
+
+    /** Finds the messages that exist, in flight or not. */
+    Set<FifoKey> existing(List<FifoKey> keys) {
+        return withKeys(EXISTING, keys).query((row, n) -> key(row)).set();
+    }
+
+    private static Set<Received> settle(StatementSpec statement) {
+        return statement
+                .query((row, n) -> new Received(key(row), row.getInt(4)))
+                .set();
+    }
+
+    private StatementSpec withReceipts(String sql, Collection<Settlement> settlements) {
+        return withKeys(
+                        sql,
+                        settlements.stream()
+                                .map(each -> FifoKey.of(each.receipt()))
+                                .toList())
+                .param("receives", ints(settlements, each -> each.receipt().receiveCount()))
+                .param("now", longs(settlements, Settlement::now));
+    }
+
+    private StatementSpec withKeys(String sql, List<FifoKey> keys) {
+        return jdbc.sql(sql)
+                .param("groupId", ints(keys, FifoKey::groupId))
+                .param("messageGroup", texts(keys, FifoKey::messageGroup))
+                .param("sequence", longs(keys, FifoKey::sequence));
+    }
+
+    private static FifoKey key(ResultSet row) throws SQLException {
+        return new FifoKey(row.getInt(1), row.getString(2), row.getLong(3));
+    }
+}

@@ -1,0 +1,154 @@
+package dev.polyqueue.engine.message.fifo;
+
+import dev.polyqueue.engine.message.Channel;
+import dev.polyqueue.engine.message.ClaimRequest;
+import dev.polyqueue.engine.message.ClaimResult;
+import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.PackedAttributes;
+import dev.polyqueue.engine.message.RoutedMessage;
+import dev.polyqueue.engine.message.SentMessage;
+import dev.polyqueue.engine.message.Settled;
+import dev.polyqueue.engine.message.Settlement;
+import dev.polyqueue.engine.message.Watermarks;
+import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository.Original;
+import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository.Received;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueSettings.DeduplicationScope;
+import dev.polyqueue.engine.time.Clocks.Times;
+import dev.polyqueue.engine.time.UniqueIds;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.springframework.stereotype.Component;
+
+/** Sends, settles and claims the messages of FIFO queues. Results are in the order of the arguments. */
+@Component
+public class FifoMessages {
+
+    private final FifoDeliveryRepository deliveries;
+    private final MessageGroupRepository groups;
+    private final Watermarks watermarks;
+    private final UniqueIds ids;
+
+    FifoMessages(
+            FifoDeliveryRepository deliveries, MessageGroupRepository groups, Watermarks watermarks, UniqueIds ids) {
+        this.deliveries = deliveries;
+        this.groups = groups;
+        this.watermarks = watermarks;
+        this.ids = ids;
+    }
+
+    /** Locks the message groups of everything that the transaction is going to send and settle. */
+    public void lock(List<RoutedMessage> messages, List<Settlement> settlements) {
+        List<MessageGroupKey> keys = new ArrayList<>();
+        messages.forEach(message -> keys.add(MessageGroupKey.of(message)));
+        settlements.forEach(settlement -> keys.add(MessageGroupKey.of(settlement.receipt())));
+        if (!keys.isEmpty()) {
+            groups.lock(keys);
+        }
+    }
+
+    /**
+     * Appends messages to their locked message groups, except duplicates.
+     *
+     * @throws dev.polyqueue.engine.EngineException.QueueChanged if one of the queues is outdated
+     */
+    public List<SentMessage> send(Collection<Queue> queues, List<RoutedMessage> messages, Times times) {
+        List<NewFifoDelivery> rows = messages.stream()
+                .map(message -> row(message, times.of(message.queue().account())))
+                .toList();
+        Map<DeduplicationKey, NewFifoDelivery> firsts = new LinkedHashMap<>();
+        rows.forEach(row -> firsts.putIfAbsent(row.deduplicationKey(), row));
+        Map<Long, Long> sequences = deliveries.append(queues, firsts.values());
+
+        Map<DeduplicationKey, Original> originals = new HashMap<>();
+        List<DeduplicationKey> usedBefore = new ArrayList<>();
+        firsts.forEach((key, row) -> {
+            Long sequence = sequences.get(row.id());
+            if (sequence == null) {
+                usedBefore.add(key);
+            } else {
+                originals.put(key, new Original(row.id(), sequence));
+            }
+        });
+        if (!usedBefore.isEmpty()) {
+            originals.putAll(deliveries.originals(usedBefore));
+        }
+        return rows.stream()
+                .map(row -> {
+                    Original original = Objects.requireNonNull(originals.get(row.deduplicationKey()));
+                    return new SentMessage(
+                            original.id(), original.sequence(), original.id() != row.id(), false, row.visibleAt());
+                })
+                .toList();
+    }
+
+    private NewFifoDelivery row(RoutedMessage routed, long now) {
+        NewMessage message = routed.message();
+        MessageGroupKey group = MessageGroupKey.of(routed);
+        boolean perGroup = routed.queue().settings().deduplicationScope() == DeduplicationScope.MESSAGE_GROUP;
+        long id = ids.next();
+        return new NewFifoDelivery(
+                group,
+                perGroup ? group.name() : "",
+                Objects.requireNonNull(message.deduplicationId()),
+                now + message.delayMillis(),
+                id,
+                id,
+                now,
+                0,
+                0,
+                null,
+                PackedAttributes.pack(message.attributes()),
+                message.body());
+    }
+
+    /**
+     * Deletes messages of locked message groups or changes their visibility. A receipt is valid only while its receive keeps the message
+     * in flight. Of several changes with the same receipt, the last one counts.
+     */
+    public List<Settled> settle(List<Settlement> settlements) {
+        Map<Received, Settlement> changes = new HashMap<>();
+        Map<Received, Settlement> deletions = new HashMap<>();
+        Map<MessageGroupKey, Long> times = new HashMap<>();
+        for (Settlement each : settlements) {
+            (each.deletes() ? deletions : changes).put(Received.of(each.receipt()), each);
+            times.put(MessageGroupKey.of(each.receipt()), each.now());
+        }
+        Set<Received> hidden =
+                changes.isEmpty() ? Set.of() : deliveries.hideInFlight(changes.values(), Settlement::hiddenUntil);
+        Set<Received> deleted = deletions.isEmpty() ? Set.of() : deliveries.deleteInFlight(deletions.values());
+        groups.updateHeads(times.keySet(), group -> Objects.requireNonNull(times.get(group)), false);
+
+        Predicate<Settlement> done = each -> (each.deletes() ? deleted : hidden).contains(Received.of(each.receipt()));
+        List<FifoKey> missed = settlements.stream()
+                .filter(done.negate())
+                .map(each -> FifoKey.of(each.receipt()))
+                .toList();
+        Set<FifoKey> existing = missed.isEmpty() ? Set.of() : deliveries.existing(missed);
+        return settlements.stream()
+                .map(each -> {
+                    if (!done.test(each)) {
+                        return existing.contains(FifoKey.of(each.receipt())) ? Settled.STALE : Settled.GONE;
+                    }
+                    if (each.deletes()) {
+                        return Settled.DONE;
+                    }
+                    Settlement last = Objects.requireNonNull(changes.get(Received.of(each.receipt())));
+                    return Settled.moved(each.receipt().hiddenUntil(last.hiddenUntil()));
+                })
+                .toList();
+    }
+
+    /** @param maxBytes how much of bodies and attributes to read at most */
+    public ClaimResult claim(ClaimRequest request, long now, long maxBytes) {
+        return new FifoClaim(deliveries, groups, request, now, maxBytes)
+                .run(watermarks.begin(request, Channel.NO_BUCKET));
+    }
+}

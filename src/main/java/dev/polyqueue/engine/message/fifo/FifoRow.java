@@ -1,0 +1,45 @@
+package dev.polyqueue.engine.message.fifo;
+
+import dev.polyqueue.engine.message.Message;
+import dev.polyqueue.engine.message.PackedAttributes;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A row of {@code fifo_delivery} that was read.
+ *
+ * @param firstReceivedAt 0 if it was never received
+ * @param source the name of the queue that it was dead-lettered from, or null
+ * @param attributes packed
+ */
+public record FifoRow(
+        String messageGroup,
+        long sequence,
+        long id,
+        int receiveCount,
+        long firstReceivedAt,
+        long sentAt,
+        @Nullable String source,
+        byte @Nullable [] attributes,
+        byte[] body) {
+
+    /** Reads columns that are in the order of the components. */
+    public static FifoRow read(ResultSet row, int number) throws SQLException {
+        return new FifoRow(
+                row.getString(1),
+                row.getLong(2),
+                row.getLong(3),
+                row.getInt(4),
+                row.getLong(5),
+                row.getLong(6),
+                row.getString(7),
+                row.getBytes(8),
+                row.getBytes(9));
+    }
+
+    public Message message() {
+        return new Message(
+                id, body, PackedAttributes.unpack(attributes), sentAt, 0, null, messageGroup, sequence, source);
+    }
+}

@@ -1,0 +1,148 @@
+package dev.polyqueue.engine.message.fifo;
+
+import static dev.polyqueue.engine.database.SqlArrays.ints;
+import static dev.polyqueue.engine.database.SqlArrays.longs;
+import static dev.polyqueue.engine.database.SqlArrays.texts;
+
+import dev.polyqueue.engine.message.Watermarks.Scan;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
+import org.springframework.stereotype.Repository;
+
+/**
+ * Locks message groups and keeps track of their first messages. Every transaction that changes a message group locks it first, and reads
+ * its messages with a later statement, whose snapshot includes the commits of earlier lock holders.
+ *
+ * <p>The table has one row for each message group. Every change raises its version, which is the last part of the key, so that the newest
+ * version is the first that an index scan from the end finds, however many old versions PostgreSQL must keep for a long transaction. For
+ * the same reason the row stores the first message of the group, and is kept for a while after the last message is deleted.
+ */
+@Repository
+public class MessageGroupRepository {
+
+    private static final String LOCK_CONSUMER_GROUPS = """
+            SELECT group_id FROM consumer_group WHERE group_id = ANY (:groupId::int4[]) ORDER BY group_id FOR NO KEY UPDATE
+            """;
+
+    private static final String LOCK = """
+            SELECT count(*) FROM unnest(:groupId::int4[], :messageGroup::text[]) AS wanted(group_id, message_group)
+            CROSS JOIN LATERAL (
+              SELECT 1 FROM fifo_group WHERE group_id = wanted.group_id AND message_group = wanted.message_group
+              ORDER BY version DESC LIMIT 1 FOR UPDATE) AS latest
+            """;
+
+    private static final String LOCK_READY = """
+            SELECT message_group, ready_at, first_sequence FROM fifo_group
+            WHERE group_id = :groupId AND (ready_at, first_sequence) >= (:startReadyAt, :startSequence) AND ready_at <= :now
+              AND ready_at < 9000000000000000000
+              AND EXISTS (SELECT 1 FROM consumer_group WHERE group_id = :groupId)
+            ORDER BY ready_at, first_sequence LIMIT :limit FOR UPDATE SKIP LOCKED
+            """;
+
+    // A ready_at of 9000000000000000000 and more says that the message group is empty, and since when.
+    private static final String UPDATE_HEADS = """
+            WITH head AS MATERIALIZED (
+              SELECT latest.group_id, latest.message_group, latest.version,
+                     coalesce(message.sequence, latest.first_sequence) AS sequence,
+                     CASE WHEN message.sequence IS NULL AND latest.ready_at < 9000000000000000000
+                            THEN 9000000000000000000 + changed.now
+                          WHEN message.visible_at > changed.now THEN message.visible_at
+                          WHEN message.sequence IS NOT NULL
+                            AND (:received OR latest.ready_at > changed.now OR message.sequence > latest.first_sequence) THEN changed.now
+                          ELSE latest.ready_at END AS next_ready_at,
+                     greatest(latest.last_sequence, (
+                       SELECT max(sequence) FROM fifo_delivery
+                       WHERE :received AND group_id = latest.group_id AND message_group = latest.message_group
+                         AND sequence >= latest.first_sequence)) AS last_sequence
+              FROM unnest(:groupId::int4[], :messageGroup::text[], :now::int8[])
+                   AS changed(group_id, message_group, now)
+              CROSS JOIN LATERAL (
+                SELECT * FROM fifo_group
+                WHERE group_id = changed.group_id AND message_group = changed.message_group
+                ORDER BY version DESC LIMIT 1) AS latest
+              LEFT JOIN LATERAL (
+                SELECT sequence, visible_at FROM fifo_delivery
+                WHERE group_id = latest.group_id AND message_group = latest.message_group
+                  AND sequence >= latest.first_sequence
+                ORDER BY sequence LIMIT 1) AS message ON true)
+            UPDATE fifo_group
+            SET version = head.version + 1, ready_at = head.next_ready_at, first_sequence = head.sequence,
+                last_sequence = head.last_sequence
+            FROM head
+            WHERE fifo_group.group_id = head.group_id AND fifo_group.message_group = head.message_group
+              AND fifo_group.version = head.version
+              AND (head.next_ready_at, head.sequence, head.last_sequence)
+                  <> (fifo_group.ready_at, fifo_group.first_sequence, fifo_group.last_sequence)
+            """;
+
+    /**
+     * A message group whose first message is visible.
+     *
+     * @param readyAt epoch milliseconds since which that message is visible
+     * @param firstSequence the sequence number of that message
+     */
+    record Ready(String name, long readyAt, long firstSequence) {}
+
+    private final JdbcClient jdbc;
+
+    MessageGroupRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /**
+     * Locks message groups, whether they exist or not. For that it first locks their consumer groups, which also keeps these from being
+     * purged. A batch does this once, before its claims, which wait for no lock; so the batches of different servers do not deadlock.
+     *
+     * @return whether all the consumer groups exist
+     */
+    public boolean lock(Collection<MessageGroupKey> groups) {
+        List<MessageGroupKey> sorted =
+                groups.stream().distinct().sorted(MessageGroupKey.ORDER).toList();
+        int[] consumerGroups =
+                sorted.stream().mapToInt(MessageGroupKey::groupId).distinct().toArray();
+        List<Integer> existing = jdbc.sql(LOCK_CONSUMER_GROUPS)
+                .param("groupId", consumerGroups)
+                .query((row, n) -> row.getInt(1))
+                .list();
+        withGroups(LOCK, sorted).query(row -> {});
+        return existing.size() == consumerGroups.length;
+    }
+
+    /** Locks message groups whose first message is visible and that nobody else has locked, the longest waiting first. */
+    List<Ready> lockReady(int groupId, Scan scan, long now, int limit) {
+        return jdbc.sql(LOCK_READY)
+                .param("groupId", groupId)
+                .param("startReadyAt", scan.startVisibleAt())
+                .param("startSequence", scan.startId())
+                .param("now", now)
+                .param("limit", limit)
+                .query((row, n) -> new Ready(row.getString(1), row.getLong(2), row.getLong(3)))
+                .list();
+    }
+
+    /** After a change of their messages, makes each locked message group ready when its first message is visible. */
+    public void updateHeads(Collection<MessageGroupKey> groups, long now) {
+        updateHeads(groups, group -> now, false);
+    }
+
+    /**
+     * @param now the time of each message group's account
+     * @param received whether messages of the groups were received, which puts the groups behind others that are ready
+     */
+    void updateHeads(Collection<MessageGroupKey> groups, ToLongFunction<MessageGroupKey> now, boolean received) {
+        List<MessageGroupKey> distinct = groups.stream().distinct().toList();
+        withGroups(UPDATE_HEADS, distinct)
+                .param("now", longs(distinct, now))
+                .param("received", received)
+                .update();
+    }
+
+    private StatementSpec withGroups(String sql, List<MessageGroupKey> groups) {
+        return jdbc.sql(sql)
+                .param("groupId", ints(groups, MessageGroupKey::groupId))
+                .param("messageGroup", texts(groups, MessageGroupKey::name));
+    }
+}

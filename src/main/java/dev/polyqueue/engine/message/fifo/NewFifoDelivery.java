@@ -1,0 +1,58 @@
+package dev.polyqueue.engine.message.fifo;
+
+import dev.polyqueue.engine.message.DeadLetterTarget;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A message to be appended to its message group.
+ *
+ * @param scope the message group if deduplication IDs are unique within it, else empty
+ * @param deduplicationId null for messages that are moved: they are never duplicates
+ * @param sequence its sequence number, unless the message group has already reached it
+ * @param sentAt the current time of the queue's account
+ * @param receives how often it was received from the queues that it comes from
+ * @param firstReceivedAt 0 if it was never received
+ * @param source the name of the queue that it was dead-lettered from, or null
+ */
+public record NewFifoDelivery(
+        MessageGroupKey group,
+        String scope,
+        @Nullable String deduplicationId,
+        long visibleAt,
+        long id,
+        long sequence,
+        long sentAt,
+        int receives,
+        long firstReceivedAt,
+        @Nullable String source,
+        byte @Nullable [] attributes,
+        byte[] body) {
+
+    /** A message that returns from a dead-letter queue, as a new one. */
+    public static NewFifoDelivery redriven(FifoRow row, int groupId, long id, long now) {
+        MessageGroupKey group = new MessageGroupKey(groupId, row.messageGroup());
+        return new NewFifoDelivery(group, "", null, now, id, id, now, 0, 0, null, row.attributes(), row.body());
+    }
+
+    /** A message in the dead-letter queue, where it is visible at once and counts as newly sent. */
+    static NewFifoDelivery deadLetter(FifoRow row, DeadLetterTarget target, long now) {
+        return new NewFifoDelivery(
+                new MessageGroupKey(target.groupId(), row.messageGroup()),
+                "",
+                null,
+                now,
+                row.id(),
+                row.sequence(),
+                now,
+                row.receiveCount(),
+                row.firstReceivedAt(),
+                target.source(),
+                row.attributes(),
+                row.body());
+    }
+
+    DeduplicationKey deduplicationKey() {
+        return new DeduplicationKey(group.groupId(), scope, Objects.requireNonNull(deduplicationId));
+    }
+}

@@ -1,0 +1,153 @@
+package dev.polyqueue.engine.message.fifo;
+
+import static dev.polyqueue.engine.database.SqlArrays.ints;
+import static dev.polyqueue.engine.database.SqlArrays.longs;
+import static dev.polyqueue.engine.database.SqlArrays.texts;
+
+import dev.polyqueue.engine.EngineException.Overloaded;
+import dev.polyqueue.engine.message.Receipt;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/** What receives from FIFO queues have returned, by their attempt IDs. */
+@Repository
+class ReceiveAttemptRepository {
+
+    private static final long KEPT_MILLIS = 300_000;
+
+    private static final String FIND = """
+            SELECT receipts FROM receive_attempt
+            WHERE group_id = :groupId AND attempt_id = :attemptId AND expires_at > :now FOR UPDATE
+            """;
+
+    private static final String SAVE = """
+            INSERT INTO receive_attempt (group_id, attempt_id, expires_at, receipts) VALUES (:groupId, :attemptId, :expiresAt, :receipts)
+            ON CONFLICT (group_id, attempt_id) DO UPDATE
+              SET expires_at = EXCLUDED.expires_at, receipts = EXCLUDED.receipts
+            """;
+
+    // A message that was hidden, received or deleted since is missing. If all together are too large, their contents
+    // are not read.
+    private static final String READ = """
+            SELECT message_group, sequence, id, receive_count, first_received_at, sent_at, source,
+                   CASE WHEN bytes <= :maxBytes THEN attributes END, CASE WHEN bytes <= :maxBytes THEN body ELSE '' END, bytes
+            FROM (
+              SELECT message.*, receipt.position,
+                     sum(octet_length(message.body) + coalesce(octet_length(message.attributes), 0)) OVER () AS bytes
+              FROM unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[], :receives::int4[]) WITH ORDINALITY
+                   AS receipt(group_id, message_group, sequence, receives, position)
+              JOIN fifo_delivery AS message ON message.group_id = receipt.group_id
+                AND message.message_group = receipt.message_group AND message.sequence = receipt.sequence
+                AND message.receive_count = receipt.receives AND message.visible_at = :hiddenUntil) AS untouched
+            ORDER BY position
+            """;
+
+    /**
+     * What a receive has returned.
+     *
+     * @param hiddenUntil when its messages become visible again, unless that has been changed since
+     * @param receipts the receipts as they were returned
+     */
+    record Stored(long hiddenUntil, List<Receipt> receipts) {}
+
+    private final JdbcClient jdbc;
+
+    ReceiveAttemptRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    Optional<Stored> lock(int groupId, String attemptId, long now) {
+        return jdbc.sql(FIND)
+                .param("groupId", groupId)
+                .param("attemptId", attemptId)
+                .param("now", now)
+                .query((row, n) -> unpack(row.getBytes(1)))
+                .optional();
+    }
+
+    void save(int groupId, String attemptId, Stored attempt, long now) {
+        jdbc.sql(SAVE)
+                .param("groupId", groupId)
+                .param("attemptId", attemptId)
+                .param("expiresAt", now + KEPT_MILLIS)
+                .param("receipts", pack(attempt))
+                .update();
+    }
+
+    /**
+     * The messages of an attempt that nobody has changed since, in its order.
+     *
+     * @throws Overloaded if they are larger than the given number of bytes
+     */
+    List<FifoRow> untouched(Stored attempt, long maxBytes) {
+        List<Receipt> receipts = attempt.receipts();
+        return jdbc.sql(READ)
+                .param("groupId", ints(receipts, Receipt::groupId))
+                .param("messageGroup", texts(receipts, Receipt::messageGroup))
+                .param("sequence", longs(receipts, Receipt::id))
+                .param("receives", ints(receipts, Receipt::receiveCount))
+                .param("hiddenUntil", attempt.hiddenUntil())
+                .param("maxBytes", maxBytes)
+                .query((row, n) -> {
+                    if (row.getLong(10) > maxBytes) {
+                        throw new Overloaded();
+                    }
+                    return FifoRow.read(row, n);
+                })
+                .list();
+    }
+
+    private static byte[] pack(Stored attempt) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (DataOutputStream out = new DataOutputStream(bytes)) {
+            out.writeLong(attempt.hiddenUntil());
+            out.writeInt(attempt.receipts().size());
+            for (Receipt receipt : attempt.receipts()) {
+                out.writeLong(receipt.queueId());
+                out.writeInt(receipt.groupId());
+                out.writeLong(receipt.visibleAt());
+                out.writeLong(receipt.id());
+                out.writeInt(receipt.receiveCount());
+                out.writeLong(receipt.receivedAt());
+                out.writeLong(receipt.sentAt());
+                out.writeUTF(Objects.requireNonNull(receipt.messageGroup()));
+            }
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        return bytes.toByteArray();
+    }
+
+    private static Stored unpack(byte[] packed) {
+        try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(packed))) {
+            long hiddenUntil = in.readLong();
+            int count = in.readInt();
+            List<Receipt> receipts = new ArrayList<>(count);
+            for (int i = 0; i < count; i++) {
+                receipts.add(new Receipt(
+                        in.readLong(),
+                        in.readInt(),
+                        0,
+                        in.readLong(),
+                        in.readLong(),
+                        in.readInt(),
+                        in.readLong(),
+                        in.readLong(),
+                        in.readUTF()));
+            }
+            return new Stored(hiddenUntil, receipts);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

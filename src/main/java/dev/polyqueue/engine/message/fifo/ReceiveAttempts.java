@@ -1,0 +1,67 @@
+package dev.polyqueue.engine.message.fifo;
+
+import dev.polyqueue.engine.message.Attempt;
+import dev.polyqueue.engine.message.Delivery;
+import dev.polyqueue.engine.message.Receipt;
+import dev.polyqueue.engine.message.ReceiptRule;
+import dev.polyqueue.engine.message.Settlement;
+import dev.polyqueue.engine.message.fifo.ReceiveAttemptRepository.Stored;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+import org.springframework.stereotype.Component;
+
+/** Remembers what receives from FIFO queues have returned, and repeats them by their attempt IDs (SQS contract 5.9). */
+@Component
+public class ReceiveAttempts {
+
+    private final ReceiveAttemptRepository attempts;
+    private final FifoDeliveryRepository deliveries;
+    private final MessageGroupRepository groups;
+
+    ReceiveAttempts(
+            ReceiveAttemptRepository attempts, FifoDeliveryRepository deliveries, MessageGroupRepository groups) {
+        this.attempts = attempts;
+        this.deliveries = deliveries;
+        this.groups = groups;
+    }
+
+    /** @param receipts those of one receive, at least one */
+    public void remember(int groupId, String attemptId, List<Receipt> receipts, long now) {
+        attempts.save(groupId, attemptId, new Stored(receipts.get(0).visibleAt(), receipts), now);
+    }
+
+    /**
+     * Finds what an earlier receive has returned, and hides it again if that is still possible.
+     *
+     * @param maxBytes reserves memory for the messages, and returns how much
+     * @throws dev.polyqueue.engine.EngineException.Overloaded if that is not enough
+     */
+    public Attempt repeat(int groupId, String attemptId, long timeoutMillis, long now, LongSupplier maxBytes) {
+        Stored earlier = attempts.lock(groupId, attemptId, now).orElse(null);
+        if (earlier == null || earlier.hiddenUntil() <= now) {
+            return new Attempt.Fresh();
+        }
+        List<Receipt> receipts = earlier.receipts();
+        List<MessageGroupKey> messageGroups =
+                receipts.stream().map(MessageGroupKey::of).toList();
+        groups.lock(messageGroups);
+        List<FifoRow> untouched = attempts.untouched(earlier, maxBytes.getAsLong());
+        if (untouched.size() < receipts.size()) {
+            return new Attempt.NotRepeatable();
+        }
+        List<Settlement> changes = receipts.stream()
+                .map(receipt -> new Settlement(receipt, ReceiptRule.IN_FLIGHT, timeoutMillis, now))
+                .toList();
+        deliveries.hideInFlight(changes, change -> now + timeoutMillis);
+        groups.updateHeads(messageGroups, now);
+        attempts.save(groupId, attemptId, new Stored(now + timeoutMillis, receipts), now);
+        // With the original receipts, so that the receipt handles stay the same.
+        return new Attempt.Repeated(IntStream.range(0, receipts.size())
+                .mapToObj(i -> new Delivery(
+                        untouched.get(i).message(),
+                        receipts.get(i),
+                        untouched.get(i).firstReceivedAt()))
+                .toList());
+    }
+}

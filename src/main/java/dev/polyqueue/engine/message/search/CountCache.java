@@ -1,0 +1,116 @@
+package dev.polyqueue.engine.message.search;
+
+import dev.polyqueue.engine.database.TransactionExecutor;
+import dev.polyqueue.engine.message.Channel;
+import dev.polyqueue.engine.message.MessageCounts;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
+import dev.polyqueue.engine.time.Clocks;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/**
+ * Counts the deliveries of a group and their size. A small group is counted on every request, so that changes show
+ * immediately. The count of a large one is cached for 50 times as long as it took, at least a second, so that counting
+ * takes no more than 2% of a processor. Simultaneous requests share one count.
+ */
+@Component
+class CountCache {
+
+    private static final long MIN_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final int CACHE_FACTOR = 50;
+    private static final long LARGE_GROUP = 20_000;
+    private static final int MAX_COUNTS = 10_000;
+
+    private enum Scope {
+        IN_FLIGHT,
+        ALL,
+        ALL_WITH_SIZE
+    }
+
+    private record Key(int groupId, @Nullable Channel channel, Scope scope) {}
+
+    /** @param size bytes, -1 if not asked for */
+    private record Count(String account, MessageCounts counts, long size, long validUntil) {
+        boolean large() {
+            return counts.visible() + counts.inFlight() + counts.delayed() > LARGE_GROUP;
+        }
+    }
+
+    private final MessageQueryRepository repository;
+    private final TransactionExecutor longTransactions;
+    private final Clocks clocks;
+    private final Map<Key, Count> counts = new ConcurrentHashMap<>();
+    private final Map<Key, CompletableFuture<Count>> waiting = new ConcurrentHashMap<>();
+
+    CountCache(MessageQueryRepository repository, TransactionExecutor longTransactions, Clocks clocks) {
+        this.repository = repository;
+        this.longTransactions = longTransactions;
+        this.clocks = clocks;
+        clocks.onChange(changed -> counts.values().removeIf(count -> changed.test(count.account)));
+    }
+
+    CompletableFuture<MessageCounts> count(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
+        return find(queue, new Key(group.id(), channel, Scope.ALL)).thenApply(Count::counts);
+    }
+
+    /** Never cached: an old count would hide the messages that were received since. */
+    CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup group) {
+        boolean ownBucket = !queue.isFifo() && queue.settings().bucketing() == Bucketing.NONE;
+        return recount(queue, new Key(group.id(), null, ownBucket ? Scope.IN_FLIGHT : Scope.ALL))
+                .thenApply(count -> count.counts.inFlight());
+    }
+
+    CompletableFuture<Long> size(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
+        return find(queue, new Key(group.id(), channel, Scope.ALL_WITH_SIZE)).thenApply(Count::size);
+    }
+
+    private CompletableFuture<Count> find(Queue queue, Key key) {
+        Count known = counts.get(key);
+        if (known != null && known.large() && System.nanoTime() - known.validUntil < 0) {
+            return CompletableFuture.completedFuture(known);
+        }
+        return recount(queue, key);
+    }
+
+    private CompletableFuture<Count> recount(Queue queue, Key key) {
+        CompletableFuture<Count> count = waiting.computeIfAbsent(
+                key,
+                missing -> longTransactions.submit(() -> {
+                    waiting.remove(missing); // later requests may follow a change and need a new count
+                    return count(queue, missing);
+                }));
+        return count.whenComplete((done, failure) -> {
+            if (failure != null) {
+                waiting.remove(key, count); // the query may have failed before it began
+            }
+        });
+    }
+
+    private Count count(Queue queue, Key key) {
+        @Nullable Count before = counts.get(key);
+        long startedAt = System.nanoTime();
+        long now = clocks.now(queue.account());
+        long expired = Math.max(1, queue.expiredUntil(now));
+        // Excluding expired messages needs more than the index, so it is done for small groups only.
+        boolean exact = before == null || !before.large();
+        MessageCounts counted = key.scope == Scope.IN_FLIGHT
+                ? new MessageCounts(0, repository.countInFlight(key.groupId, now, expired), 0)
+                : repository.count(queue.isFifo(), key.groupId, key.channel, now, exact ? expired : 0);
+        long size =
+                key.scope == Scope.ALL_WITH_SIZE ? repository.size(queue.id(), key.groupId, key.channel, expired) : -1;
+        long cost = System.nanoTime() - startedAt;
+        if (counts.size() > MAX_COUNTS) {
+            counts.clear();
+        }
+        long validUntil = startedAt + cost + Math.max(MIN_NANOS, CACHE_FACTOR * cost);
+        Count count = new Count(queue.account(), counted, size, validUntil);
+        counts.put(key, count);
+        return count;
+    }
+}

@@ -1,0 +1,22 @@
+package dev.polyqueue.engine.message.search;
+
+import dev.polyqueue.engine.message.Message;
+
+/**
+ * A message that was found.
+ *
+ * @param message with as much of the body as asked for
+ * @param receiveCount how often it has been received
+ * @param firstReceivedAt epoch milliseconds of the first receive; 0 if there was none
+ * @param size of the whole body in bytes
+ */
+public record FoundMessage(
+        Message message, MessagePosition position, int receiveCount, long firstReceivedAt, long size) {
+
+    /** Its state at a time of the queue's account, never {@link MessageState#ANY}. */
+    public MessageState state(long now) {
+        return position.visibleAt() <= now
+                ? MessageState.VISIBLE
+                : receiveCount > 0 ? MessageState.IN_FLIGHT : MessageState.DELAYED;
+    }
+}

@@ -1,0 +1,29 @@
+package dev.polyqueue.engine.message.search;
+
+import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.SentMessage;
+
+/**
+ * Where a message was when it was found. A receive, a release and a longer timeout all change when it becomes visible. Groups are
+ * read in the order of bucket and visibility, those of FIFO queues in the order of message group and sequence number.
+ *
+ * @param bucket 0 on FIFO queues
+ * @param visibleAt epoch milliseconds from which it can be received
+ * @param sequence its sequence number on FIFO queues, else 0
+ * @param messageGroup empty except on FIFO queues
+ */
+public record MessagePosition(int bucket, long visibleAt, long id, long sequence, String messageGroup) {
+
+    /** A position in a standard queue. */
+    public static MessagePosition standard(int bucket, long visibleAt, long id) {
+        return new MessagePosition(bucket, visibleAt, id, 0, "");
+    }
+
+    /** Where a message is that was just sent. */
+    public static MessagePosition of(NewMessage message, SentMessage sent) {
+        String group = message.messageGroup();
+        return group == null
+                ? standard(message.bucket(), sent.visibleAt(), sent.id())
+                : new MessagePosition(0, sent.visibleAt(), sent.id(), sent.sequence(), group);
+    }
+}

@@ -1,0 +1,348 @@
+package dev.polyqueue.engine.message.search;
+
+import static dev.polyqueue.engine.database.SqlArrays.ints;
+import static dev.polyqueue.engine.database.SqlArrays.longs;
+import static dev.polyqueue.engine.database.SqlArrays.texts;
+
+import dev.polyqueue.engine.message.Browse;
+import dev.polyqueue.engine.message.Browse.Browsed;
+import dev.polyqueue.engine.message.Channel;
+import dev.polyqueue.engine.message.MessageCounts;
+import dev.polyqueue.engine.message.Peeked;
+import dev.polyqueue.engine.message.VisibilityWindow;
+import dev.polyqueue.engine.message.fifo.FifoRow;
+import dev.polyqueue.engine.message.standard.DeliveryRow;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
+import org.springframework.stereotype.Repository;
+
+/** Finds, reads and counts the messages of a consumer group, without changing anything. */
+@Repository
+class MessageQueryRepository {
+
+    // Where the buckets of a group are not known, the statements step through the index from the first entry of one
+    // bucket to that of the next, however many deliveries each has.
+
+    private static final String NEXT_VISIBLE = """
+            SELECT waiting.position, min(next.visible_at)
+            FROM unnest(:groupId::int4[], :bucketing::text[], :bucket::int4[], :after::int8[], :until::int8[])
+                 WITH ORDINALITY AS waiting(group_id, bucketing, bucket, after, until, position)
+            CROSS JOIN LATERAL (
+              (SELECT ready_at AS visible_at FROM fifo_group
+               WHERE waiting.bucketing = 'FIFO' AND group_id = waiting.group_id
+                 AND ready_at > waiting.after AND ready_at <= waiting.until AND ready_at < 9000000000000000000
+               ORDER BY ready_at LIMIT 1)
+              UNION ALL
+              (SELECT visible_at FROM delivery
+               WHERE waiting.bucketing = 'NONE' AND group_id = waiting.group_id AND bucket = -1
+                 AND visible_at > waiting.after AND visible_at <= waiting.until ORDER BY visible_at LIMIT 1)
+              UNION ALL
+              (SELECT visible_at FROM delivery
+               WHERE waiting.bucketing IN ('NONE', 'CHANNEL') AND group_id = waiting.group_id AND bucket = waiting.bucket
+                 AND visible_at > waiting.after AND visible_at <= waiting.until ORDER BY visible_at LIMIT 1)
+              UNION ALL
+              (SELECT bucket.visible_at FROM (
+                 WITH RECURSIVE walk AS (
+                   (SELECT bucket FROM delivery WHERE group_id = waiting.group_id ORDER BY group_id, bucket LIMIT 1)
+                   UNION ALL
+                   SELECT (SELECT delivery.bucket FROM delivery
+                           WHERE delivery.group_id = waiting.group_id AND delivery.bucket > walk.bucket
+                           ORDER BY delivery.group_id, delivery.bucket LIMIT 1)
+                   FROM walk WHERE walk.bucket IS NOT NULL)
+                 SELECT bucket FROM walk WHERE bucket IS NOT NULL) AS used(bucket) CROSS JOIN LATERAL (
+                 SELECT visible_at FROM delivery
+                 WHERE group_id = waiting.group_id AND bucket = used.bucket
+                   AND visible_at > waiting.after AND visible_at <= waiting.until ORDER BY visible_at LIMIT 1) AS bucket
+               WHERE waiting.bucketing = 'ANY')) AS next
+            GROUP BY waiting.position
+            """;
+
+    private static final String CHANNELS = """
+            SELECT next.channel FROM (
+              WITH RECURSIVE walk AS (
+                (SELECT bucket FROM delivery WHERE group_id = :groupId ORDER BY group_id, bucket LIMIT 1)
+                UNION ALL
+                SELECT (SELECT delivery.bucket FROM delivery
+                        WHERE delivery.group_id = :groupId AND delivery.bucket > walk.bucket
+                        ORDER BY delivery.group_id, delivery.bucket LIMIT 1)
+                FROM walk WHERE walk.bucket IS NOT NULL)
+              SELECT bucket FROM walk WHERE bucket IS NOT NULL) AS used(bucket)
+            CROSS JOIN LATERAL (
+              SELECT channel FROM delivery
+              WHERE group_id = :groupId AND bucket = used.bucket AND sent_at > :sentAfter
+              ORDER BY visible_at, id LIMIT 1) AS next
+            WHERE next.channel IS NOT NULL ORDER BY next.channel
+            """;
+
+    private static final String PEEK = """
+            SELECT next.bucket, next.visible_at, next.id, next.receive_count, coalesce(next.first_received_at, 0),
+                   next.sent_at, next.source, next.channel, coalesce(next.attributes, payload.attributes),
+                   coalesce(next.body, payload.body)
+            FROM (
+              WITH RECURSIVE walk AS (
+                (SELECT bucket FROM delivery WHERE group_id = :groupId ORDER BY group_id, bucket LIMIT 1)
+                UNION ALL
+                SELECT (SELECT delivery.bucket FROM delivery
+                        WHERE delivery.group_id = :groupId AND delivery.bucket > walk.bucket
+                        ORDER BY delivery.group_id, delivery.bucket LIMIT 1)
+                FROM walk WHERE walk.bucket IS NOT NULL)
+              SELECT bucket FROM walk WHERE bucket IS NOT NULL) AS used(bucket)
+            CROSS JOIN LATERAL (
+              SELECT * FROM delivery
+              WHERE group_id = :groupId AND bucket = used.bucket AND visible_at <= :now AND sent_at > :sentAfter
+              ORDER BY visible_at, id LIMIT :limit) AS next
+            LEFT JOIN payload ON next.body IS NULL AND payload.queue_id = :queueId AND payload.id = next.id
+            ORDER BY next.bucket, next.visible_at, next.id LIMIT :limit
+            """;
+
+    private static final String PEEK_FIFO = """
+            SELECT head.message_group, head.sequence, head.id, head.receive_count, coalesce(head.first_received_at, 0),
+                   head.sent_at, head.source, head.attributes, head.body
+            FROM (
+              SELECT message_group, ready_at, first_sequence FROM fifo_group
+              WHERE group_id = :groupId AND ready_at <= :now AND ready_at < 9000000000000000000
+              ORDER BY ready_at, first_sequence LIMIT :limit) AS ready
+            CROSS JOIN LATERAL (
+              SELECT *, bool_and(visible_at <= :now) OVER (ORDER BY sequence) AS deliverable FROM fifo_delivery
+              WHERE group_id = :groupId AND message_group = ready.message_group AND sequence >= ready.first_sequence
+              ORDER BY sequence LIMIT :limit) AS head
+            WHERE head.deliverable ORDER BY ready.ready_at, ready.first_sequence, head.sequence LIMIT :limit
+            """;
+
+    // PostgreSQL knows the size of a body without reading it, so bodies beyond the size limit are never read.
+    private static final String BROWSE = """
+            SELECT bucket, visible_at, id, receive_count, first_received_at, sent_at, source, channel, attributes, body
+            FROM (
+              SELECT *, sum(octet_length(body)) OVER (ORDER BY bucket, visible_at, id) - octet_length(body) AS before
+              FROM (
+                SELECT delivery.bucket, delivery.visible_at, delivery.id, delivery.receive_count,
+                       coalesce(delivery.first_received_at, 0) AS first_received_at, delivery.sent_at, delivery.source,
+                       delivery.channel, coalesce(delivery.attributes, payload.attributes) AS attributes,
+                       coalesce(delivery.body, payload.body) AS body
+                FROM delivery
+                LEFT JOIN payload
+                  ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
+                WHERE delivery.group_id = :groupId AND delivery.sent_at > :sentAfter
+                  AND (delivery.visible_at <= :now
+                       OR CASE WHEN delivery.receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END)
+                ORDER BY delivery.group_id, delivery.bucket, delivery.visible_at, delivery.id LIMIT :limit) AS found)
+              AS measured
+            WHERE before < :bytes ORDER BY id
+            """;
+
+    private static final String BROWSE_FIFO = """
+            SELECT message_group, sequence, id, receive_count, first_received_at, sent_at, source, attributes, body,
+                   visible_at
+            FROM (
+              SELECT *, sum(octet_length(body)) OVER (ORDER BY sequence) - octet_length(body) AS before
+              FROM (
+                SELECT message_group, sequence, id, receive_count, coalesce(first_received_at, 0) AS first_received_at,
+                       sent_at, source, attributes, body, visible_at
+                FROM fifo_delivery
+                WHERE group_id = :groupId AND sent_at > :sentAfter
+                  AND (visible_at <= :now OR CASE WHEN receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END)
+                ORDER BY sequence LIMIT :limit) AS found) AS measured
+            WHERE before < :bytes ORDER BY sequence
+            """;
+
+    // COUNT needs only the index. The other statements read the rows, because they leave out expired messages.
+    private static final String COUNT = """
+            SELECT count(*) FILTER (WHERE visible_at <= :now),
+                   count(*) FILTER (WHERE visible_at > :now AND receive_count > 0),
+                   count(*) FILTER (WHERE visible_at > :now AND receive_count = 0)
+            FROM delivery WHERE group_id = :groupId
+            """;
+
+    private static final String COUNT_UNEXPIRED = """
+            SELECT count(*) FILTER (WHERE visible_at <= :now),
+                   count(*) FILTER (WHERE visible_at > :now AND receive_count > 0),
+                   count(*) FILTER (WHERE visible_at > :now AND receive_count = 0)
+            FROM delivery WHERE group_id = :groupId AND sent_at > :sentAfter
+            """;
+
+    private static final String COUNT_IN_FLIGHT = """
+            SELECT count(*) FROM delivery
+            WHERE group_id = :groupId AND bucket = -1 AND visible_at > :now AND sent_at > :sentAfter
+            """;
+
+    private static final String COUNT_CHANNEL = """
+            SELECT count(*) FILTER (WHERE visible_at <= :now),
+                   count(*) FILTER (WHERE visible_at > :now AND receive_count > 0),
+                   count(*) FILTER (WHERE visible_at > :now AND receive_count = 0)
+            FROM delivery WHERE group_id = :groupId AND sent_at > :sentAfter
+              AND bucket = :bucket AND channel = :channel
+            """;
+
+    private static final String COUNT_FIFO = """
+            SELECT count(*) FILTER (WHERE visible_at <= :now),
+                   count(*) FILTER (WHERE visible_at > :now AND receive_count > 0),
+                   count(*) FILTER (WHERE visible_at > :now AND receive_count = 0)
+            FROM fifo_delivery WHERE group_id = :groupId AND sent_at > :sentAfter
+            """;
+
+    // The four bytes after the first hold the size of the user attributes, see PackedAttributes.
+    private static final String SIZE = """
+            SELECT coalesce(sum(octet_length(body) + CASE WHEN attributes IS NULL THEN 0
+                     ELSE ('x' || encode(substring(attributes FROM 2 FOR 4), 'hex'))::bit(32)::int END), 0)
+            FROM (
+              SELECT coalesce(delivery.body, payload.body) AS body,
+                     coalesce(delivery.attributes, payload.attributes) AS attributes
+              FROM delivery
+              LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
+              WHERE delivery.group_id = :groupId AND delivery.sent_at > :sentAfter
+                AND (:channel::text IS NULL OR delivery.bucket = :bucket AND delivery.channel = :channel)) AS message
+            """;
+
+    private final JdbcClient jdbc;
+
+    MessageQueryRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /**
+     * When the next delivery in each window becomes visible; {@link Long#MAX_VALUE} if none does.
+     */
+    List<Long> nextVisible(List<VisibilityWindow> windows) {
+        List<Long> next = new ArrayList<>(Collections.nCopies(windows.size(), Long.MAX_VALUE));
+        jdbc.sql(NEXT_VISIBLE)
+                .param("groupId", ints(windows, VisibilityWindow::groupId))
+                .param("bucketing", texts(windows, MessageQueryRepository::bucketing))
+                .param(
+                        "bucket",
+                        ints(
+                                windows,
+                                window -> window.channel() == null
+                                        ? 0
+                                        : window.channel().bucket()))
+                .param("after", longs(windows, VisibilityWindow::after))
+                .param("until", longs(windows, VisibilityWindow::until))
+                .query((row, n) -> next.set(row.getInt(1) - 1, row.getLong(2)))
+                .list();
+        return next;
+    }
+
+    private static String bucketing(VisibilityWindow window) {
+        if (window.queue().isFifo()) {
+            return "FIFO";
+        }
+        if (window.queue().settings().bucketing() == Bucketing.NONE) {
+            return "NONE";
+        }
+        return window.channel() == null ? "ANY" : "CHANNEL";
+    }
+
+    /** The names of the channels that have messages sent after the given time, in code point order. */
+    List<String> channels(int groupId, long sentAfter) {
+        return jdbc.sql(CHANNELS)
+                .param("groupId", groupId)
+                .param("sentAfter", sentAfter)
+                .query((row, n) -> row.getString(1))
+                .list();
+    }
+
+    /**
+     * Reads the messages that a claim would find first, in the same order.
+     *
+     * @param sentAfter messages of standard queues that were sent at this time or earlier have expired
+     */
+    List<Peeked> peek(Queue queue, int groupId, long now, long sentAfter, int limit) {
+        StatementSpec peek = queue.isFifo()
+                ? jdbc.sql(PEEK_FIFO)
+                : jdbc.sql(PEEK).param("queueId", queue.id()).param("sentAfter", sentAfter);
+        return peek.param("groupId", groupId)
+                .param("now", now)
+                .param("limit", limit)
+                .query((row, n) -> queue.isFifo() ? fifoMessage(row) : standardMessage(row))
+                .list();
+    }
+
+    /**
+     * Reads the messages of a group in the order of sending, on request including hidden ones. If a standard queue has too many,
+     * those that a claim finds last are left out.
+     *
+     * @param sentAfter messages sent at this time or earlier have expired
+     */
+    List<Browsed> browse(Queue queue, int groupId, Browse browse, long now, long sentAfter) {
+        StatementSpec select =
+                queue.isFifo() ? jdbc.sql(BROWSE_FIFO) : jdbc.sql(BROWSE).param("queueId", queue.id());
+        return select.param("groupId", groupId)
+                .param("sentAfter", sentAfter)
+                .param("now", now)
+                .param("inFlight", browse.inFlight())
+                .param("delayed", browse.delayed())
+                .param("limit", browse.limit())
+                .param("bytes", browse.bytes())
+                .query((row, n) -> queue.isFifo()
+                        ? new Browsed(fifoMessage(row), row.getLong(10))
+                        : new Browsed(standardMessage(row), row.getLong(2)))
+                .list();
+    }
+
+    private static Peeked standardMessage(ResultSet columns) throws SQLException {
+        DeliveryRow row = DeliveryRow.read(columns, 0);
+        return new Peeked(row.message(), row.receiveCount(), row.firstReceivedAt());
+    }
+
+    private static Peeked fifoMessage(ResultSet columns) throws SQLException {
+        FifoRow row = FifoRow.read(columns, 0);
+        return new Peeked(row.message(), row.receiveCount(), row.firstReceivedAt());
+    }
+
+    /**
+     * Counts the deliveries of a group.
+     *
+     * @param channel the only channel to count, or null for all
+     * @param sentAfter messages sent at this time or earlier have expired and are not counted; 0 counts all messages,
+     *     using only the index unless a channel is given
+     */
+    MessageCounts count(boolean fifo, int groupId, @Nullable Channel channel, long now, long sentAfter) {
+        StatementSpec count;
+        if (fifo) {
+            count = jdbc.sql(COUNT_FIFO).param("sentAfter", sentAfter);
+        } else if (channel != null) {
+            count = jdbc.sql(COUNT_CHANNEL)
+                    .param("sentAfter", sentAfter)
+                    .param("bucket", channel.bucket())
+                    .param("channel", channel.name());
+        } else {
+            count = sentAfter > 0 ? jdbc.sql(COUNT_UNEXPIRED).param("sentAfter", sentAfter) : jdbc.sql(COUNT);
+        }
+        return count.param("groupId", groupId)
+                .param("now", now)
+                .query((row, n) -> new MessageCounts(row.getLong(1), row.getLong(2), row.getLong(3)))
+                .list()
+                .get(0);
+    }
+
+    /** Counts the messages in flight without reading others. Only for standard queues without priorities or channels. */
+    long countInFlight(int groupId, long now, long sentAfter) {
+        return jdbc.sql(COUNT_IN_FLIGHT)
+                .param("groupId", groupId)
+                .param("now", now)
+                .param("sentAfter", sentAfter)
+                .query((row, n) -> row.getLong(1))
+                .list()
+                .get(0);
+    }
+
+    /** The size in bytes of the bodies and user attributes of messages sent after the given time. */
+    long size(long queueId, int groupId, @Nullable Channel channel, long sentAfter) {
+        return jdbc.sql(SIZE)
+                .param("queueId", queueId)
+                .param("groupId", groupId)
+                .param("sentAfter", sentAfter)
+                .param("bucket", channel == null ? 0 : channel.bucket())
+                .param("channel", channel == null ? null : channel.name())
+                .query((row, n) -> row.getLong(1))
+                .list()
+                .get(0);
+    }
+}

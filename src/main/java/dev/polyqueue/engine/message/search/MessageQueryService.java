@@ -1,0 +1,75 @@
+package dev.polyqueue.engine.message.search;
+
+import dev.polyqueue.engine.database.TransactionExecutor;
+import dev.polyqueue.engine.message.Browse;
+import dev.polyqueue.engine.message.Browse.Browsed;
+import dev.polyqueue.engine.message.Channel;
+import dev.polyqueue.engine.message.MessageCounts;
+import dev.polyqueue.engine.message.Peeked;
+import dev.polyqueue.engine.message.VisibilityWindow;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.time.Clocks;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+
+/** The queries of {@link MessageStore}, which describes them. Each is a transaction in the background. */
+@Service
+public class MessageQueryService {
+
+    private final MessageQueryRepository repository;
+    private final CountCache counts;
+    private final TransactionExecutor shortTransactions;
+    private final TransactionExecutor longTransactions;
+    private final Clocks clocks;
+
+    MessageQueryService(
+            MessageQueryRepository repository,
+            CountCache counts,
+            TransactionExecutor shortTransactions,
+            TransactionExecutor longTransactions,
+            Clocks clocks) {
+        this.repository = repository;
+        this.counts = counts;
+        this.shortTransactions = shortTransactions;
+        this.longTransactions = longTransactions;
+        this.clocks = clocks;
+    }
+
+    public CompletableFuture<List<Peeked>> peek(Queue queue, ConsumerGroup group, int limit) {
+        return shortTransactions.submit(() -> {
+            long now = clocks.now(queue.account());
+            return repository.peek(queue, group.id(), now, queue.expiredUntil(now), limit);
+        });
+    }
+
+    public CompletableFuture<List<Browsed>> browse(Queue queue, ConsumerGroup group, Browse browse) {
+        return longTransactions.submit(() -> {
+            long now = clocks.now(queue.account());
+            return repository.browse(queue, group.id(), browse, now, queue.expiredUntil(now));
+        });
+    }
+
+    public CompletableFuture<MessageCounts> count(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
+        return counts.count(queue, group, channel);
+    }
+
+    public CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup group) {
+        return counts.countInFlight(queue, group);
+    }
+
+    public CompletableFuture<Long> size(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
+        return counts.size(queue, group, channel);
+    }
+
+    public CompletableFuture<List<String>> channels(Queue queue, ConsumerGroup group) {
+        return shortTransactions.submit(
+                () -> repository.channels(group.id(), queue.expiredUntil(clocks.now(queue.account()))));
+    }
+
+    public CompletableFuture<List<Long>> nextVisible(List<VisibilityWindow> windows) {
+        return shortTransactions.submit(() -> repository.nextVisible(windows));
+    }
+}

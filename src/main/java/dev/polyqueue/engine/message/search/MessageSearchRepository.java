@@ -1,0 +1,433 @@
+package dev.polyqueue.engine.message.search;
+
+import static dev.polyqueue.engine.database.SqlArrays.longs;
+
+import dev.polyqueue.engine.message.Channel;
+import dev.polyqueue.engine.message.Message;
+import dev.polyqueue.engine.message.PackedAttributes;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
+import java.nio.charset.StandardCharsets;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
+import org.springframework.stereotype.Repository;
+
+/** Reads a group's messages in the order of the primary key, a limited number of rows at a time. Changes nothing. */
+@Repository
+class MessageSearchRepository {
+
+    /** The size of the bodies that a step looks at, unless a single one is larger. */
+    private static final long MAX_BYTES = 16 << 20;
+
+    private static final int PREVIEW_BYTES = 1_200;
+
+    /** SQS delays no message for longer. */
+    private static final long MAX_DELAY_MILLIS = Duration.ofMinutes(15).toMillis();
+
+    /** Comes after the names of all message groups, which are in ASCII. */
+    private static final String LAST_GROUP = "\uFFFD";
+
+    // The last row that was looked at is returned even if it does not match, because the next step continues after it.
+    // A step looks at fewer rows if they are large.
+
+    private static final String OLDEST_FIRST = """
+            SELECT bucket, visible_at, id, message_group, sequence, receive_count, first_received_at, sent_at, source,
+                   channel, attributes, substring(body FROM 1 FOR :bodyBytes), octet_length(body), matches, number
+            FROM (
+              SELECT *, row_number() OVER () AS number, lead(false, 1, true) OVER () AS last,
+                     (visible_at <= :now OR CASE WHEN receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END)
+                       AND sent_at > :sentAfter AND sent_at >= :sentFrom AND sent_at < :sentUntil
+                       AND (:source = '' OR source = :source)
+                       AND (:attribute::bytea = '' OR position(:attribute::bytea IN attributes) > 0)
+                       AND (:moreText::bytea = '' OR position(:moreText::bytea IN body) > 0)
+                       AND (id = ANY (:ids::int8[]) OR (:exact::bytea = '' OR position(:exact::bytea IN body) > 0)
+                         AND CASE WHEN :pattern = '' THEN true
+                                  WHEN position(decode('00', 'hex') IN body) > 0 THEN position(:text::bytea IN body) > 0
+                                  ELSE convert_from(body, 'UTF8') ~ :pattern END) AS matches
+              FROM (
+                SELECT *, sum(octet_length(body)) OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS bytes_before
+                FROM (
+                  SELECT delivery.bucket, delivery.visible_at, delivery.id, NULL AS message_group, 0 AS sequence,
+                         delivery.receive_count, delivery.first_received_at, delivery.sent_at, delivery.source,
+                         delivery.channel, coalesce(delivery.attributes, payload.attributes) AS attributes,
+                         coalesce(delivery.body, payload.body) AS body
+                  FROM delivery
+                  LEFT JOIN payload
+                    ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
+                  WHERE delivery.group_id = :groupId AND delivery.bucket = :bucket
+                    AND (delivery.visible_at, delivery.id) > (:visibleAt, :id) AND delivery.visible_at <= :last
+                  ORDER BY delivery.visible_at, delivery.id LIMIT :rows) AS next) AS step
+              WHERE coalesce(bytes_before, 0) < :maxBytes) AS marked
+            WHERE matches OR last LIMIT :limit
+            """;
+
+    private static final String NEWEST_FIRST = """
+            SELECT bucket, visible_at, id, message_group, sequence, receive_count, first_received_at, sent_at, source,
+                   channel, attributes, substring(body FROM 1 FOR :bodyBytes), octet_length(body), matches, number
+            FROM (
+              SELECT *, row_number() OVER () AS number, lead(false, 1, true) OVER () AS last,
+                     (visible_at <= :now OR CASE WHEN receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END)
+                       AND sent_at > :sentAfter AND sent_at >= :sentFrom AND sent_at < :sentUntil
+                       AND (:source = '' OR source = :source)
+                       AND (:attribute::bytea = '' OR position(:attribute::bytea IN attributes) > 0)
+                       AND (:moreText::bytea = '' OR position(:moreText::bytea IN body) > 0)
+                       AND (id = ANY (:ids::int8[]) OR (:exact::bytea = '' OR position(:exact::bytea IN body) > 0)
+                         AND CASE WHEN :pattern = '' THEN true
+                                  WHEN position(decode('00', 'hex') IN body) > 0 THEN position(:text::bytea IN body) > 0
+                                  ELSE convert_from(body, 'UTF8') ~ :pattern END) AS matches
+              FROM (
+                SELECT *, sum(octet_length(body)) OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS bytes_before
+                FROM (
+                  SELECT delivery.bucket, delivery.visible_at, delivery.id, NULL AS message_group, 0 AS sequence,
+                         delivery.receive_count, delivery.first_received_at, delivery.sent_at, delivery.source,
+                         delivery.channel, coalesce(delivery.attributes, payload.attributes) AS attributes,
+                         coalesce(delivery.body, payload.body) AS body
+                  FROM delivery
+                  LEFT JOIN payload
+                    ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
+                  WHERE delivery.group_id = :groupId AND delivery.bucket = :bucket
+                    AND (delivery.visible_at, delivery.id) < (:visibleAt, :id) AND delivery.visible_at > :last
+                  ORDER BY delivery.visible_at DESC, delivery.id DESC LIMIT :rows) AS next) AS step
+              WHERE coalesce(bytes_before, 0) < :maxBytes) AS marked
+            WHERE matches OR last LIMIT :limit
+            """;
+
+    private static final String FIFO = """
+            SELECT 0, visible_at, id, message_group, sequence, receive_count, first_received_at, sent_at, source,
+                   NULL, attributes, substring(body FROM 1 FOR :bodyBytes), octet_length(body), matches, number
+            FROM (
+              SELECT *, row_number() OVER () AS number, lead(false, 1, true) OVER () AS last,
+                     CASE WHEN visible_at <= :now THEN :visible::boolean
+                          WHEN receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END
+                       AND sent_at > :sentAfter AND sent_at >= :sentFrom AND sent_at < :sentUntil
+                       AND (:source = '' OR source = :source)
+                       AND (:attribute::bytea = '' OR position(:attribute::bytea IN attributes) > 0)
+                       AND (:moreText::bytea = '' OR position(:moreText::bytea IN body) > 0)
+                       AND (id = ANY (:ids::int8[]) OR (:exact::bytea = '' OR position(:exact::bytea IN body) > 0)
+                         AND CASE WHEN :pattern = '' THEN true
+                                  WHEN position(decode('00', 'hex') IN body) > 0 THEN position(:text::bytea IN body) > 0
+                                  ELSE convert_from(body, 'UTF8') ~ :pattern END) AS matches
+              FROM (
+                SELECT *, sum(octet_length(body)) OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS bytes_before
+                FROM (
+                  SELECT * FROM fifo_delivery
+                  WHERE group_id = :groupId AND (message_group, sequence) > (:messageGroup, :sequence)
+                    AND message_group <= :lastGroup
+                  ORDER BY message_group, sequence LIMIT :rows) AS next) AS step
+              WHERE coalesce(bytes_before, 0) < :maxBytes) AS marked
+            WHERE matches OR last LIMIT :limit
+            """;
+
+    private static final String NEXT_BUCKET = """
+            SELECT bucket FROM delivery WHERE group_id = :groupId AND bucket > :bucket
+            ORDER BY group_id, bucket LIMIT 1
+            """;
+
+    private static final String PREVIOUS_BUCKET = """
+            SELECT bucket FROM delivery WHERE group_id = :groupId AND bucket < :bucket
+            ORDER BY group_id DESC, bucket DESC LIMIT 1
+            """;
+
+    private static final String FIND = """
+            SELECT delivery.bucket, delivery.visible_at, delivery.id, NULL, 0, delivery.receive_count,
+                   delivery.first_received_at, delivery.sent_at, delivery.source, delivery.channel,
+                   coalesce(delivery.attributes, payload.attributes),
+                   CASE WHEN :withBody::boolean THEN coalesce(delivery.body, payload.body) END,
+                   octet_length(coalesce(delivery.body, payload.body))
+            FROM delivery
+            LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
+            WHERE delivery.group_id = :groupId AND delivery.bucket = :bucket AND delivery.visible_at = :visibleAt
+              AND delivery.id = :id
+            """;
+
+    // Reads the index of the whole group, but no row except the right one.
+    private static final String FIND_POSITION = """
+            SELECT bucket, visible_at, id FROM delivery WHERE group_id = :groupId AND id = ANY (:ids::int8[]) LIMIT 1
+            """;
+
+    // The first sequence number of a message is its id, unless that of its message group was higher.
+    private static final String FIND_SEQUENCE = """
+            SELECT message_group, sequence FROM fifo_delivery
+            WHERE group_id = :groupId AND sequence = ANY (:ids::int8[]) LIMIT 1
+            """;
+
+    private static final String FIND_FIFO = """
+            SELECT 0, visible_at, id, message_group, sequence, receive_count, first_received_at, sent_at, source, NULL,
+                   attributes, CASE WHEN :withBody::boolean THEN body END, octet_length(body)
+            FROM fifo_delivery
+            WHERE group_id = :groupId AND message_group = :messageGroup AND sequence = :sequence
+            """;
+
+    private static final String GROUPS = """
+            SELECT 0, first.visible_at, first.id, first.message_group, first.sequence, first.receive_count,
+                   first.first_received_at, first.sent_at, first.source, NULL, first.attributes,
+                   substring(first.body FROM 1 FOR :bodyBytes), octet_length(first.body), counted.messages,
+                   chosen.first_sequence
+            FROM (
+              SELECT message_group, first_sequence FROM fifo_group
+              WHERE group_id = :groupId AND ready_at > :readyAfter AND ready_at < 9000000000000000000
+                AND first_sequence > :after AND (:pattern = '' OR message_group ~ :pattern)
+                AND position(:exact IN message_group) > 0
+              ORDER BY first_sequence LIMIT :limit) AS chosen
+            CROSS JOIN LATERAL (
+              SELECT * FROM fifo_delivery
+              WHERE group_id = :groupId AND message_group = chosen.message_group AND sequence >= chosen.first_sequence
+              ORDER BY sequence LIMIT 1) AS first
+            CROSS JOIN LATERAL (
+              SELECT count(*) AS messages FROM (
+                SELECT 1 FROM fifo_delivery
+                WHERE group_id = :groupId AND message_group = chosen.message_group AND sequence >= chosen.first_sequence
+                LIMIT :maxCounted) AS few) AS counted
+            ORDER BY chosen.first_sequence
+            """;
+
+    // Reads the first message of every group.
+    private static final String MOST_RECEIVED_GROUPS = """
+            SELECT 0, first.visible_at, first.id, first.message_group, first.sequence, first.receive_count,
+                   first.first_received_at, first.sent_at, first.source, NULL, first.attributes,
+                   substring(first.body FROM 1 FOR :bodyBytes), octet_length(first.body), counted.messages, 0
+            FROM (
+              SELECT first.* FROM fifo_group
+              CROSS JOIN LATERAL (
+                SELECT * FROM fifo_delivery
+                WHERE group_id = :groupId AND message_group = fifo_group.message_group AND sequence >= fifo_group.first_sequence
+                ORDER BY sequence LIMIT 1) AS first
+              WHERE fifo_group.group_id = :groupId AND ready_at > :readyAfter AND ready_at < 9000000000000000000
+                AND first.receive_count > 0 AND (:pattern = '' OR fifo_group.message_group ~ :pattern)
+                AND position(:exact IN fifo_group.message_group) > 0
+              ORDER BY first.receive_count DESC, first.sequence LIMIT :limit) AS first
+            CROSS JOIN LATERAL (
+              SELECT count(*) AS messages FROM (
+                SELECT 1 FROM fifo_delivery
+                WHERE group_id = :groupId AND message_group = first.message_group AND sequence >= first.sequence
+                LIMIT :maxCounted) AS few) AS counted
+            ORDER BY first.receive_count DESC, first.sequence
+            """;
+
+    private static final String COUNT_GROUPS = """
+            SELECT count(*), count(*) FILTER (WHERE ready_at > :now) FROM fifo_group
+            WHERE group_id = :groupId AND ready_at < 9000000000000000000
+            """;
+
+    private final JdbcClient jdbc;
+
+    MessageSearchRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /**
+     * A row that was looked at.
+     *
+     * @param matches whether it meets the criteria
+     * @param number how many rows were looked at until this one
+     */
+    record Row(FoundMessage found, boolean matches, int number) {}
+
+    /**
+     * A search in a consumer group.
+     *
+     * @param sentAfter messages sent at this time or earlier have expired
+     */
+    record Search(Queue queue, int groupId, SearchCriteria criteria, long now, long sentAfter) {}
+
+    /**
+     * Reads messages of one bucket.
+     *
+     * @param after where to begin
+     * @param rows the maximum number of rows to look at
+     * @return the messages that match and the last one that was looked at; empty at the end of the bucket
+     */
+    List<Row> standard(Search search, MessagePosition after, int rows, int limit) {
+        SearchCriteria criteria = search.criteria;
+        MessageState state = criteria.state();
+        boolean hidden = state == MessageState.IN_FLIGHT || state == MessageState.DELAYED;
+        long earliest = Math.max(
+                hidden ? search.now : Long.MIN_VALUE,
+                criteria.sentFrom() - 1); // no message is visible before it was sent
+        long latest = Math.min(
+                state == MessageState.VISIBLE ? search.now : Long.MAX_VALUE,
+                lastVisible(search.queue, after.bucket(), criteria));
+        boolean newestFirst = criteria.order() == SearchOrder.NEWEST_FIRST;
+        boolean skips = newestFirst ? after.visibleAt() > latest : after.visibleAt() < earliest;
+        long first = newestFirst ? latest : earliest;
+        StatementSpec select = jdbc.sql(newestFirst ? NEWEST_FIRST : OLDEST_FIRST)
+                .param("queueId", search.queue.id())
+                .param("bucket", after.bucket())
+                .param("visibleAt", skips ? first : after.visibleAt())
+                .param("id", skips ? Long.MAX_VALUE : after.id())
+                .param("last", newestFirst ? earliest : latest);
+        return read(select, search, rows, limit);
+    }
+
+    /** When the last message that can match became visible. Those that were never received did after their delay. */
+    private static long lastVisible(Queue queue, int bucket, SearchCriteria criteria) {
+        boolean neverReceived = queue.settings().bucketing() == Bucketing.NONE && bucket == Channel.NO_BUCKET;
+        return neverReceived && criteria.sentUntil() < Long.MAX_VALUE - MAX_DELAY_MILLIS
+                ? criteria.sentUntil() + MAX_DELAY_MILLIS
+                : Long.MAX_VALUE;
+    }
+
+    /** Reads messages of a FIFO queue, see {@link #standard}. */
+    List<Row> fifo(Search search, MessagePosition after, int rows, int limit) {
+        MessageState state = search.criteria.state();
+        String only = search.criteria.messageGroup();
+        boolean skips = after.messageGroup().compareTo(only) < 0;
+        StatementSpec select = jdbc.sql(FIFO)
+                .param("messageGroup", skips ? only : after.messageGroup())
+                .param("sequence", skips ? Long.MIN_VALUE : after.sequence())
+                .param("lastGroup", only.isEmpty() ? LAST_GROUP : only)
+                .param("visible", state == MessageState.ANY || state == MessageState.VISIBLE);
+        return read(select, search, rows, limit);
+    }
+
+    private static List<Row> read(StatementSpec select, Search search, int rows, int limit) {
+        SearchCriteria criteria = search.criteria;
+        MessageState state = criteria.state();
+        CaselessText text = CaselessText.of(criteria.text());
+        return select.param("groupId", search.groupId)
+                .param("now", search.now)
+                .param("sentAfter", search.sentAfter)
+                .param("inFlight", state == MessageState.ANY || state == MessageState.IN_FLIGHT)
+                .param("delayed", state == MessageState.ANY || state == MessageState.DELAYED)
+                .param("sentFrom", criteria.sentFrom())
+                .param("sentUntil", criteria.sentUntil())
+                .param("ids", longs(criteria.ids(), Long::longValue))
+                .param("source", criteria.source())
+                .param("attribute", utf8(criteria.inAttributes()))
+                .param("exact", utf8(text.exact()))
+                .param("moreText", utf8(criteria.inBody()))
+                .param("pattern", text.pattern())
+                .param("text", utf8(criteria.text()))
+                .param("maxBytes", MAX_BYTES)
+                .param("bodyBytes", criteria.bodyBytes())
+                .param("rows", rows)
+                .param("limit", limit)
+                .query((row, n) -> new Row(found(row), row.getBoolean(14), row.getInt(15)))
+                .list();
+    }
+
+    /** Reads message groups, see {@link dev.polyqueue.engine.message.search.MessageSearchService#groups}. */
+    List<MessageGroup> groups(
+            int groupId, String search, long readyAfter, MessageGroupOrder order, long after, int limit) {
+        CaselessText text = CaselessText.of(search);
+        StatementSpec select = order == MessageGroupOrder.OLDEST_FIRST
+                ? jdbc.sql(GROUPS).param("after", after)
+                : jdbc.sql(MOST_RECEIVED_GROUPS);
+        return select.param("groupId", groupId)
+                .param("readyAfter", readyAfter)
+                .param("pattern", text.pattern())
+                .param("exact", text.exact())
+                .param("bodyBytes", PREVIEW_BYTES)
+                .param("maxCounted", MessageGroup.MAX_COUNTED)
+                .param("limit", limit)
+                .query((row, n) -> new MessageGroup(row.getString(4), found(row), row.getInt(14), row.getLong(15)))
+                .list();
+    }
+
+    /** Counts message groups, and adds those that were read. */
+    MessageGroups withCounts(int groupId, List<MessageGroup> groups, long now) {
+        return jdbc.sql(COUNT_GROUPS)
+                .param("groupId", groupId)
+                .param("now", now)
+                .query((row, n) -> new MessageGroups(groups, row.getLong(1), row.getLong(2)))
+                .optional()
+                .orElseThrow();
+    }
+
+    /** The bucket that is read after the given one; empty if it is the last. */
+    Optional<Integer> nextBucket(int groupId, long bucket, boolean descending) {
+        return jdbc.sql(descending ? PREVIOUS_BUCKET : NEXT_BUCKET)
+                .param("groupId", groupId)
+                .param("bucket", bucket)
+                .query((row, n) -> row.getInt(1))
+                .optional();
+    }
+
+    /** Finds a message, with its whole body or without. */
+    Optional<FoundMessage> find(Queue queue, int groupId, MessagePosition position, boolean withBody) {
+        if (queue.isFifo()) {
+            return jdbc.sql(FIND_FIFO)
+                    .param("withBody", withBody)
+                    .param("groupId", groupId)
+                    .param("messageGroup", position.messageGroup())
+                    .param("sequence", position.sequence())
+                    .query((row, n) -> found(row))
+                    .optional();
+        }
+        Optional<FoundMessage> unmoved = findAt(queue, groupId, position, withBody);
+        if (unmoved.isPresent()) {
+            return unmoved;
+        }
+        Optional<MessagePosition> moved = position(groupId, List.of(position.id()));
+        return moved.isEmpty() ? Optional.empty() : findAt(queue, groupId, moved.get(), withBody);
+    }
+
+    private Optional<MessagePosition> position(int groupId, List<Long> ids) {
+        return jdbc.sql(FIND_POSITION)
+                .param("groupId", groupId)
+                .param("ids", longs(ids, Long::longValue))
+                .query((row, n) -> MessagePosition.standard(row.getInt(1), row.getLong(2), row.getLong(3)))
+                .optional();
+    }
+
+    /** Finds the message with one of the given ids, which may be missing in a FIFO queue even if it is there. */
+    Optional<FoundMessage> findById(Queue queue, int groupId, List<Long> ids) {
+        Optional<MessagePosition> position = queue.isFifo()
+                ? jdbc.sql(FIND_SEQUENCE)
+                        .param("groupId", groupId)
+                        .param("ids", longs(ids, Long::longValue))
+                        .query((row, n) -> new MessagePosition(0, 0, 0, row.getLong(2), row.getString(1)))
+                        .optional()
+                : position(groupId, ids);
+        return position.isEmpty()
+                ? Optional.empty()
+                : find(queue, groupId, position.get(), true)
+                        .filter(found -> ids.contains(found.message().id()));
+    }
+
+    private Optional<FoundMessage> findAt(Queue queue, int groupId, MessagePosition position, boolean withBody) {
+        return jdbc.sql(FIND)
+                .param("withBody", withBody)
+                .param("queueId", queue.id())
+                .param("groupId", groupId)
+                .param("bucket", position.bucket())
+                .param("visibleAt", position.visibleAt())
+                .param("id", position.id())
+                .query((row, n) -> found(row))
+                .optional();
+    }
+
+    private static FoundMessage found(ResultSet row) throws SQLException {
+        int bucket = row.getInt(1);
+        long visibleAt = row.getLong(2);
+        long id = row.getLong(3);
+        String messageGroup = row.getString(4);
+        long sequence = row.getLong(5);
+        String channel = row.getString(10);
+        byte @Nullable [] body = row.getBytes(12);
+        Message message = new Message(
+                id,
+                body == null ? new byte[0] : body,
+                PackedAttributes.unpack(row.getBytes(11)),
+                row.getLong(8),
+                channel == null ? Math.max(bucket, 0) : 0,
+                channel == null ? null : new Channel(channel, bucket),
+                messageGroup,
+                sequence,
+                row.getString(9));
+        MessagePosition position =
+                new MessagePosition(bucket, visibleAt, id, sequence, Objects.toString(messageGroup, ""));
+        return new FoundMessage(message, position, row.getInt(6), row.getLong(7), row.getLong(13));
+    }
+
+    private static byte[] utf8(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

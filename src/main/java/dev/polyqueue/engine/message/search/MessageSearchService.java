@@ -1,0 +1,132 @@
+package dev.polyqueue.engine.message.search;
+
+import dev.polyqueue.engine.database.TransactionExecutor;
+import dev.polyqueue.engine.message.search.MessageSearchRepository.Row;
+import dev.polyqueue.engine.message.search.MessageSearchRepository.Search;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.time.Clocks;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+
+/**
+ * Reads the messages of a consumer group without receiving them, however many there are. Changes nothing. Each call is one short
+ * transaction, so that a long search delays nobody.
+ */
+@Service
+public class MessageSearchService {
+
+    /** PostgreSQL reads so many rows with bodies of a kilobyte in about 10 milliseconds. */
+    private static final int MAX_ROWS = 5_000;
+
+    private final MessageSearchRepository repository;
+    private final TransactionExecutor longTransactions;
+    private final Clocks clocks;
+
+    MessageSearchService(MessageSearchRepository repository, TransactionExecutor longTransactions, Clocks clocks) {
+        this.repository = repository;
+        this.longTransactions = longTransactions;
+        this.clocks = clocks;
+    }
+
+    /**
+     * Reads the next messages.
+     *
+     * @param after the end of the previous step, or null to begin
+     */
+    public CompletableFuture<SearchPage> next(
+            Queue queue, ConsumerGroup group, SearchCriteria criteria, @Nullable MessagePosition after, int limit) {
+        return longTransactions.submit(() -> {
+            long now = clocks.now(queue.account());
+            long sentAfter = queue.expiredUntil(now);
+            if (!criteria.ids().isEmpty() && after == null) {
+                Optional<FoundMessage> found = repository.findById(queue, group.id(), criteria.ids());
+                if (found.isPresent()) {
+                    return new SearchPage(List.of(found.get()), null, 1);
+                }
+            }
+            Search search = new Search(queue, group.id(), criteria, now, sentAfter);
+            return queue.isFifo() ? fifo(search, after, limit) : standard(search, after, limit);
+        });
+    }
+
+    private SearchPage fifo(Search search, @Nullable MessagePosition after, int limit) {
+        MessagePosition start = after == null ? new MessagePosition(0, 0, 0, Long.MIN_VALUE, "") : after;
+        List<Row> rows = repository.fifo(search, start, MAX_ROWS, limit);
+        if (rows.isEmpty()) {
+            return new SearchPage(List.of(), null, 0);
+        }
+        Row last = rows.get(rows.size() - 1);
+        return new SearchPage(matching(rows), last.found().position(), last.number());
+    }
+
+    private SearchPage standard(Search search, @Nullable MessagePosition after, int limit) {
+        SearchOrder order = search.criteria().order();
+        boolean descending = order != SearchOrder.OLDEST_FIRST;
+        List<FoundMessage> found = new ArrayList<>();
+        int read = 0;
+        MessagePosition position = after;
+        while (found.size() < limit && read < MAX_ROWS) {
+            List<Row> rows = position == null
+                    ? List.of()
+                    : repository.standard(search, position, MAX_ROWS - read, limit - found.size());
+            if (rows.isEmpty()) {
+                long bucket = position != null ? position.bucket() : descending ? Long.MAX_VALUE : Long.MIN_VALUE;
+                Optional<Integer> next = repository.nextBucket(search.groupId(), bucket, descending);
+                if (next.isEmpty()) {
+                    return new SearchPage(found, null, read);
+                }
+                long start = order == SearchOrder.NEWEST_FIRST ? Long.MAX_VALUE : Long.MIN_VALUE;
+                position = MessagePosition.standard(next.get(), start, 0);
+                read++; // so that a step also ends if there are many buckets
+            } else {
+                found.addAll(matching(rows));
+                Row last = rows.get(rows.size() - 1);
+                read += last.number();
+                position = last.found().position();
+            }
+        }
+        return new SearchPage(found, position, read);
+    }
+
+    private static List<FoundMessage> matching(List<Row> rows) {
+        return rows.stream().filter(Row::matches).map(Row::found).toList();
+    }
+
+    /**
+     * Finds a message by its position, even if a receive or a change of visibility has moved it since.
+     *
+     * @param withBody whether to return the body, which may be large
+     */
+    public CompletableFuture<Optional<FoundMessage>> find(
+            Queue queue, ConsumerGroup group, MessagePosition position, boolean withBody) {
+        return longTransactions.submit(() -> repository.find(queue, group.id(), position, withBody));
+    }
+
+    /**
+     * Reads the message groups of a FIFO queue.
+     *
+     * @param text a part of the name in any case; empty for all
+     * @param blocked whether to return only those whose first message is hidden
+     * @param after the cursor of the last message group before, or 0 to begin
+     */
+    public CompletableFuture<MessageGroups> groups(
+            Queue queue,
+            ConsumerGroup group,
+            String text,
+            boolean blocked,
+            MessageGroupOrder order,
+            long after,
+            int limit) {
+        return longTransactions.submit(() -> {
+            long now = clocks.now(queue.account());
+            List<MessageGroup> groups =
+                    repository.groups(group.id(), text, blocked ? now : Long.MIN_VALUE, order, after, limit);
+            return repository.withCounts(group.id(), groups, now);
+        });
+    }
+}

@@ -1,0 +1,8 @@
+package dev.polyqueue.engine.message.search;
+
+public enum MessageState {
+    ANY,
+    VISIBLE,
+    IN_FLIGHT,
+    DELAYED
+}

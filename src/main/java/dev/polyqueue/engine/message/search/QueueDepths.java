@@ -1,0 +1,47 @@
+package dev.polyqueue.engine.message.search;
+
+import dev.polyqueue.engine.queue.QueueKey;
+import java.util.List;
+
+/** Counts the messages of all queues at once, possibly including expired ones. Calls block for a database round trip. */
+public interface QueueDepths {
+
+    /** The depth of every queue, in no particular order. */
+    List<Depth> depths();
+
+    /** The active move tasks. */
+    List<Move> moves();
+
+    /**
+     * The number of messages in a queue, summed over all its consumer groups.
+     *
+     * @param visible messages that can be received
+     * @param inFlight messages that were received and are still hidden
+     * @param delayed messages that were never received and are still hidden
+     * @param deadLetters messages in the dead-letter groups of its groups
+     * @param oldestSentAt when the oldest message was sent, epoch milliseconds of the real clock of the node that
+     *     accepted it; -1 if there is none
+     */
+    record Depth(
+            long queueId,
+            QueueKey key,
+            long visible,
+            long inFlight,
+            long delayed,
+            long deadLetters,
+            long oldestSentAt) {
+
+        /** The total number of messages. */
+        public long total() {
+            return visible + inFlight + delayed + deadLetters;
+        }
+    }
+
+    /**
+     * The progress of a move task.
+     *
+     * @param moved messages moved so far
+     * @param toMove number of messages to move, counted at the start
+     */
+    record Move(long queueId, long moved, long toMove) {}
+}

@@ -1,0 +1,13 @@
+package dev.polyqueue.engine.message.search;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a step has found.
+ *
+ * @param end where the next step continues; null if all messages have been read
+ * @param read how many messages were looked at
+ */
+public record SearchPage(
+        List<FoundMessage> messages, @Nullable MessagePosition end, int read) {}

@@ -1,0 +1,11 @@
+package dev.polyqueue.engine.message.standard;
+
+import dev.polyqueue.engine.message.Receipt;
+
+/** Identifies a delivery wherever it is in its consumer group. */
+record DeliveryId(int groupId, long id) {
+
+    static DeliveryId of(Receipt receipt) {
+        return new DeliveryId(receipt.groupId(), receipt.id());
+    }
+}

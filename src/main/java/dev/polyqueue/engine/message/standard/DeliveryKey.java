@@ -1,0 +1,27 @@
+package dev.polyqueue.engine.message.standard;
+
+import java.util.Comparator;
+
+/**
+ * The primary key of a delivery, which is its position in the order of claims.
+ *
+ * @param receiveCount the receive count that the delivery must have, or {@link #ANY_COUNT}
+ */
+record DeliveryKey(int groupId, int bucket, long visibleAt, long id, int receiveCount) {
+
+    static final int ANY_COUNT = -1;
+
+    /** Rows are locked in this order, so that batches of different servers seldom deadlock. */
+    static final Comparator<DeliveryKey> ORDER = Comparator.comparingInt(DeliveryKey::groupId)
+            .thenComparingInt(DeliveryKey::bucket)
+            .thenComparingLong(DeliveryKey::visibleAt)
+            .thenComparingLong(DeliveryKey::id);
+
+    DeliveryId deliveryId() {
+        return new DeliveryId(groupId, id);
+    }
+
+    DeliveryKey withReceiveCount(int count) {
+        return new DeliveryKey(groupId, bucket, visibleAt, id, count);
+    }
+}

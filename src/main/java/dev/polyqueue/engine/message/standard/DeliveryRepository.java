@@ -1,0 +1,348 @@
+package dev.polyqueue.engine.message.standard;
+
+import static dev.polyqueue.engine.database.SqlArrays.bytes;
+import static dev.polyqueue.engine.database.SqlArrays.ints;
+import static dev.polyqueue.engine.database.SqlArrays.longs;
+import static dev.polyqueue.engine.database.SqlArrays.texts;
+
+import dev.polyqueue.engine.EngineException.QueueChanged;
+import dev.polyqueue.engine.message.Channel;
+import dev.polyqueue.engine.message.ClaimRequest;
+import dev.polyqueue.engine.message.DeadLetterTarget;
+import dev.polyqueue.engine.message.Watermarks.Scan;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
+import org.springframework.stereotype.Repository;
+
+/** The statements that change deliveries. Most take arrays, and so serve all requests of a batch, for any number of queues. */
+@Repository
+public class DeliveryRepository {
+
+    // Also counts the queues that are as the sender knows them, so that messages reach all current consumer groups.
+    private static final String INSERT = """
+            WITH inserted AS (
+              INSERT INTO delivery (group_id, bucket, visible_at, id, sent_at, channel, attributes, body)
+              SELECT * FROM unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[], :sentAt::int8[],
+                                   :channel::text[], :attributes::bytea[], :body::bytea[]))
+            SELECT count(*) FROM unnest(:queueId::int8[], :queueVersion::int8[]) AS known(id, version)
+            JOIN queue ON queue.id = known.id AND queue.version = known.version
+            """;
+
+    private static final String INSERT_PAYLOADS = """
+            INSERT INTO payload (queue_id, id, attributes, body)
+            SELECT * FROM unnest(:queueId::int8[], :id::int8[], :attributes::bytea[], :body::bytea[])
+            """;
+
+    // Reads the buckets in the given order until it has enough rows. PostgreSQL knows the size of a body without
+    // reading it.
+    // If the consumer group does not exist, it was purged or removed, perhaps by another server.
+    private static final String LOCK_VISIBLE = """
+            SELECT visible.*
+            FROM unnest(:bucket::int4[], :startVisibleAt::int8[], :startId::int8[]) AS start(bucket, visible_at, id)
+            CROSS JOIN LATERAL (
+              SELECT bucket, visible_at, id, sent_at, receive_count - previous_receives AS receives,
+                     coalesce(octet_length(body) + coalesce(octet_length(attributes), 0),
+                              (SELECT octet_length(payload.body) + coalesce(octet_length(payload.attributes), 0)
+                               FROM payload WHERE payload.queue_id = :queueId AND payload.id = delivery.id)) AS bytes
+              FROM delivery
+              WHERE group_id = :groupId AND bucket = start.bucket AND (visible_at, id) >= (start.visible_at, start.id)
+                AND visible_at <= :now AND (:anyChannel OR channel = :channel)
+              ORDER BY visible_at, id LIMIT :limit FOR UPDATE SKIP LOCKED) AS visible
+            WHERE EXISTS (SELECT 1 FROM consumer_group WHERE group_id = :groupId) LIMIT :limit
+            """;
+
+    // Unless the buckets have a meaning, received messages move to one of their own. For a delivery that is claimed
+    // again,
+    // moved_delivery stores the new key, so that the receipts of earlier receives still find it.
+    private static final String CLAIM = """
+            WITH claimed AS (
+              UPDATE delivery
+              SET bucket = CASE WHEN :receivedApart THEN -1 ELSE delivery.bucket END, visible_at = :hiddenUntil,
+                  receive_count = receive_count + 1, first_received_at = coalesce(first_received_at, :now)
+              FROM unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[]) AS key(group_id, bucket, visible_at, id)
+              WHERE delivery.group_id = key.group_id AND delivery.bucket = key.bucket
+                AND delivery.visible_at = key.visible_at AND delivery.id = key.id
+              RETURNING delivery.*),
+            moved AS (
+              INSERT INTO moved_delivery (group_id, id, bucket, visible_at)
+              SELECT group_id, id, bucket, visible_at FROM claimed WHERE receive_count > 1
+              ON CONFLICT (group_id, id) DO UPDATE SET bucket = EXCLUDED.bucket, visible_at = EXCLUDED.visible_at)
+            SELECT bucket, visible_at, id, receive_count, first_received_at, sent_at, source, channel,
+                   coalesce(claimed.attributes, shared.attributes), coalesce(claimed.body, shared.body)
+            FROM claimed LEFT JOIN LATERAL (
+              SELECT attributes, body FROM payload
+              WHERE claimed.body IS NULL AND payload.queue_id = :queueId AND payload.id = claimed.id LIMIT 1) AS shared ON true
+            """;
+
+    private static final String DELETE = """
+            WITH deleted AS (
+              DELETE FROM delivery
+              USING unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[], :receives::int4[])
+                    AS key(group_id, bucket, visible_at, id, receives)
+              WHERE delivery.group_id = key.group_id AND delivery.bucket = key.bucket
+                AND delivery.visible_at = key.visible_at AND delivery.id = key.id
+                AND (key.receives < 0 OR delivery.receive_count = key.receives)
+              RETURNING delivery.group_id, delivery.id),
+            forgotten AS (
+              DELETE FROM moved_delivery USING deleted
+              WHERE moved_delivery.group_id = deleted.group_id AND moved_delivery.id = deleted.id)
+            SELECT group_id, id FROM deleted
+            """;
+
+    private static final String HIDE = """
+            WITH hidden AS (
+              UPDATE delivery SET visible_at = key.hidden_until
+              FROM unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[], :receives::int4[],
+                          :hiddenUntil::int8[]) AS key(group_id, bucket, visible_at, id, receives, hidden_until)
+              WHERE delivery.group_id = key.group_id AND delivery.bucket = key.bucket
+                AND delivery.visible_at = key.visible_at AND delivery.id = key.id
+                AND (key.receives < 0 OR delivery.receive_count = key.receives)
+              RETURNING delivery.group_id, delivery.id, delivery.bucket, delivery.visible_at),
+            moved AS (
+              INSERT INTO moved_delivery (group_id, id, bucket, visible_at)
+              SELECT group_id, id, bucket, visible_at FROM hidden
+              ON CONFLICT (group_id, id) DO UPDATE SET bucket = EXCLUDED.bucket, visible_at = EXCLUDED.visible_at)
+            SELECT group_id, id FROM hidden
+            """;
+
+    private static final String FIND_MOVED = """
+            SELECT moved_delivery.group_id, moved_delivery.id, moved_delivery.bucket, moved_delivery.visible_at
+            FROM unnest(:groupId::int4[], :id::int8[]) AS wanted(group_id, id)
+            JOIN moved_delivery ON moved_delivery.group_id = wanted.group_id AND moved_delivery.id = wanted.id
+            """;
+
+    // Locks the row of the target, because messages moved there during a purge would be lost.
+    private static final String DEAD_LETTER = """
+            WITH target AS (SELECT group_id FROM consumer_group WHERE group_id = :targetGroupId FOR SHARE),
+            removed AS (
+              DELETE FROM delivery
+              USING unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[]) AS key(group_id, bucket, visible_at, id)
+              WHERE delivery.group_id = key.group_id AND delivery.bucket = key.bucket
+                AND delivery.visible_at = key.visible_at AND delivery.id = key.id AND EXISTS (SELECT 1 FROM target)
+              RETURNING delivery.*)
+            INSERT INTO delivery (group_id, bucket, visible_at, id, sent_at, receive_count, previous_receives,
+                                  first_received_at, source, channel, attributes, body)
+            SELECT target.group_id, removed.bucket, :now, removed.id, removed.sent_at, removed.receive_count,
+                   removed.receive_count, removed.first_received_at, :source, removed.channel, removed.attributes, removed.body
+            FROM removed, target
+            RETURNING id
+            """;
+
+    // Locks the row of the dead-letter group, because messages moved there during a purge would be lost.
+    private static final String MOVE_EXHAUSTED = """
+            WITH target AS (SELECT group_id FROM consumer_group WHERE group_id = :targetGroupId FOR SHARE),
+            exhausted AS MATERIALIZED (
+              SELECT ctid AS row_id FROM delivery
+              WHERE group_id = :groupId AND visible_at <= :now AND receive_count >= :maxReceiveCount
+              LIMIT :limit FOR UPDATE SKIP LOCKED),
+            removed AS (
+              DELETE FROM delivery USING exhausted
+              WHERE delivery.ctid = exhausted.row_id AND EXISTS (SELECT 1 FROM target)
+              RETURNING delivery.*)
+            INSERT INTO delivery (group_id, bucket, visible_at, id, sent_at, receive_count, first_received_at, channel,
+                                  attributes, body)
+            SELECT target.group_id, removed.bucket, removed.visible_at, removed.id, removed.sent_at,
+                   removed.receive_count, removed.first_received_at, removed.channel, removed.attributes, removed.body
+            FROM removed, target
+            RETURNING id
+            """;
+
+    private static final String PURGE_CHANNEL = """
+            DELETE FROM delivery
+            USING unnest(:groupId::int4[]) AS consumer_group(group_id),
+                  unnest(:bucket::int4[], :channel::text[]) AS channel(bucket, name)
+            WHERE delivery.group_id = consumer_group.group_id AND delivery.bucket = channel.bucket
+              AND delivery.channel = channel.name
+            """;
+
+    // Steps through the index from the first entry of one bucket to that of the next, however many deliveries each has.
+    private static final String VISIBLE_BUCKETS = """
+            SELECT used.bucket FROM (
+              WITH RECURSIVE walk AS (
+                (SELECT bucket FROM delivery WHERE group_id = :groupId ORDER BY group_id, bucket LIMIT 1)
+                UNION ALL
+                SELECT (SELECT delivery.bucket FROM delivery
+                        WHERE delivery.group_id = :groupId AND delivery.bucket > walk.bucket
+                        ORDER BY delivery.group_id, delivery.bucket LIMIT 1)
+                FROM walk WHERE walk.bucket IS NOT NULL)
+              SELECT bucket FROM walk WHERE bucket IS NOT NULL) AS used(bucket)
+            WHERE EXISTS (
+              SELECT 1 FROM delivery WHERE group_id = :groupId AND bucket = used.bucket AND visible_at <= :now)
+            """;
+
+    /** A message that went to two or more consumer groups, and is stored once. */
+    record Payload(long queueId, long id, byte @Nullable [] attributes, byte[] body) {}
+
+    /**
+     * A visible delivery that this transaction has locked.
+     *
+     * @param receives how often it was received from the queue that it is in
+     * @param bytes the size of its body and attributes
+     */
+    record Locked(DeliveryKey key, long sentAt, int receives, long bytes) {}
+
+    private final JdbcClient jdbc;
+
+    DeliveryRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /** @throws QueueChanged if one of the queues is outdated; the transaction must then roll back */
+    public void insert(Collection<Queue> queues, List<NewDelivery> rows) {
+        int current = jdbc.sql(INSERT)
+                .param("groupId", ints(rows, NewDelivery::groupId))
+                .param("bucket", ints(rows, NewDelivery::bucket))
+                .param("visibleAt", longs(rows, NewDelivery::visibleAt))
+                .param("id", longs(rows, NewDelivery::id))
+                .param("sentAt", longs(rows, NewDelivery::sentAt))
+                .param("channel", texts(rows, NewDelivery::channel))
+                .param("attributes", bytes(rows, NewDelivery::attributes))
+                .param("body", bytes(rows, NewDelivery::body))
+                .param("queueId", longs(queues, Queue::id))
+                .param("queueVersion", longs(queues, Queue::version))
+                .query((row, n) -> row.getInt(1))
+                .single();
+        if (current < queues.size()) {
+            throw new QueueChanged();
+        }
+    }
+
+    void insertPayloads(List<Payload> rows) {
+        jdbc.sql(INSERT_PAYLOADS)
+                .param("queueId", longs(rows, Payload::queueId))
+                .param("id", longs(rows, Payload::id))
+                .param("attributes", bytes(rows, Payload::attributes))
+                .param("body", bytes(rows, Payload::body))
+                .update();
+    }
+
+    /** Locks visible deliveries that nobody else has locked: the first bucket first, each in the order in which they became visible. */
+    List<Locked> lockVisible(ClaimRequest request, List<Scan> scans, long now, int limit) {
+        int groupId = request.group().id();
+        Channel channel = request.channel();
+        return jdbc.sql(LOCK_VISIBLE)
+                .param("queueId", request.queue().id())
+                .param("groupId", groupId)
+                .param("bucket", ints(scans, Scan::bucket))
+                .param("startVisibleAt", longs(scans, Scan::startVisibleAt))
+                .param("startId", longs(scans, Scan::startId))
+                .param("anyChannel", channel == null)
+                .param("channel", channel == null ? "" : channel.name())
+                .param("now", now)
+                .param("limit", limit)
+                .query((row, n) -> new Locked(
+                        new DeliveryKey(groupId, row.getInt(1), row.getLong(2), row.getLong(3), DeliveryKey.ANY_COUNT),
+                        row.getLong(4),
+                        row.getInt(5),
+                        row.getLong(6)))
+                .list();
+    }
+
+    /** Hides locked deliveries for the visibility timeout and counts the receive. Returns them in any order. */
+    List<DeliveryRow> claim(ClaimRequest request, List<DeliveryKey> keys, long now) {
+        return withKeys(CLAIM, keys)
+                .param("queueId", request.queue().id())
+                .param("receivedApart", request.queue().settings().bucketing() == Bucketing.NONE)
+                .param("hiddenUntil", now + request.visibilityTimeoutMillis())
+                .param("now", now)
+                .query(DeliveryRow::read)
+                .list();
+    }
+
+    /** Deletes the deliveries with the given keys and returns those that were found. */
+    Set<DeliveryId> delete(Collection<DeliveryKey> keys) {
+        return withKeys(DELETE, keys)
+                .param("receives", ints(keys, DeliveryKey::receiveCount))
+                .query(DeliveryRepository::deliveryId)
+                .set();
+    }
+
+    /** Sets new times until which the deliveries with the given keys are hidden, and returns those that were found. */
+    Set<DeliveryId> hide(Collection<DeliveryKey> keys, ToLongFunction<DeliveryKey> hiddenUntil) {
+        return withKeys(HIDE, keys)
+                .param("receives", ints(keys, DeliveryKey::receiveCount))
+                .param("hiddenUntil", longs(keys, hiddenUntil))
+                .query(DeliveryRepository::deliveryId)
+                .set();
+    }
+
+    /** Finds the current keys of deliveries that are no longer where their receipts say. */
+    List<DeliveryKey> findMoved(Collection<DeliveryId> ids) {
+        return jdbc.sql(FIND_MOVED)
+                .param("groupId", ints(ids, DeliveryId::groupId))
+                .param("id", longs(ids, DeliveryId::id))
+                .query((row, n) -> new DeliveryKey(
+                        row.getInt(1), row.getInt(3), row.getLong(4), row.getLong(2), DeliveryKey.ANY_COUNT))
+                .list();
+    }
+
+    /**
+     * Moves locked deliveries to a dead-letter queue, where they are visible at once.
+     *
+     * @return the IDs of those that were moved; none if the target no longer exists
+     */
+    List<Long> deadLetter(List<DeliveryKey> keys, DeadLetterTarget target, long now) {
+        return withKeys(DEAD_LETTER, keys)
+                .param("targetGroupId", target.groupId())
+                .param("source", target.source(), Types.VARCHAR)
+                .param("now", now)
+                .query((row, n) -> row.getLong(1))
+                .list();
+    }
+
+    /**
+     * Moves visible deliveries that were received at least the given number of times to the dead-letter group of their consumer group,
+     * and returns their IDs. May read all visible deliveries.
+     */
+    public List<Long> moveExhausted(int groupId, int deadLetterGroupId, int maxReceiveCount, long now, int limit) {
+        return jdbc.sql(MOVE_EXHAUSTED)
+                .param("targetGroupId", deadLetterGroupId)
+                .param("groupId", groupId)
+                .param("now", now)
+                .param("maxReceiveCount", maxReceiveCount)
+                .param("limit", limit)
+                .query((row, n) -> row.getLong(1))
+                .list();
+    }
+
+    /** Deletes the deliveries of the given channels from the given consumer groups; returns how many. */
+    public int purge(List<ConsumerGroup> groups, List<Channel> channels) {
+        return jdbc.sql(PURGE_CHANNEL)
+                .param("groupId", ints(groups, ConsumerGroup::id))
+                .param("bucket", ints(channels, Channel::bucket))
+                .param("channel", texts(channels, Channel::name))
+                .update();
+    }
+
+    /** The buckets of a consumer group that have a visible delivery. */
+    List<Integer> visibleBuckets(int groupId, long now) {
+        return jdbc.sql(VISIBLE_BUCKETS)
+                .param("groupId", groupId)
+                .param("now", now)
+                .query((row, n) -> row.getInt(1))
+                .list();
+    }
+
+    private StatementSpec withKeys(String sql, Collection<DeliveryKey> keys) {
+        return jdbc.sql(sql)
+                .param("groupId", ints(keys, DeliveryKey::groupId))
+                .param("bucket", ints(keys, DeliveryKey::bucket))
+                .param("visibleAt", longs(keys, DeliveryKey::visibleAt))
+                .param("id", longs(keys, DeliveryKey::id));
+    }
+
+    private static DeliveryId deliveryId(ResultSet row, int number) throws SQLException {
+        return new DeliveryId(row.getInt(1), row.getLong(2));
+    }
+}

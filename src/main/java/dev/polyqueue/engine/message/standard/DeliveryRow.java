@@ -1,0 +1,57 @@
+package dev.polyqueue.engine.message.standard;
+
+import dev.polyqueue.engine.message.Channel;
+import dev.polyqueue.engine.message.Message;
+import dev.polyqueue.engine.message.PackedAttributes;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A delivery that was read, with the content of its payload if it has one.
+ *
+ * @param firstReceivedAt 0 if it was never received
+ * @param source the name of the queue that it was dead-lettered from, or null
+ * @param attributes packed
+ */
+public record DeliveryRow(
+        int bucket,
+        long visibleAt,
+        long id,
+        int receiveCount,
+        long firstReceivedAt,
+        long sentAt,
+        @Nullable String source,
+        @Nullable String channel,
+        byte @Nullable [] attributes,
+        byte[] body) {
+
+    /** Reads columns that are in the order of the components. */
+    public static DeliveryRow read(ResultSet row, int number) throws SQLException {
+        return new DeliveryRow(
+                row.getInt(1),
+                row.getLong(2),
+                row.getLong(3),
+                row.getInt(4),
+                row.getLong(5),
+                row.getLong(6),
+                row.getString(7),
+                row.getString(8),
+                row.getBytes(9),
+                Objects.requireNonNullElse(row.getBytes(10), new byte[0]));
+    }
+
+    public Message message() {
+        return new Message(
+                id,
+                body,
+                PackedAttributes.unpack(attributes),
+                sentAt,
+                channel == null ? Math.max(bucket, 0) : 0,
+                channel == null ? null : new Channel(channel, bucket),
+                null,
+                0,
+                source);
+    }
+}

@@ -1,0 +1,87 @@
+package dev.polyqueue.engine.message.standard;
+
+import dev.polyqueue.engine.message.ClaimRequest;
+import dev.polyqueue.engine.message.ClaimResult;
+import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.PackedAttributes;
+import dev.polyqueue.engine.message.RoutedMessage;
+import dev.polyqueue.engine.message.SentMessage;
+import dev.polyqueue.engine.message.Settled;
+import dev.polyqueue.engine.message.Settlement;
+import dev.polyqueue.engine.message.Watermarks;
+import dev.polyqueue.engine.message.standard.DeliveryRepository.Payload;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.time.Clocks.Times;
+import dev.polyqueue.engine.time.UniqueIds;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import org.springframework.stereotype.Component;
+
+/** Sends, settles and claims the messages of standard queues. Results are in the order of the arguments. */
+@Component
+public class StandardMessages {
+
+    private final DeliveryRepository deliveries;
+    private final Watermarks watermarks;
+    private final UniqueIds ids;
+
+    StandardMessages(DeliveryRepository deliveries, Watermarks watermarks, UniqueIds ids) {
+        this.deliveries = deliveries;
+        this.watermarks = watermarks;
+        this.ids = ids;
+    }
+
+    /** @throws dev.polyqueue.engine.EngineException.QueueChanged if one of the queues is outdated */
+    public List<SentMessage> send(Collection<Queue> queues, List<RoutedMessage> messages, Times times) {
+        List<NewDelivery> rows = new ArrayList<>(messages.size());
+        List<Payload> payloads = new ArrayList<>();
+        List<SentMessage> sent = new ArrayList<>(messages.size());
+        for (RoutedMessage routed : messages) {
+            NewMessage message = routed.message();
+            long id = ids.next();
+            long now = times.of(routed.queue().account());
+            long visibleAt = now + message.delayMillis();
+            byte[] attributes = PackedAttributes.pack(message.attributes());
+            boolean shared = routed.recipients().size() > 1;
+            if (shared) {
+                payloads.add(new Payload(routed.queue().id(), id, attributes, message.body()));
+            }
+            for (ConsumerGroup group : routed.recipients()) {
+                rows.add(new NewDelivery(
+                        group.id(),
+                        message.bucket(),
+                        visibleAt,
+                        id,
+                        now,
+                        message.channel() == null ? null : message.channel().name(),
+                        shared ? null : attributes,
+                        shared ? null : message.body()));
+            }
+            sent.add(new SentMessage(id, 0, false, routed.recipients().isEmpty(), visibleAt));
+        }
+        if (!payloads.isEmpty()) {
+            deliveries.insertPayloads(payloads);
+        }
+        deliveries.insert(queues, rows);
+        return sent;
+    }
+
+    /** Deletes deliveries or changes their visibility. */
+    public List<Settled> settle(List<Settlement> settlements) {
+        return new StandardSettlement(deliveries, settlements).run();
+    }
+
+    /** @param maxBytes how much of bodies and attributes to read at most */
+    public ClaimResult claim(ClaimRequest request, long now, long maxBytes) {
+        return new StandardClaim(deliveries, watermarks, request, now, maxBytes).run();
+    }
+
+    /** Stores and deletes a message that belongs to no queue. */
+    public void probe() {
+        long id = ids.next();
+        deliveries.insert(List.of(), List.of(new NewDelivery(0, 0, 0, id, 0, null, null, new byte[0])));
+        deliveries.delete(List.of(new DeliveryKey(0, 0, 0, id, DeliveryKey.ANY_COUNT)));
+    }
+}

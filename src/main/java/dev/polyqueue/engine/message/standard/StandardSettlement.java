@@ -1,0 +1,107 @@
+package dev.polyqueue.engine.message.standard;
+
+import dev.polyqueue.engine.message.Receipt;
+import dev.polyqueue.engine.message.ReceiptRule;
+import dev.polyqueue.engine.message.Settled;
+import dev.polyqueue.engine.message.Settlement;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** Settles deliveries. Looks for each at the key in its receipt and then, if the receipt is still valid, where it has moved since. */
+final class StandardSettlement {
+
+    private static final int MAX_MOVES = 100;
+
+    private final DeliveryRepository deliveries;
+    private final List<Settlement> settlements;
+    private final Map<Settlement, Settled> results = new IdentityHashMap<>();
+
+    StandardSettlement(DeliveryRepository deliveries, List<Settlement> settlements) {
+        this.deliveries = deliveries;
+        this.settlements = settlements;
+    }
+
+    List<Settled> run() {
+        settle(settlements.stream().filter(each -> !each.deletes()).toList());
+        settle(settlements.stream().filter(Settlement::deletes).toList());
+        return settlements.stream()
+                .map(each -> results.getOrDefault(each, Settled.GONE))
+                .toList();
+    }
+
+    /** If several are for the same delivery, they run one after another, each on what the previous one has left. */
+    private void settle(List<Settlement> sameKind) {
+        List<Settlement> remaining = sameKind.stream()
+                .filter(each ->
+                        each.rule() != ReceiptRule.IN_FLIGHT || each.receipt().visibleAt() > each.now())
+                .toList();
+        while (!remaining.isEmpty()) {
+            Map<DeliveryId, Settlement> first = new HashMap<>();
+            List<Settlement> later = new ArrayList<>();
+            for (Settlement each : remaining) {
+                if (first.putIfAbsent(DeliveryId.of(each.receipt()), each) != null) {
+                    later.add(each);
+                }
+            }
+            settleDistinct(first);
+            remaining = later;
+        }
+    }
+
+    /** Follows deliveries that others keep receiving or hiding, until each is settled or gone. */
+    private void settleDistinct(Map<DeliveryId, Settlement> open) {
+        Set<DeliveryKey> tried = new HashSet<>();
+        List<DeliveryKey> keys =
+                open.values().stream().map(StandardSettlement::keyInReceipt).toList();
+        for (int moves = 0; !keys.isEmpty(); moves++) {
+            if (moves == MAX_MOVES) {
+                throw new IllegalStateException(
+                        "cannot settle deliveries, because other consumers keep receiving them");
+            }
+            tried.addAll(keys);
+            apply(keys.stream().sorted(DeliveryKey.ORDER).toList(), open);
+            open.values().removeIf(each -> each.rule() == ReceiptRule.IN_FLIGHT); // valid for one key only
+            keys = open.isEmpty()
+                    ? List.of()
+                    : deliveries.findMoved(open.keySet()).stream()
+                            .map(key -> key.withReceiveCount(requiredCount(settlementAt(key, open))))
+                            .filter(key -> !tried.contains(key))
+                            .toList();
+        }
+    }
+
+    /** Deletes or hides the deliveries with the given keys, and closes the settlements of those that were found. */
+    private void apply(List<DeliveryKey> keys, Map<DeliveryId, Settlement> open) {
+        boolean deletes = settlementAt(keys.get(0), open).deletes();
+        Set<DeliveryId> found = deletes
+                ? deliveries.delete(keys)
+                : deliveries.hide(keys, key -> settlementAt(key, open).hiddenUntil());
+        for (DeliveryId id : found) {
+            Settlement done = Objects.requireNonNull(open.remove(id));
+            results.put(
+                    done, deletes ? Settled.DONE : Settled.moved(done.receipt().hiddenUntil(done.hiddenUntil())));
+        }
+    }
+
+    private static Settlement settlementAt(DeliveryKey key, Map<DeliveryId, Settlement> open) {
+        return Objects.requireNonNull(open.get(key.deliveryId()));
+    }
+
+    private static DeliveryKey keyInReceipt(Settlement settlement) {
+        Receipt receipt = settlement.receipt();
+        return new DeliveryKey(
+                receipt.groupId(), receipt.bucket(), receipt.visibleAt(), receipt.id(), requiredCount(settlement));
+    }
+
+    private static int requiredCount(Settlement settlement) {
+        return settlement.rule() == ReceiptRule.ANY
+                ? DeliveryKey.ANY_COUNT
+                : settlement.receipt().receiveCount();
+    }
+}

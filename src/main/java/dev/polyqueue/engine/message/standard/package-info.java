@@ -1,0 +1,8 @@
+/**
+ * The messages of standard queues: one row in {@code delivery} for each message and consumer group. Everything here runs in a
+ * transaction of the caller.
+ */
+@NullMarked
+package dev.polyqueue.engine.message.standard;
+
+import org.jspecify.annotations.NullMarked;

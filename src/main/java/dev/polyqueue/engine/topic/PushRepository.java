@@ -1,0 +1,280 @@
+package dev.polyqueue.engine.topic;
+
+import static dev.polyqueue.engine.database.SqlArrays.bytes;
+import static dev.polyqueue.engine.database.SqlArrays.ints;
+import static dev.polyqueue.engine.database.SqlArrays.longs;
+import static dev.polyqueue.engine.database.SqlArrays.texts;
+
+import dev.polyqueue.engine.message.PackedAttributes;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
+import org.springframework.stereotype.Repository;
+
+/** Published messages and their pushes. Most statements take arrays, and so serve several topics at once. */
+@Repository
+class PushRepository {
+
+    private static final int MAX_PER_STEP = 1_000;
+
+    private static final String PUBLICATIONS = """
+            INSERT INTO publication (topic_id, id, published_at, expires_at, tag, origin, attributes, body)
+            SELECT * FROM unnest(:topicId::int8[], :id::int8[], :publishedAt::int8[], :expiresAt::int8[], :tag::text[],
+                                 :origin::text[], :attributes::bytea[], :body::bytea[])
+            """;
+
+    private static final String PUSHES = """
+            INSERT INTO push (topic_id, publication_id, subscription_id, due_at)
+            SELECT * FROM unnest(:topicId::int8[], :publicationId::int8[], :subscriptionId::int8[], :dueAt::int8[])
+            """;
+
+    // Steps through the index from one subscription to the next, however many pushes each one has.
+    private static final String BACKLOGS = """
+            WITH RECURSIVE walk AS (
+              (SELECT topic_id, subscription_id, due_at FROM push
+               ORDER BY topic_id, subscription_id, due_at LIMIT 1)
+              UNION ALL
+              SELECT next.topic_id, next.subscription_id, next.due_at FROM walk CROSS JOIN LATERAL (
+                SELECT push.topic_id, push.subscription_id, push.due_at FROM push
+                WHERE (push.topic_id, push.subscription_id) > (walk.topic_id, walk.subscription_id)
+                ORDER BY push.topic_id, push.subscription_id, push.due_at LIMIT 1) AS next)
+            SELECT topic_id, subscription_id, due_at FROM walk
+            """;
+
+    private static final String LEASE = """
+            WITH due AS (
+              SELECT next.topic_id, next.publication_id, next.subscription_id, next.due_at, wanted.leased_until
+              FROM unnest(:topicId::int8[], :subscriptionId::int8[], :limit::int4[], :now::int8[], :leasedUntil::int8[])
+                   AS wanted(topic_id, subscription_id, number, now, leased_until)
+              CROSS JOIN LATERAL (
+                SELECT topic_id, publication_id, subscription_id, due_at FROM push
+                WHERE topic_id = wanted.topic_id AND subscription_id = wanted.subscription_id AND due_at <= wanted.now
+                ORDER BY due_at, publication_id LIMIT wanted.number FOR UPDATE SKIP LOCKED) AS next)
+            UPDATE push SET due_at = due.leased_until
+            FROM due, publication
+            WHERE push.topic_id = due.topic_id AND push.publication_id = due.publication_id
+              AND push.subscription_id = due.subscription_id
+              AND publication.topic_id = due.topic_id AND publication.id = due.publication_id
+            RETURNING push.topic_id, push.publication_id, push.subscription_id, push.due_at, push.failures,
+                      publication.published_at, publication.expires_at, publication.tag, publication.origin,
+                      publication.attributes, publication.body, due.due_at
+            """;
+
+    private static final String WAITING = """
+            SELECT wanted.id, count(*), max(waiting.failures), min(waiting.due_at)
+            FROM unnest(:subscriptionId::int8[]) AS wanted(id)
+            CROSS JOIN LATERAL (
+              SELECT failures, due_at FROM push WHERE topic_id = :topicId AND subscription_id = wanted.id
+              ORDER BY due_at, publication_id LIMIT :limit) AS waiting
+            GROUP BY wanted.id
+            """;
+
+    private static final String COUNT = """
+            SELECT topic_id, count(*) FROM publication WHERE topic_id = ANY (:topicId::int8[]) GROUP BY topic_id
+            """;
+
+    private static final String END = """
+            DELETE FROM push
+            USING unnest(:topicId::int8[], :publicationId::int8[], :subscriptionId::int8[], :dueAt::int8[])
+                  AS lease(topic_id, publication_id, subscription_id, due_at)
+            WHERE push.topic_id = lease.topic_id AND push.publication_id = lease.publication_id
+              AND push.subscription_id = lease.subscription_id AND push.due_at = lease.due_at
+            RETURNING push.topic_id, push.publication_id, push.subscription_id
+            """;
+
+    private static final String POSTPONE = """
+            UPDATE push SET due_at = lease.next_due_at, failures = lease.failures
+            FROM unnest(:topicId::int8[], :publicationId::int8[], :subscriptionId::int8[], :dueAt::int8[],
+                        :failures::int4[], :nextDueAt::int8[])
+                 AS lease(topic_id, publication_id, subscription_id, due_at, failures, next_due_at)
+            WHERE push.topic_id = lease.topic_id AND push.publication_id = lease.publication_id
+              AND push.subscription_id = lease.subscription_id AND push.due_at = lease.due_at
+            RETURNING push.topic_id, push.publication_id, push.subscription_id
+            """;
+
+    // Locks messages after their pushes were removed. If two nodes remove the last two pushes of a message, the one
+    // that gets the lock second sees that none is left.
+    private static final String LOCK = """
+            SELECT 1 FROM unnest(:topicId::int8[], :publicationId::int8[]) AS ended(topic_id, publication_id)
+            JOIN publication ON publication.topic_id = ended.topic_id AND publication.id = ended.publication_id
+            ORDER BY publication.topic_id, publication.id FOR UPDATE OF publication
+            """;
+
+    /** Deletes messages that have no pushes left. */
+    private static final String FORGET = """
+            DELETE FROM publication
+            USING unnest(:topicId::int8[], :publicationId::int8[]) AS ended(topic_id, publication_id)
+            WHERE publication.topic_id = ended.topic_id AND publication.id = ended.publication_id AND NOT EXISTS (
+              SELECT 1 FROM push
+              WHERE push.topic_id = publication.topic_id AND push.publication_id = publication.id)
+            """;
+
+    private static final String DISCARD = """
+            DELETE FROM push WHERE ctid = ANY (ARRAY(
+              SELECT ctid FROM push WHERE topic_id = :topicId AND subscription_id = :subscriptionId
+              LIMIT :limit FOR UPDATE SKIP LOCKED))
+            RETURNING topic_id, publication_id, subscription_id
+            """;
+
+    private static final String EXPIRED = """
+            SELECT topic_id, id FROM publication WHERE expires_at <= :now
+            ORDER BY expires_at LIMIT :limit FOR UPDATE SKIP LOCKED
+            """;
+
+    private static final String DROP = """
+            DELETE FROM push
+            USING unnest(:topicId::int8[], :publicationId::int8[]) AS expired(topic_id, publication_id)
+            WHERE push.topic_id = expired.topic_id AND push.publication_id = expired.publication_id
+            """;
+
+    /** Identifies a push. */
+    record Key(long topicId, long publicationId, long subscriptionId) {
+
+        static Key of(Lease lease) {
+            return new Key(lease.topicId(), lease.publicationId(), lease.subscriptionId());
+        }
+    }
+
+    private record PublicationKey(long topicId, long publicationId) {}
+
+    private final JdbcClient jdbc;
+
+    PushRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    void insert(List<PublishJob> jobs) {
+        jdbc.sql(PUBLICATIONS)
+                .param("topicId", longs(jobs, job -> job.pushes.get(0).topicId()))
+                .param("id", longs(jobs, job -> job.publication.id()))
+                .param("publishedAt", longs(jobs, job -> job.publication.publishedAt()))
+                .param("expiresAt", longs(jobs, job -> job.publication.expiresAt()))
+                .param("tag", texts(jobs, job -> job.publication.draft().tag()))
+                .param("origin", texts(jobs, job -> job.publication.draft().origin()))
+                .param(
+                        "attributes",
+                        bytes(
+                                jobs,
+                                job -> PackedAttributes.pack(
+                                        job.publication.draft().attributes())))
+                .param("body", bytes(jobs, job -> job.publication.draft().body()))
+                .update();
+        withLeases(PUSHES, jobs.stream().flatMap(job -> job.pushes.stream()).toList())
+                .update();
+    }
+
+    List<Backlog> backlogs() {
+        return jdbc.sql(BACKLOGS)
+                .query((row, n) -> new Backlog(row.getLong(1), row.getLong(2), row.getLong(3)))
+                .list();
+    }
+
+    List<Leased> lease(List<LeaseRequest> requests) {
+        return jdbc.sql(LEASE)
+                .param("topicId", longs(requests, LeaseRequest::topicId))
+                .param("subscriptionId", longs(requests, LeaseRequest::subscriptionId))
+                .param("limit", ints(requests, LeaseRequest::limit))
+                .param("now", longs(requests, LeaseRequest::now))
+                .param("leasedUntil", longs(requests, LeaseRequest::until))
+                .query((row, n) -> leased(row))
+                .list();
+    }
+
+    private static Leased leased(ResultSet row) throws SQLException {
+        Lease lease = new Lease(row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4));
+        Publication.Draft draft = new Publication.Draft(
+                row.getBytes(11), PackedAttributes.unpack(row.getBytes(10)), row.getString(8), row.getString(9));
+        Publication publication = new Publication(lease.publicationId(), row.getLong(6), row.getLong(7), draft);
+        return new Leased(lease, publication, row.getLong(12), row.getInt(5));
+    }
+
+    /** Deletes the pushes that still have the given leases, and returns them. */
+    List<Key> end(List<Lease> leases) {
+        return forgetPublications(
+                withLeases(END, leases).query(PushRepository::key).list());
+    }
+
+    /** Postpones the pushes that still have the given leases, and returns them. */
+    List<Key> postpone(List<SettlePushJob> jobs) {
+        return withLeases(POSTPONE, jobs.stream().map(job -> job.lease).toList())
+                .param("failures", ints(jobs, job -> job.failures))
+                .param("nextDueAt", longs(jobs, job -> job.dueAt))
+                .query(PushRepository::key)
+                .list();
+    }
+
+    int discard(long topicId, long subscriptionId) {
+        List<Key> discarded = jdbc.sql(DISCARD)
+                .param("topicId", topicId)
+                .param("subscriptionId", subscriptionId)
+                .param("limit", MAX_PER_STEP)
+                .query(PushRepository::key)
+                .list();
+        return forgetPublications(discarded).size();
+    }
+
+    int deleteExpired(long now) {
+        List<PublicationKey> expired = jdbc.sql(EXPIRED)
+                .param("now", now)
+                .param("limit", MAX_PER_STEP)
+                .query((row, n) -> new PublicationKey(row.getLong(1), row.getLong(2)))
+                .list();
+        if (!expired.isEmpty()) {
+            withPublications(DROP, expired).update();
+            withPublications(FORGET, expired).update();
+        }
+        return expired.size();
+    }
+
+    List<WaitingPushes> waiting(long topicId, List<Long> subscriptionIds) {
+        return jdbc.sql(WAITING)
+                .param("subscriptionId", longs(subscriptionIds, Long::longValue))
+                .param("topicId", topicId)
+                .param("limit", WaitingPushes.MAX_COUNTED)
+                .query((row, n) -> new WaitingPushes(row.getLong(1), row.getInt(2), row.getInt(3), row.getLong(4)))
+                .list();
+    }
+
+    Map<Long, Long> count(List<Long> topicIds) {
+        Map<Long, Long> counts = new HashMap<>();
+        jdbc.sql(COUNT).param("topicId", longs(topicIds, Long::longValue)).query(row -> {
+            counts.put(row.getLong(1), row.getLong(2));
+        });
+        return counts;
+    }
+
+    /** Deletes the messages that had one of the pushes, which are gone, and have no others. Returns its argument. */
+    private List<Key> forgetPublications(List<Key> ended) {
+        if (!ended.isEmpty()) {
+            List<PublicationKey> publications = ended.stream()
+                    .map(key -> new PublicationKey(key.topicId(), key.publicationId()))
+                    .distinct()
+                    .toList();
+            withPublications(LOCK, publications).query(row -> {});
+            withPublications(FORGET, publications).update();
+        }
+        return ended;
+    }
+
+    private StatementSpec withPublications(String sql, List<PublicationKey> publications) {
+        return jdbc.sql(sql)
+                .param("topicId", longs(publications, PublicationKey::topicId))
+                .param("publicationId", longs(publications, PublicationKey::publicationId));
+    }
+
+    private StatementSpec withLeases(String sql, List<Lease> leases) {
+        return jdbc.sql(sql)
+                .param("topicId", longs(leases, Lease::topicId))
+                .param("publicationId", longs(leases, Lease::publicationId))
+                .param("subscriptionId", longs(leases, Lease::subscriptionId))
+                .param("dueAt", longs(leases, Lease::until));
+    }
+
+    private static Key key(ResultSet row, int number) throws SQLException {
+        return new Key(row.getLong(1), row.getLong(2), row.getLong(3));
+    }
+}

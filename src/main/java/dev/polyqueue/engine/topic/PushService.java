@@ -1,0 +1,107 @@
+package dev.polyqueue.engine.topic;
+
+import dev.polyqueue.engine.database.BatchExecutor;
+import dev.polyqueue.engine.database.DatabaseTimeouts;
+import dev.polyqueue.engine.database.Job;
+import dev.polyqueue.engine.database.TransactionExecutor;
+import dev.polyqueue.engine.message.MemoryBudget;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.springframework.stereotype.Service;
+
+/**
+ * Stores published messages until they have been pushed. A push has a due time. Leasing it moves that time to the end
+ * of the lease, and until then only the holder of the lease settles the push. Calls return immediately; concurrent
+ * calls are merged into batches. Futures fail with {@link dev.polyqueue.engine.EngineException}.
+ */
+@Service
+public class PushService implements MeterBinder, AutoCloseable {
+
+    private final PushRepository repository;
+    private final BatchExecutor<Job<?>> batches;
+    private final TransactionExecutor shortTransactions;
+    private final MemoryBudget memory;
+
+    PushService(
+            PushRepository repository,
+            PushBatchService service,
+            TransactionExecutor shortTransactions,
+            MemoryBudget memory,
+            DatabaseTimeouts timeouts) {
+        this.repository = repository;
+        this.batches = new BatchExecutor<>("push", 1, timeouts, service::execute);
+        this.shortTransactions = shortTransactions;
+        this.memory = memory;
+    }
+
+    /** Stores a message with its pushes, leased or already due; durable when the future completes. */
+    CompletableFuture<Boolean> add(Publication publication, List<Lease> pushes) {
+        PublishJob job = new PublishJob(publication, pushes);
+        return memory.whileReserved(job.bytes(), () -> submit(job));
+    }
+
+    /** All subscriptions that have pushes, due or not. */
+    CompletableFuture<List<Backlog>> backlogs() {
+        return shortTransactions.submit(repository::backlogs);
+    }
+
+    /** Leases due pushes; for each subscription, those that have waited longest. */
+    CompletableFuture<List<Leased>> lease(List<LeaseRequest> requests) {
+        return shortTransactions.submit(() -> repository.lease(requests));
+    }
+
+    /**
+     * Removes a push, and its message if this was the last push. False if the lease has expired and the push was leased
+     * again.
+     */
+    CompletableFuture<Boolean> end(Lease lease) {
+        return submit(new SettlePushJob(lease, 0, 0));
+    }
+
+    /** Postpones a push until it is due again. False as for {@link #end}. */
+    CompletableFuture<Boolean> postpone(Lease lease, int failures, long dueAt) {
+        return submit(new SettlePushJob(lease, failures, dueAt));
+    }
+
+    /** Removes the pushes of a deleted subscription, a bounded number per call; completes with how many. */
+    CompletableFuture<Integer> discard(long topicId, long subscriptionId) {
+        return shortTransactions.submit(() -> repository.discard(topicId, subscriptionId));
+    }
+
+    /**
+     * Removes expired messages with their pushes, a bounded number per call; completes with how many messages.
+     *
+     * @param now the time that the clocks of all accounts have reached, in epoch milliseconds
+     */
+    public CompletableFuture<Integer> removeExpired(long now) {
+        return shortTransactions.submit(() -> repository.deleteExpired(now));
+    }
+
+    /** What the subscriptions of a topic still have to get. Those that have got everything are missing. */
+    public CompletableFuture<List<WaitingPushes>> waiting(long topicId, List<Long> subscriptionIds) {
+        return shortTransactions.submit(() -> repository.waiting(topicId, subscriptionIds));
+    }
+
+    /** How many messages of each topic are still to be pushed; a topic without any may be missing. */
+    CompletableFuture<Map<Long, Long>> count(List<Long> topicIds) {
+        return shortTransactions.submit(() -> repository.count(topicIds));
+    }
+
+    private CompletableFuture<Boolean> submit(Job<Boolean> job) {
+        batches.submit(job);
+        return job.future();
+    }
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        batches.bindTo(registry);
+    }
+
+    @Override
+    public void close() {
+        batches.close();
+    }
+}

@@ -1,0 +1,177 @@
+package dev.polyqueue.platform.database;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.IllegalTransactionStateException;
+
+/** A connection of {@link SupervisedDataSource}, from when it is borrowed until it is closed. */
+final class SupervisedConnection implements InvocationHandler {
+
+    /** Lets the database report its own statement timeout first, after which it is known that nothing was committed. */
+    private static final Duration GRACE = Duration.ofSeconds(1);
+
+    @FunctionalInterface
+    private interface Call {
+        @Nullable
+        Object run() throws Throwable;
+    }
+
+    private final Connection target;
+    private final TransactionSettings settings;
+    private final Consumer<SupervisedConnection> onClose;
+    private boolean settingsSent;
+
+    /** When the running call must be over, on the scale of {@link System#nanoTime}; null between calls. */
+    private volatile @Nullable Long deadline;
+
+    SupervisedConnection(Connection target, TransactionSettings settings, Consumer<SupervisedConnection> onClose) {
+        this.target = target;
+        this.settings = settings;
+        this.onClose = onClose;
+    }
+
+    Connection proxy() {
+        return (Connection) proxy(Connection.class, this);
+    }
+
+    boolean isOverdue() {
+        Long until = deadline;
+        return until != null && System.nanoTime() - until > 0;
+    }
+
+    /** Closes the socket, which makes the running call fail. */
+    void abort() {
+        try {
+            target.abort(Runnable::run);
+        } catch (SQLException closed) {
+            // The call has ended meanwhile.
+        }
+    }
+
+    @Override
+    public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+        return switch (method.getName()) {
+            case "equals" -> proxy == arguments[0];
+            case "hashCode" -> System.identityHashCode(proxy);
+            case "prepareStatement", "prepareCall", "createStatement" -> statement(method, arguments);
+            case "commit", "rollback" -> {
+                settingsSent &=
+                        method.getParameterCount() > 0; // a rollback to a savepoint does not end the transaction
+                yield supervise(settings.statementTimeout(), () -> forward(target, method, arguments));
+            }
+            case "close" -> {
+                try {
+                    yield supervise(settings.statementTimeout(), () -> forward(target, method, arguments));
+                } finally {
+                    onClose.accept(this);
+                }
+            }
+            default -> forward(target, method, arguments);
+        };
+    }
+
+    private Object statement(Method method, Object[] arguments) throws Throwable {
+        if (target.getAutoCommit()) {
+            throw new IllegalTransactionStateException("Statements must run in a transaction");
+        }
+        if (!settingsSent && method.getName().equals("prepareStatement") && arguments.length == 1) {
+            Statement both = target.prepareStatement(settings.sql() + ";\n" + arguments[0]);
+            return proxy(PreparedStatement.class, new SupervisedStatement(both, true));
+        }
+        if (!settingsSent) {
+            try (PreparedStatement alone = target.prepareStatement(settings.sql())) {
+                executeWithSettings(alone, settings.statementTimeout());
+            }
+        }
+        Statement statement = (Statement) Objects.requireNonNull(forward(target, method, arguments));
+        return proxy(method.getReturnType(), new SupervisedStatement(statement, false));
+    }
+
+    private void executeWithSettings(PreparedStatement statement, Duration timeout) throws Throwable {
+        statement.setString(1, Long.toString(timeout.toMillis()));
+        supervise(timeout, statement::execute);
+        settingsSent = true;
+    }
+
+    private @Nullable Object supervise(Duration timeout, Call call) throws Throwable {
+        deadline = System.nanoTime() + timeout.toNanos() + GRACE.toNanos();
+        try {
+            return call.run();
+        } finally {
+            deadline = null;
+        }
+    }
+
+    private static Object proxy(Class<?> type, InvocationHandler handler) {
+        return Proxy.newProxyInstance(SupervisedConnection.class.getClassLoader(), new Class<?>[] {type}, handler);
+    }
+
+    private static @Nullable Object forward(Object to, Method method, Object[] arguments) throws Throwable {
+        try {
+            return method.invoke(to, arguments);
+        } catch (InvocationTargetException e) {
+            throw e.getTargetException();
+        }
+    }
+
+    /** A statement. If it carries the settings in front of the caller's text, it hides their parameter and their results. */
+    private final class SupervisedStatement implements InvocationHandler {
+
+        private final Statement statement;
+        private final boolean carriesSettings;
+        private Duration timeout = settings.statementTimeout();
+
+        SupervisedStatement(Statement statement, boolean carriesSettings) {
+            this.statement = statement;
+            this.carriesSettings = carriesSettings;
+        }
+
+        @Override
+        public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+            String name = method.getName();
+            if (name.startsWith("execute")) {
+                return carriesSettings
+                        ? execute(name)
+                        : supervise(timeout, () -> forward(statement, method, arguments));
+            }
+            if (name.equals("setQueryTimeout")) {
+                // From @Transactional(timeout). The driver would enforce it with a cancel request, which can go
+                // unanswered too.
+                timeout = Duration.ofSeconds((int) arguments[0]);
+                return null;
+            }
+            if (carriesSettings && name.startsWith("set") && method.getDeclaringClass() == PreparedStatement.class) {
+                arguments[0] = (int) arguments[0] + 1;
+            }
+            return switch (name) {
+                case "equals" -> proxy == arguments[0];
+                case "hashCode" -> System.identityHashCode(proxy);
+                default -> forward(statement, method, arguments);
+            };
+        }
+
+        private Object execute(String method) throws Throwable {
+            executeWithSettings((PreparedStatement) statement, timeout);
+            boolean hasRows = false;
+            for (int i = 0; i < TransactionSettings.STATEMENTS; i++) {
+                hasRows = statement.getMoreResults();
+            }
+            return switch (method) {
+                case "execute" -> hasRows;
+                case "executeQuery" -> statement.getResultSet();
+                case "executeUpdate" -> statement.getUpdateCount();
+                default -> throw new UnsupportedOperationException(method + " cannot begin a transaction");
+            };
+        }
+    }
+}

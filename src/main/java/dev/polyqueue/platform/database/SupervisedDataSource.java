@@ -1,0 +1,63 @@
+package dev.polyqueue.platform.database;
+
+import dev.polyqueue.engine.database.DatabaseTimeouts;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
+
+/**
+ * Hands out connections on which nothing depends on the database session, and no call waits for ever.
+ *
+ * <p>Every statement must run in a transaction, whose first statement brings the {@link TransactionSettings} along. A call that the
+ * database does not answer in time is aborted by a watchdog. The driver's socket timeout cannot do that, because it does not apply
+ * to writes.
+ */
+final class SupervisedDataSource extends DelegatingDataSource implements AutoCloseable {
+
+    private static final long CHECK_MILLIS = 200;
+
+    private final TransactionSettings settings;
+    private final Consumer<SQLException> onSilence;
+    private final Set<SupervisedConnection> inUse = ConcurrentHashMap.newKeySet();
+    private final ScheduledExecutorService watchdog;
+
+    /** @param onSilence called before a silent connection is aborted */
+    SupervisedDataSource(DataSource pool, DatabaseTimeouts timeouts, Consumer<SQLException> onSilence) {
+        super(pool);
+        this.settings = new TransactionSettings(timeouts);
+        this.onSilence = onSilence;
+        CustomizableThreadFactory threads = new CustomizableThreadFactory("database-watchdog-");
+        threads.setDaemon(true);
+        this.watchdog = Executors.newSingleThreadScheduledExecutor(threads);
+        watchdog.scheduleWithFixedDelay(this::abortSilent, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public Connection getConnection() throws SQLException {
+        SupervisedConnection connection = new SupervisedConnection(super.getConnection(), settings, inUse::remove);
+        inUse.add(connection);
+        return connection.proxy();
+    }
+
+    private void abortSilent() {
+        for (SupervisedConnection connection : inUse) {
+            if (connection.isOverdue() && inUse.remove(connection)) {
+                onSilence.accept(new SQLException("A connection has gone silent", "08006"));
+                connection.abort();
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        watchdog.shutdownNow();
+    }
+}

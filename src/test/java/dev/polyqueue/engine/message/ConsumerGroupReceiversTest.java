@@ -1,0 +1,730 @@
+package dev.polyqueue.engine.message;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
+import dev.polyqueue.engine.EngineException.QueueMissing;
+import dev.polyqueue.engine.EngineException.StoreUnavailable;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.Queue.QueueDefinition;
+import dev.polyqueue.engine.queue.Queue.QueueKind;
+import dev.polyqueue.engine.queue.QueueCache;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueSettings;
+import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import dev.polyqueue.engine.queue.QueueStore;
+import dev.polyqueue.engine.queue.Wakeups;
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.testing.InMemoryMessageStore;
+import dev.polyqueue.testing.InMemoryMessageStore.RunningClaim;
+import dev.polyqueue.testing.PlainQueue;
+import dev.polyqueue.testing.TestClock;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+
+/**
+ * How the waiting receivers of a consumer group are served, by {@link Receivers} and {@link ConsumerGroupReceivers}. The test runs
+ * each claim and lets the time pass, so that everything can happen at the worst moment.
+ */
+class ConsumerGroupReceiversTest {
+
+    private static final QueueKey KEY = new QueueKey(Dialect.SQS, "000000000000", "us-east-1", "orders");
+    private static final int GROUP = 1;
+    private static final int SIDE = 2;
+    private static final long TIMEOUT = 30_000;
+    private static final long WAIT = 20_000;
+
+    private final TestClock clock = new TestClock();
+    private final Clocks clocks = new Clocks(clock);
+    private final InMemoryMessageStore store = new InMemoryMessageStore(clock);
+    private final QueueStore queueStore = mock(QueueStore.class);
+    private final QueueCache queues = new QueueCache(queueStore);
+    private final Receivers receivers =
+            new Receivers(store, queues, Wakeups.NONE, clock.alarms(), clocks, new MessageObserver() {});
+    private final MessageService messages =
+            new MessageService(store, receivers, List.of(), queues, clocks, new MessageObserver() {});
+    private final Queue queue = queue(1, PlainQueue.SETTINGS, group(GROUP));
+
+    @Nested
+    class Claims {
+
+        @Test
+        void atMostOneClaimOfAGroupIsRequestedOrRunning() {
+            receive(1, 0);
+            receive(1, 0);
+            assertThat(store.waitingClaims()).isEqualTo(1);
+
+            RunningClaim claim = store.beginClaim();
+            receive(1, 0);
+            send("a");
+            receivers.wake(GROUP, clock.now());
+            assertThat(store.waitingClaims()).isZero();
+
+            claim.succeed();
+            assertThat(store.waitingClaims()).isEqualTo(1);
+        }
+
+        @Test
+        void oneClaimServesAllReceiversThatArrivedBeforeItBegan() {
+            send("a", "b", "c");
+            var first = receive(1, 0);
+            var second = receive(2, 0);
+
+            assertThat(store.runClaims()).isEqualTo(1);
+            assertThat(bodies(first)).containsExactly("a");
+            assertThat(bodies(second)).containsExactly("b", "c");
+        }
+
+        @Test
+        void aReceiverThatArrivesDuringAClaimIsServedByTheNextOne() {
+            send("a");
+            var first = receive(2, 0);
+            RunningClaim claim = store.beginClaim();
+            var second = receive(1, 0);
+            sendElsewhere("b", 0);
+
+            claim.succeed();
+            assertThat(bodies(first)).containsExactly("a");
+            assertThat(second).isNotDone();
+
+            store.runClaims();
+            assertThat(bodies(second)).containsExactly("b");
+        }
+
+        @Test
+        void receiversWithDifferentVisibilityTimeoutsAreServedByDifferentClaims() {
+            send("a", "b", "c");
+            var first = receive(1, 1_000, 0, () -> true);
+            var second = receive(1, 2_000, 0, () -> true);
+            var third = receive(1, 1_000, 0, () -> true);
+
+            RunningClaim claim = store.beginClaim();
+            assertThat(claim.request().visibilityTimeoutMillis()).isEqualTo(1_000);
+            assertThat(claim.request().limits()).hasSize(2);
+            claim.succeed();
+            claim = store.beginClaim();
+            assertThat(claim.request().visibilityTimeoutMillis()).isEqualTo(2_000);
+            claim.succeed();
+
+            assertThat(bodies(first)).containsExactly("a");
+            assertThat(bodies(third)).containsExactly("b");
+            assertThat(bodies(second)).containsExactly("c");
+        }
+
+        @Test
+        void aClaimAsksForAtMost256Messages() {
+            List<CompletableFuture<List<Delivery>>> many =
+                    Stream.generate(() -> receive(10, 0)).limit(30).toList();
+
+            RunningClaim claim = store.beginClaim();
+            assertThat(claim.request().total()).isEqualTo(250);
+            claim.succeed();
+            store.runClaims();
+            assertThat(many).allSatisfy(one -> assertThat(bodies(one)).isEmpty());
+        }
+
+        @Test
+        void receiversForWhomAClaimHadNoRoomAreServedByTheNextOne() {
+            store.limitClaims(1);
+            send("a", "b", "c");
+            var all = Stream.generate(() -> receive(10, 0)).limit(3).toList();
+            store.runClaims();
+            assertThat(all.stream().map(ConsumerGroupReceiversTest::bodies))
+                    .containsExactly(List.of("a"), List.of("b"), List.of("c"));
+        }
+
+        @Test
+        void aNewMessageIsClaimedForOneWaitingReceiverOnly() {
+            receive(10, WAIT);
+            receive(10, WAIT);
+            store.runClaims();
+            send("a");
+            assertThat(store.beginClaim().request().limits()).hasSize(1);
+        }
+
+        @Test
+        void aFailedClaimFailsOnlyTheReceiversThatItServed() {
+            send("a");
+            var first = receive(1, WAIT);
+            RunningClaim claim = store.beginClaim();
+            var second = receive(1, WAIT);
+
+            claim.fail();
+            assertThat(failure(first)).isInstanceOf(StoreUnavailable.class);
+            assertThat(second).isNotDone();
+
+            store.runClaims();
+            assertThat(bodies(second)).containsExactly("a");
+        }
+
+        @Test
+        void aStoppingServerFailsAllReceivers() {
+            var waiting = receive(1, WAIT);
+            store.runClaims();
+            var requested = receive(1, WAIT);
+
+            store.stop();
+            var late = receive(1, WAIT);
+            assertThat(Stream.of(waiting, requested, late))
+                    .allSatisfy(one -> assertThat(failure(one)).isInstanceOf(StoreUnavailable.class));
+        }
+
+        @Test
+        void aServerThatStopsDuringAClaimDeliversItsMessagesAndFailsTheOthers() {
+            send("a");
+            var served = receive(1, WAIT);
+            RunningClaim claim = store.beginClaim();
+            var other = receive(1, WAIT);
+
+            store.stop();
+            claim.succeed();
+            assertThat(bodies(served)).containsExactly("a");
+            assertThat(failure(other)).isInstanceOf(StoreUnavailable.class);
+        }
+    }
+
+    @Nested
+    class LongPolls {
+
+        @Test
+        void aReceiveWithoutWaitEndsWithItsFirstClaim() {
+            var receive = receive(1, 0);
+            store.runClaims();
+            assertThat(bodies(receive)).isEmpty();
+        }
+
+        @Test
+        void aLongPollWithoutMessagesEndsEmptyAtItsDeadline() {
+            var poll = receive(1, WAIT);
+            store.runClaims();
+            clock.pass(WAIT - 1);
+            assertThat(poll).isNotDone();
+
+            clock.pass(1);
+            assertThat(bodies(poll)).isEmpty();
+            assertThat(receivers.waiting()).isZero();
+        }
+
+        @Test
+        void aLongPollEndsAtItsDeadlineThoughOneClaimFollowsAnother() {
+            var poll = receive(1, WAIT);
+            RunningClaim claim = store.beginClaim();
+            for (int i = 0; i < 5; i++) {
+                receive(1, 0);
+                claim.succeed();
+                clock.pass(WAIT / 4);
+                claim = store.beginClaim();
+            }
+            assertThat(bodies(poll)).isEmpty();
+        }
+
+        @Test
+        void aLongPollWhoseDeadlinePassesDuringItsClaimGetsTheMessagesOfTheClaim() {
+            send("a");
+            var poll = receive(1, WAIT);
+            RunningClaim claim = store.beginClaim();
+            clock.pass(WAIT);
+            assertThat(poll).isNotDone();
+
+            claim.succeed();
+            assertThat(bodies(poll)).containsExactly("a");
+        }
+
+        @Test
+        void theTimerDoesNotFireRepeatedlyWhileAClaimOutlastsADeadline() {
+            var poll = receive(1, WAIT);
+            store.runClaims();
+            clock.pass(WAIT - 1);
+            send("a");
+            RunningClaim claim = store.beginClaim();
+            clock.pass(1);
+            assertThat(poll).isNotDone();
+
+            claim.succeed();
+            assertThat(bodies(poll)).containsExactly("a");
+        }
+
+        @Test
+        void waitingReceiversGetNewMessagesInOrderOfArrival() {
+            var first = receive(10, WAIT);
+            var second = receive(10, WAIT);
+            store.runClaims();
+
+            send("a");
+            store.runClaims();
+            assertThat(bodies(first)).containsExactly("a");
+            assertThat(second).isNotDone();
+
+            send("b");
+            store.runClaims();
+            assertThat(bodies(second)).containsExactly("b");
+        }
+
+        @Test
+        void aMessageThatArrivesDuringAClaimCausesAnotherClaim() {
+            var poll = receive(1, WAIT);
+            RunningClaim claim = store.beginClaim();
+            send("a");
+
+            claim.succeed();
+            assertThat(poll).isNotDone();
+            store.runClaims();
+            assertThat(bodies(poll)).containsExactly("a");
+        }
+
+        @Test
+        void aWakeUpDuringAClaimCausesAnotherClaim() {
+            var poll = receive(1, WAIT);
+            RunningClaim claim = store.beginClaim();
+            sendElsewhere("a", 0);
+            receivers.wake(GROUP, clock.now());
+
+            claim.succeed();
+            store.runClaims();
+            assertThat(bodies(poll)).containsExactly("a");
+        }
+
+        @Test
+        void aDelayedMessageWakesALongPollWhenItBecomesVisible() {
+            var poll = receive(1, WAIT);
+            store.runClaims();
+            messages.send(queue, List.of(message("a").withDelay(5_000)));
+            clock.pass(4_999);
+            assertThat(store.runClaims()).isZero();
+
+            clock.pass(1);
+            store.runClaims();
+            assertThat(bodies(poll)).containsExactly("a");
+        }
+
+        @Test
+        void aMessageThatIsNotDeletedWakesALongPollAfterItsVisibilityTimeout() {
+            send("a");
+            receive(1, 1_000, 0, () -> true);
+            var poll = receive(1, WAIT);
+            store.runClaims();
+            assertThat(poll).isNotDone();
+
+            clock.pass(1_000);
+            store.runClaims();
+            assertThat(bodies(poll)).containsExactly("a");
+        }
+
+        @Test
+        void aLongPollAlsoGetsMessagesThatBecomeVisibleWithinASecond() {
+            sendElsewhere("a", 900);
+            var poll = receive(1, WAIT);
+            store.runClaims();
+
+            clock.pass(900);
+            store.runClaims();
+            assertThat(bodies(poll)).containsExactly("a");
+        }
+
+        @Test
+        void pollingFindsTheMessagesOfOtherNodes() {
+            var poll = receive(1, WAIT);
+            store.runClaims();
+            clock.pass(5_000);
+            sendElsewhere("a", 0);
+            assertThat(store.runClaims()).isZero();
+
+            receivers.poll();
+            store.runClaims();
+            assertThat(bodies(poll)).containsExactly("a");
+        }
+
+        @Test
+        void settingTheClockForwardWakesLongPolls() {
+            sendElsewhere("a", 10_000);
+            var poll = receive(1, WAIT);
+            store.runClaims();
+
+            clock.set(10_000);
+            store.runClaims();
+            assertThat(bodies(poll)).containsExactly("a");
+        }
+
+        @Test
+        void aLongPollEndsAfterItsWaitAlthoughTheClockOfTheAccountStandsStill() {
+            clocks.freeze(KEY.account());
+            var poll = receive(1, WAIT);
+            store.runClaims();
+            clock.pass(WAIT - 1);
+            assertThat(poll).isNotDone();
+
+            clock.pass(1);
+            assertThat(bodies(poll)).isEmpty();
+        }
+
+        @Test
+        void aLongPollEndsAfterItsWaitAlthoughTheClockOfTheAccountIsSetBack() {
+            clocks.advance(KEY.account(), Duration.ofHours(1));
+            var poll = receive(1, WAIT);
+            store.runClaims();
+            clocks.reset(KEY.account());
+            store.runClaims();
+
+            clock.pass(WAIT);
+            assertThat(bodies(poll)).isEmpty();
+        }
+
+        @Test
+        void aLongPollEndsWhenItsWaitIsOverByTheClockOfTheAccount() {
+            var poll = receive(1, WAIT);
+            store.runClaims();
+            clocks.advance(KEY.account(), Duration.ofMillis(WAIT - 5));
+            store.runClaims();
+            assertThat(poll).isNotDone();
+
+            clock.pass(5);
+            store.runClaims();
+            assertThat(bodies(poll)).isEmpty();
+        }
+
+        @Test
+        void aLongPollGetsMessagesThatBecomeVisibleWhenTheClockIsMovedBeyondItsEnd() {
+            var first = receive(1, 1_000, WAIT, () -> true);
+            var second = receive(1, 2_000, WAIT, () -> true);
+            store.runClaims();
+            sendElsewhere("a", 0);
+            clocks.advance(KEY.account(), Duration.ofDays(1));
+            clock.pass(0);
+            assertThat(Stream.of(first, second)).noneMatch(CompletableFuture::isDone);
+
+            store.runClaims();
+            clock.pass(0);
+            assertThat(bodies(first)).containsExactly("a");
+            assertThat(bodies(second)).isEmpty();
+        }
+
+        @Test
+        void receiversAreServedWhenTheyHaveGotAllVisibleMessages() {
+            var first = receive(1, 1_000, WAIT, () -> true);
+            var second = receive(1, 2_000, WAIT, () -> true);
+            var third = receive(1, WAIT);
+            store.runClaims();
+            sendElsewhere("a", 0);
+            sendElsewhere("b", 0);
+
+            CompletableFuture<?> served = receivers.serve(KEY.account());
+            assertThat(served).isNotDone();
+            store.runClaims();
+
+            assertThat(served).succeedsWithin(Duration.ofMinutes(1));
+            assertThat(Stream.of(first, second)).allMatch(CompletableFuture::isDone);
+            assertThat(third).isNotDone();
+            assertThat(receivers.serve("another")).isDone();
+        }
+
+        @Test
+        void aLongPollOfAChannelIsWokenByMessagesOfThatChannelOnly() {
+            Channel red = Channel.named("red");
+            var poll = receivers.add(new Receive(queue, queue.primary(), red, 1, TIMEOUT, WAIT, () -> true, null));
+            store.runClaims();
+
+            messages.send(queue, List.of(NewMessage.inChannel(bytes("a"), Attributes.NONE, Channel.named("blue"))));
+            assertThat(store.runClaims()).isZero();
+            messages.send(queue, List.of(NewMessage.inChannel(bytes("b"), Attributes.NONE, red)));
+            store.runClaims();
+            assertThat(bodies(poll)).containsExactly("b");
+        }
+
+        @Test
+        void aLongPollOfTheDeadLetterSideIsWokenWhenAMessageCanMoveThere() {
+            Queue strict = queue(1, PlainQueue.withRedrive(new Redrive(null, 1)), group(GROUP), side(SIDE));
+            ConsumerGroup side = strict.groups().get(1);
+            messages.send(strict, List.of(message("a")));
+            receivers.add(new Receive(strict, side, 1, TIMEOUT, WAIT, () -> true, null));
+            receivers.add(new Receive(strict, strict.primary(), 1, 1_000, 0, () -> true, null));
+            store.runClaims();
+
+            clock.pass(1_000);
+            assertThat(store.beginClaim().request().group()).isEqualTo(side);
+        }
+
+        @Test
+        void aLongPollOfADeadLetterQueueGetsAMessageWhenItMovesThere() {
+            QueueKey key = KEY.sibling("dead");
+            Queue dead = new Queue(2, key, QueueKind.STANDARD, queue.definition(), List.of(group(SIDE)), 0, 0, 1);
+            when(queueStore.find(key)).thenReturn(Optional.of(dead));
+            Queue strict = queue(1, PlainQueue.withRedrive(new Redrive("dead", 1)), group(GROUP));
+            messages.send(strict, List.of(message("a")));
+            var poll = receivers.add(new Receive(dead, dead.primary(), 1, TIMEOUT, WAIT, () -> true, null));
+            receivers.add(new Receive(strict, strict.primary(), 1, 1_000, 0, () -> true, null));
+            store.runClaims();
+            assertThat(poll).isNotDone();
+
+            clock.pass(1_000);
+            receivers.add(new Receive(strict, strict.primary(), 1, 1_000, 0, () -> true, null));
+            store.runClaims();
+            assertThat(bodies(poll)).containsExactly("a");
+        }
+    }
+
+    @Nested
+    class HungUpClients {
+
+        private final AtomicBoolean connected = new AtomicBoolean(true);
+
+        @Test
+        void aClientThatHasHungUpGetsNothingAndItsMessageGoesToTheNext() {
+            var gone = receive(1, TIMEOUT, WAIT, connected::get);
+            var next = receive(1, WAIT);
+            store.runClaims();
+
+            connected.set(false);
+            send("a");
+            store.runClaims();
+            assertThat(gone).isCancelled();
+            assertThat(bodies(next)).containsExactly("a");
+        }
+
+        @Test
+        void aCancelledReceiveGetsNothingAndItsMessageGoesToTheNext() {
+            var gone = receive(1, WAIT);
+            var next = receive(1, WAIT);
+            store.runClaims();
+
+            gone.cancel(false);
+            send("a");
+            store.runClaims();
+            assertThat(bodies(next)).containsExactly("a");
+        }
+
+        @Test
+        void aMessageClaimedForACancelledReceiveIsVisibleAgainAtOnce() {
+            send("a");
+            var gone = receive(1, WAIT);
+            var next = receive(1, WAIT);
+            RunningClaim claim = store.beginClaim();
+            gone.cancel(false);
+
+            claim.succeed();
+            store.runClaims();
+            assertThat(bodies(next)).containsExactly("a");
+        }
+
+        @Test
+        void aLongPollEndsAtItsDeadlineThoughALaterReceiveWasCancelled() {
+            var poll = receive(1, WAIT);
+            RunningClaim claim = store.beginClaim();
+            var gone = receive(1, WAIT);
+            claim.succeed();
+            gone.cancel(false);
+            assertThat(store.runClaims()).isZero();
+
+            clock.pass(WAIT);
+            assertThat(bodies(poll)).isEmpty();
+        }
+    }
+
+    @Nested
+    class ChangedQueues {
+
+        @Test
+        void receiversOfADeletedQueueFail() {
+            var waiting = receive(1, WAIT);
+            store.runClaims();
+            receivers.deleted(queue);
+            assertThat(failure(waiting)).isInstanceOf(QueueMissing.class);
+        }
+
+        @Test
+        void receiversThatAClaimServesFailAfterItIfTheQueueWasDeleted() {
+            var served = receive(1, WAIT);
+            RunningClaim claim = store.beginClaim();
+            receivers.deleted(queue);
+            assertThat(served).isNotDone();
+
+            claim.succeed();
+            assertThat(failure(served)).isInstanceOf(QueueMissing.class);
+        }
+
+        @Test
+        void receiversOfAPurgedQueueGetItsNewMessages() {
+            var waiting = receive(1, WAIT);
+            store.runClaims();
+            var served = receive(1, WAIT);
+            RunningClaim claim = store.beginClaim();
+            Queue purged = queue(2, PlainQueue.SETTINGS, group(11));
+            receivers.groupsReplaced(queue, purged);
+            claim.succeed();
+            store.runClaims();
+
+            messages.send(purged, List.of(message("a"), message("b")));
+            store.runClaims();
+            assertThat(bodies(waiting)).containsExactly("a");
+            assertThat(bodies(served)).containsExactly("b");
+        }
+
+        @Test
+        void receiversOfAPurgedQueueGetMessagesSentRightAfterThePurge() {
+            var waiting = receive(1, WAIT);
+            store.runClaims();
+            Queue purged = queue(2, PlainQueue.SETTINGS, group(11));
+            messages.send(purged, List.of(message("a")));
+
+            receivers.groupsReplaced(queue, purged);
+            store.runClaims();
+            assertThat(bodies(waiting)).containsExactly("a");
+        }
+
+        @Test
+        void aLongPollOfAPurgedQueueEndsAtItsDeadline() {
+            var waiting = receive(1, WAIT);
+            store.runClaims();
+            receivers.groupsReplaced(queue, queue(2, PlainQueue.SETTINGS, group(11)));
+            store.runClaims();
+
+            clock.pass(WAIT);
+            assertThat(bodies(waiting)).isEmpty();
+        }
+
+        @Test
+        void claimsUseTheNewSettingsOfAChangedQueue() {
+            var waiting = receive(1, WAIT);
+            store.runClaims();
+            Queue changed = queue(2, PlainQueue.SETTINGS.withRetention(Duration.ofHours(1)), group(GROUP));
+            sendElsewhere("a", 0);
+
+            receivers.changed(changed);
+            RunningClaim claim = store.beginClaim();
+            assertThat(claim.request().queue()).isEqualTo(changed);
+            claim.succeed();
+            assertThat(bodies(waiting)).containsExactly("a");
+        }
+
+        @Test
+        void receiversLearnThatAnotherNodeHasDeletedTheirQueue() {
+            var waiting = receive(1, WAIT);
+            store.runClaims();
+            when(queueStore.find(any())).thenReturn(Optional.empty());
+
+            receivers.someChanged();
+            assertThat(failure(waiting)).isInstanceOf(QueueMissing.class);
+        }
+
+        @Test
+        void receiversLearnThatAnotherNodeHasPurgedTheirQueue() {
+            var waiting = receive(1, WAIT);
+            store.runClaims();
+            Queue purged = queue(2, PlainQueue.SETTINGS, group(11));
+            when(queueStore.find(any())).thenReturn(Optional.of(purged));
+
+            receivers.someChanged();
+            messages.send(purged, List.of(message("a")));
+            store.runClaims();
+            assertThat(bodies(waiting)).containsExactly("a");
+        }
+    }
+
+    @Nested
+    class Shutdown {
+
+        @Test
+        void drainingEndsLongPollsWithoutMessages() {
+            var waiting = receive(1, WAIT);
+            store.runClaims();
+            receivers.drain();
+            assertThat(bodies(waiting)).isEmpty();
+        }
+
+        @Test
+        void aReceiveThatArrivesAfterDrainingDoesNotWait() {
+            receivers.drain();
+            send("a");
+            var first = receive(1, WAIT);
+            var second = receive(1, WAIT);
+            store.runClaims();
+            assertThat(bodies(first)).containsExactly("a");
+            assertThat(bodies(second)).isEmpty();
+        }
+
+        @Test
+        void aLongPollThatAClaimServesDuringDrainingEndsAfterTheClaim() {
+            send("a");
+            var first = receive(1, WAIT);
+            var second = receive(1, WAIT);
+            RunningClaim claim = store.beginClaim();
+            var late = receive(1, WAIT);
+            receivers.drain();
+            assertThat(Stream.of(first, second, late)).noneMatch(CompletableFuture::isDone);
+
+            claim.succeed();
+            store.runClaims();
+            assertThat(bodies(first)).containsExactly("a");
+            assertThat(bodies(second)).isEmpty();
+            assertThat(bodies(late)).isEmpty();
+        }
+    }
+
+    private CompletableFuture<List<Delivery>> receive(int limit, long waitMillis) {
+        return receive(limit, TIMEOUT, waitMillis, () -> true);
+    }
+
+    private CompletableFuture<List<Delivery>> receive(
+            int limit, long timeoutMillis, long waitMillis, Caller connected) {
+        return receivers.add(new Receive(queue, queue.primary(), limit, timeoutMillis, waitMillis, connected, null));
+    }
+
+    private void send(String... bodies) {
+        messages.send(
+                queue,
+                Stream.of(bodies).map(ConsumerGroupReceiversTest::message).toList());
+    }
+
+    /** Stores a message without telling the receivers, like another node. */
+    private void sendElsewhere(String body, long delayMillis) {
+        RoutedMessage routed = new RoutedMessage(queue, message(body).withDelay(delayMillis), queue.groups());
+        store.send(List.of(queue), List.of(routed), sent -> {});
+    }
+
+    private static NewMessage message(String body) {
+        return NewMessage.standard(bytes(body), Attributes.NONE, 0);
+    }
+
+    private static byte[] bytes(String body) {
+        return body.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** What a receive has returned, which must have ended. */
+    private static List<String> bodies(CompletableFuture<List<Delivery>> receive) {
+        assertThat(receive).isCompleted();
+        return receive.join().stream()
+                .map(delivery -> new String(delivery.message().body(), StandardCharsets.UTF_8))
+                .toList();
+    }
+
+    private static Throwable failure(CompletableFuture<List<Delivery>> receive) {
+        assertThat(receive).isCompletedExceptionally();
+        return receive.handle((deliveries, failure) -> failure).join();
+    }
+
+    private static Queue queue(long version, QueueSettings settings, ConsumerGroup... groups) {
+        QueueDefinition definition = new QueueDefinition(settings, Map.of(), Map.of());
+        return new Queue(1, KEY, QueueKind.STANDARD, definition, List.of(groups), 0, 0, version);
+    }
+
+    private static ConsumerGroup group(int id) {
+        return new ConsumerGroup(id, ConsumerGroup.PRIMARY, true, null, GroupDefinition.ALL, 0, 0);
+    }
+
+    private static ConsumerGroup side(int id) {
+        String name = ConsumerGroup.deadLetterGroup(ConsumerGroup.PRIMARY);
+        return new ConsumerGroup(id, name, false, ConsumerGroup.PRIMARY, GroupDefinition.DISABLED, 0, 0);
+    }
+}
