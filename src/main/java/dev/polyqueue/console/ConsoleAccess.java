@@ -4,10 +4,13 @@ import dev.polyqueue.console.ConsoleSettings.Mode;
 import dev.polyqueue.platform.web.ApiDescription;
 import dev.polyqueue.platform.web.ApiRequest;
 import dev.polyqueue.platform.web.ApiResponse;
+import dev.polyqueue.platform.web.ErrorFormat.Report;
 import dev.polyqueue.platform.web.HttpApi;
+import jakarta.servlet.http.HttpServletRequest;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -20,7 +23,7 @@ public final class ConsoleAccess implements HttpApi {
     /** Where the console's pages are. */
     public static final String PAGE = "/console/";
 
-    /** The requests of this package. All others below {@code /_polyqueue/} belong to the test tools. */
+    /** The paths of this package. All others below {@code /_polyqueue/} belong to the test tools. */
     private static final Pattern REQUESTS =
             Pattern.compile("/_polyqueue/(console|apis|accounts|server|topics(/.+)?|queues(/[^/]+(/(?!idle$).+)?)?)");
 
@@ -54,6 +57,7 @@ public final class ConsoleAccess implements HttpApi {
         return password == null || password.isEmpty() ? null : password;
     }
 
+    /** Protects nothing, because it sees only the usual spelling of paths. {@link ConsoleServlets} does that. */
     @Override
     public boolean serve(ApiRequest request, ApiResponse response) {
         String path = request.path();
@@ -61,26 +65,38 @@ public final class ConsoleAccess implements HttpApi {
         if (!isPage && !REQUESTS.matcher(path).matches()) {
             return false;
         }
-        if (!isOn()) {
-            response.sendError(404, "ConsoleOff", whyOff());
-        } else if (!isPage && request.isFromOtherSite()) {
-            response.sendError(403);
-        } else if (!isAllowed(request.header("Authorization"))) {
-            response.header("WWW-Authenticate", "Basic realm=\"Polyqueue\", charset=\"UTF-8\"");
-            response.sendError(401, "PasswordRequired", "The console needs a password. Any user name will do");
-        } else if (isReadOnly() && !READING.contains(request.method())) {
-            response.sendError(
-                    403, "ReadOnly", "The console is read-only. To change something with it, set POLYQUEUE_CONSOLE=on");
-        } else {
+        if (isOn()) {
             request.forward(response);
+        } else {
+            response.send(whyOff());
         }
         return true;
     }
 
-    private String whyOff() {
-        return settings.console() == Mode.OFF
-                ? "The console is off. To turn it on, set POLYQUEUE_CONSOLE=on"
-                : "The console is off because requests must be signed. To turn it on, set POLYQUEUE_CONSOLE_PASSWORD";
+    /** The error for a request that may not use the console; null if it may. */
+    @Nullable
+    Report refusal(HttpServletRequest request) {
+        if (!isOn()) {
+            return whyOff();
+        }
+        if (!isAllowed(request.getHeader("Authorization"))) {
+            return Report.json(401, "PasswordRequired", "The console needs a password. Any user name will do")
+                    .withHeaders(Map.of("WWW-Authenticate", "Basic realm=\"Polyqueue\", charset=\"UTF-8\""));
+        }
+        if (isReadOnly() && !READING.contains(request.getMethod())) {
+            return Report.json(
+                    403, "ReadOnly", "The console is read-only. To change something with it, set POLYQUEUE_CONSOLE=on");
+        }
+        return null;
+    }
+
+    private Report whyOff() {
+        return Report.json(
+                404,
+                "ConsoleOff",
+                settings.console() == Mode.OFF
+                        ? "The console is off. To turn it on, set POLYQUEUE_CONSOLE=on"
+                        : "The console is off because requests must be signed. To turn it on, set POLYQUEUE_CONSOLE_PASSWORD");
     }
 
     private boolean isAllowed(@Nullable String authorization) {

@@ -1,5 +1,6 @@
 package dev.polyqueue.console;
 
+import dev.polyqueue.console.ConsoleSettings.Mode;
 import dev.polyqueue.engine.bulk.BulkTasks;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Receivers;
@@ -16,6 +17,7 @@ import dev.polyqueue.platform.metrics.DepthCache;
 import dev.polyqueue.platform.metrics.DepthCache.Snapshot;
 import dev.polyqueue.platform.metrics.MessageEventCounts;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
+import dev.polyqueue.platform.web.AccessInterceptor;
 import dev.polyqueue.platform.web.ApiNames;
 import dev.polyqueue.testtools.MessageHistory;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -31,9 +33,14 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.task.TaskExecutionAutoConfiguration;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.http.CacheControl;
 import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
@@ -44,6 +51,7 @@ import org.webjars.WebJarVersionLocator;
 
 /** The controllers of this package, and the files of the console's pages. */
 @Configuration(proxyBeanMethods = false)
+@Conditional(ConsoleServlets.Enabled.class)
 public class ConsoleServlets {
 
     /** Nothing but the console's own files runs, whatever is in a message. */
@@ -51,7 +59,7 @@ public class ConsoleServlets {
             + "connect-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
     @Bean
-    WebMvcConfigurer consolePages() {
+    WebMvcConfigurer consolePages(ConsoleAccess access) {
         return new WebMvcConfigurer() {
             @Override
             public void addResourceHandlers(ResourceHandlerRegistry registry) {
@@ -73,9 +81,24 @@ public class ConsoleServlets {
 
             @Override
             public void addInterceptors(InterceptorRegistry registry) {
+                registry.addInterceptor(AccessInterceptor.forControllersBeside(ConsoleServlets.class, access::refusal));
+                registry.addInterceptor(AccessInterceptor.forAll(access::refusal))
+                        .addPathPatterns(ConsoleAccess.PAGE + "**");
                 registry.addInterceptor(new Protection()).addPathPatterns(ConsoleAccess.PAGE + "**");
             }
         };
+    }
+
+    /** A console that is turned off has no handlers. */
+    static final class Enabled implements Condition {
+
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            return Binder.get(context.getEnvironment())
+                            .bindOrCreate("polyqueue", ConsoleSettings.class)
+                            .console()
+                    != Mode.OFF;
+        }
     }
 
     private static final class Protection implements HandlerInterceptor {

@@ -7,7 +7,6 @@ import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import dev.polyqueue.platform.web.ApiDescription;
 import dev.polyqueue.platform.web.FaultInjector;
-import dev.polyqueue.platform.web.HttpApi;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Bean;
@@ -25,30 +24,9 @@ public class TestToolsConfiguration {
     /** Where all requests of the test tools are. */
     static final String PATH = "/_polyqueue";
 
-    /** Forwards requests to the servlets before an API can take them for its own. */
     @Bean
-    HttpApi testTools(PolyqueueSettings settings, ObjectProvider<ApiDescription> apis) {
-        return (request, response) -> {
-            String path = request.path();
-            if (!path.startsWith(PATH + "/")) {
-                return false;
-            }
-            if (!settings.hasTestTools()) {
-                response.sendError(
-                        404, "TestToolsOff", "The test tools are off. To turn them on, set POLYQUEUE_TEST_TOOLS=true");
-            } else if (settings.testTools() == null && apis.stream().anyMatch(ApiDescription::requiresSignatures)) {
-                response.sendError(
-                        404,
-                        "TestToolsOff",
-                        "The test tools are off because requests must be signed. To let everyone use them, set"
-                                + " POLYQUEUE_TEST_TOOLS=true");
-            } else if (request.isFromOtherSite()) {
-                response.sendError(403);
-            } else {
-                request.forward(response);
-            }
-            return true;
-        };
+    TestToolsAccess testTools(PolyqueueSettings settings, ObjectProvider<ApiDescription> apis) {
+        return new TestToolsAccess(settings, apis::stream);
     }
 
     @Bean

@@ -7,6 +7,7 @@ import dev.polyqueue.engine.account.DueMessages;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.Dispatcher;
+import dev.polyqueue.platform.web.AccessInterceptor;
 import dev.polyqueue.platform.web.ApiNames;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +21,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.servlet.config.annotation.AsyncSupportConfigurer;
+import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /** The controllers of this package. Their constructors choose an executor by its name. */
@@ -40,8 +42,14 @@ public class TestToolsServlets {
     private static final int ACCOUNT_THREADS = 2;
 
     @Bean
-    WebMvcConfigurer testToolsWebMvc(ApiNames apis, UnusedAccounts unused) {
+    WebMvcConfigurer testToolsWebMvc(ApiNames apis, UnusedAccounts unused, TestToolsAccess access) {
         return new WebMvcConfigurer() {
+            @Override
+            public void addInterceptors(InterceptorRegistry registry) {
+                registry.addInterceptor(
+                        AccessInterceptor.forControllersBeside(TestToolsServlets.class, request -> access.whyOff()));
+            }
+
             @Override
             public void addArgumentResolvers(List<HandlerMethodArgumentResolver> resolvers) {
                 resolvers.add(new TestAccounts.Resolver(apis.all(), unused::used));

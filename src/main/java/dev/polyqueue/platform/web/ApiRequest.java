@@ -3,6 +3,7 @@ package dev.polyqueue.platform.web;
 import dev.polyqueue.engine.message.Caller;
 import io.netty.handler.codec.http.HttpRequest;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
@@ -97,10 +98,15 @@ public final class ApiRequest implements Caller {
      * connect to it, including its users' browsers: without this check, any page that a user visits could read and delete messages.
      */
     public boolean isFromOtherSite() {
-        String origin = header("Origin");
+        return isFromOtherOrigin(this::header) || hasForeignHost();
+    }
+
+    /** @param headers gives the value of a header of the request */
+    static boolean isFromOtherOrigin(Function<String, @Nullable String> headers) {
+        String origin = headers.apply("Origin");
         return origin == null
-                ? "cross-site".equals(header("Sec-Fetch-Site")) || hasForeignHost()
-                : !isSameHost(origin, header("Host")) || hasForeignHost();
+                ? "cross-site".equals(headers.apply("Sec-Fetch-Site"))
+                : !isSameHost(origin, headers.apply("Host"));
     }
 
     /** Whether the page comes from the address that it calls: from this server or a proxy in front of it. */

@@ -82,7 +82,8 @@ public final class ApiResponse {
         send(Report.json(status, code, message));
     }
 
-    void send(Report report) {
+    /** Sends an error. */
+    public void send(Report report) {
         report.headers().forEach(this::header);
         status(report.status())
                 .contentType(report.contentType())

@@ -40,9 +40,14 @@ public interface ErrorFormat {
         }
 
         /** @param message needs no escapes in JSON */
-        static Report json(int status, String code, String message) {
+        public static Report json(int status, String code, String message) {
             String body = "{\"code\":\"%s\",\"message\":\"%s\",\"status\":%d}".formatted(code, message, status);
             return new Report(status, "application/json", Map.of(), body.getBytes(StandardCharsets.UTF_8));
+        }
+
+        /** The same response with other headers. */
+        public Report withHeaders(Map<String, String> others) {
+            return new Report(status, contentType, others, body);
         }
     }
 }

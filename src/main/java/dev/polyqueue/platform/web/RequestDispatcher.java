@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -19,7 +20,7 @@ import org.slf4j.LoggerFactory;
 final class RequestDispatcher {
 
     private static final Logger log = LoggerFactory.getLogger(RequestDispatcher.class);
-    private static final String HEALTH = "/actuator/health";
+    private static final Pattern HEALTH = Pattern.compile("/actuator/health(/\\w+)?");
 
     /** It takes less than a millisecond to parse so many bytes. */
     private static final int MAX_QUICK_BYTES = 64 * 1024;
@@ -58,8 +59,12 @@ final class RequestDispatcher {
 
     /** Called by the thread of the connection, which must not be busy for long. */
     void dispatch(ApiRequest request, ApiResponse response) {
-        if (requiresTls && !request.isSecure() && !isLocalHealthCheck(request)) {
-            response.sendError(400, "HttpsRequired", "This port speaks HTTPS. Begin the URL with https://");
+        if (requiresTls && !request.isSecure()) {
+            if (isLocalHealthCheck(request)) {
+                forward(request, response); // not to the APIs, some of which accept any path
+            } else {
+                response.sendError(400, "HttpsRequired", "This port speaks HTTPS. Begin the URL with https://");
+            }
         } else if (request.isLongerThan(MAX_QUICK_BYTES)) {
             runOnWorker(() -> serve(request, response));
         } else {
@@ -69,7 +74,7 @@ final class RequestDispatcher {
 
     /** Containers check their own health, and need no certificate for that. */
     private static boolean isLocalHealthCheck(ApiRequest request) {
-        return request.path().startsWith(HEALTH)
+        return HEALTH.matcher(request.path()).matches()
                 && (request.remoteHost().startsWith("127.")
                         || request.remoteHost().equals("0:0:0:0:0:0:0:1"));
     }

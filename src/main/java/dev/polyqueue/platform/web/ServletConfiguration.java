@@ -82,6 +82,7 @@ public class ServletConfiguration {
         factory.setAddress(InetAddress.getLoopbackAddress());
         factory.setBaseDirectory(TEMP_DIRECTORY); // by default, Tomcat creates two, which a kill would leave behind
         factory.setDocumentRoot(TEMP_DIRECTORY);
+        factory.addContextValves(new ForwarderValve());
         factory.addConnectorCustomizers(connector -> customize(connector, tls.isOn()));
         factory.addContextCustomizers(ServletConfiguration::customize);
         return factory;

@@ -76,6 +76,7 @@ final class ServletForwarder {
         headers.remove(HttpHeaderNames.EXPECT);
         headers.remove(HttpHeaderNames.UPGRADE);
         headers.set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+        headers.set(ForwarderValve.HEADER, ForwarderValve.SECRET);
         if (request.body().length > 0) {
             headers.set(HttpHeaderNames.CONTENT_LENGTH, request.body().length);
         }

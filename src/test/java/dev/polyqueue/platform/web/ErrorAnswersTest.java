@@ -72,7 +72,7 @@ class ErrorAnswersTest {
 
     private static String answer(String request) throws IOException {
         try (Socket socket = new Socket("localhost", TestServer.shared().port())) {
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(60_000); // the first request may wait for Tomcat to start
             socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
         }
