@@ -29,6 +29,8 @@ import org.springframework.util.unit.DataSize;
  *     subdomains, or {@code *} for all. Always allowed are IP addresses, names without a dot, the machine's own name, the hosts of
  *     public URLs, and names that end in {@code .localhost}, {@code .local}, {@code .internal}, {@code .test} or {@code .home.arpa}.
  *     Programs may use any name
+ * @param idleTimeout how long a connection may be silent before the server closes it, unless its client waits for a response. Keep it
+ *     longer than clients and proxies keep idle connections, so that none sends a request while the server closes it
  * @param testTools whether the test tools below {@code /_polyqueue/} are on. Everyone who can reach the port can use them. By
  *     default, they are on with the bundled PostgreSQL, unless requests must be signed, and off with a database of your own
  * @param historySize memory for the history of messages, which the test tools show. The oldest events are dropped first
@@ -46,6 +48,10 @@ public record PolyqueueSettings(
 
         @DefaultValue("polyqueue-data") String dataDir,
         @DefaultValue List<String> allowedHosts,
+
+        @DefaultValue("75s") @DurationMin(seconds = 1, message = "must be at least 1s")
+        Duration idleTimeout,
+
         @Nullable Boolean testTools,
         @DefaultValue("64MB") DataSize historySize,
         @Nullable DataSize memoryBudget,

@@ -123,6 +123,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         return open;
     }
 
+    /** Whether the client has reason to be silent: it has not left, and the response to its request has not begun. */
+    boolean awaitsResponse() {
+        return open && answering && !sending;
+    }
+
     String localAddress() {
         return text((InetSocketAddress) channel.localAddress());
     }
@@ -227,7 +232,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             if (!answering) {
                 channel.close();
             }
-        } else if (event instanceof IdleStateEvent && (!answering || sending)) {
+        } else if (event instanceof IdleStateEvent && !awaitsResponse()) {
             channel.close();
         }
     }
@@ -247,9 +252,14 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         pipelined.clear();
     }
 
+    /** Whether a failure is that of the connection, such as a reset, and not a bug. */
+    static boolean isOfNetwork(Throwable failure) {
+        return failure instanceof IOException || failure.getCause() instanceof SSLException;
+    }
+
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-        if (!(failure instanceof IOException || failure.getCause() instanceof SSLException)) {
+        if (!isOfNetwork(failure)) {
             log.error("Closed a connection because of an unexpected error", failure);
         }
         open = false;

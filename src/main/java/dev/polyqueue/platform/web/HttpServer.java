@@ -16,6 +16,7 @@ import io.netty.util.ResourceLeakDetector.Level;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -36,13 +37,12 @@ final class HttpServer implements WebServer {
     private static final int MAX_CONNECTIONS = 20_000;
     /** Connections that can wait to be accepted. The system drops others, whose clients retry after seconds. */
     private static final int BACKLOG = 4_096;
-    /** Longer than clients keep idle connections, so that none sends a request while the server closes it. */
-    private static final int MAX_IDLE_SECONDS = 75;
 
     private static final int MAX_WORKERS = 16;
 
     private final InetSocketAddress address;
     private final Tls tls;
+    private final Duration idleTimeout;
     private final RequestDispatcher dispatcher;
     private final ExecutorService workers = workers();
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
@@ -50,9 +50,14 @@ final class HttpServer implements WebServer {
     private @Nullable Channel port;
 
     /** @param dispatcher creates the dispatcher for this server's workers */
-    HttpServer(InetSocketAddress address, Tls tls, Function<ExecutorService, RequestDispatcher> dispatcher) {
+    HttpServer(
+            InetSocketAddress address,
+            Tls tls,
+            Duration idleTimeout,
+            Function<ExecutorService, RequestDispatcher> dispatcher) {
         this.address = address;
         this.tls = tls;
+        this.idleTimeout = idleTimeout;
         this.dispatcher = dispatcher.apply(workers);
     }
 
@@ -105,7 +110,7 @@ final class HttpServer implements WebServer {
             return;
         }
         connections.add(channel);
-        channel.pipeline().addLast(new IdleStateHandler(true, 0, 0, MAX_IDLE_SECONDS, TimeUnit.SECONDS));
+        channel.pipeline().addLast(new IdleStateHandler(true, 0, 0, idleTimeout.toMillis(), TimeUnit.MILLISECONDS));
         if (tls.isOn()) {
             channel.pipeline().addLast(tls.newHandler());
         }

@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpServerCodec;
@@ -12,7 +13,7 @@ import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
 import io.netty.handler.codec.http2.Http2MultiplexHandler;
 import io.netty.handler.codec.http2.Http2Settings;
-import io.netty.handler.codec.http2.Http2StreamFrameToHttpObjectCodec;
+import io.netty.handler.timeout.IdleStateEvent;
 import java.util.List;
 
 /**
@@ -42,6 +43,7 @@ final class ProtocolDetector extends ByteToMessageDecoder {
         Channel channel = context.channel();
         boolean secure = Tls.isUsed(channel);
         if (isHttp2) {
+            Http2Streams streams = new Http2Streams(dispatcher, secure);
             channel.pipeline()
                     .addLast(
                             Http2FrameCodecBuilder.forServer()
@@ -51,16 +53,24 @@ final class ProtocolDetector extends ByteToMessageDecoder {
                             new Http2MultiplexHandler(new ChannelInitializer<>() {
                                 @Override
                                 protected void initChannel(Channel stream) {
-                                    stream.pipeline()
-                                            .addLast(
-                                                    new Http2StreamFrameToHttpObjectCodec(true),
-                                                    new HttpConnection(stream, dispatcher, secure));
+                                    streams.add(stream);
                                 }
-                            }));
+                            }),
+                            streams);
         } else {
             channel.pipeline().addLast(new HttpServerCodec(HTTP_1), new HttpConnection(channel, dispatcher, secure));
         }
         channel.pipeline().remove(this);
+    }
+
+    /** The client has left, or is silent, before it has shown its protocol. */
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) throws Exception {
+        if (event instanceof ChannelInputShutdownEvent || event instanceof IdleStateEvent) {
+            context.close();
+        } else {
+            super.userEventTriggered(context, event);
+        }
     }
 
     /** The client has disconnected, or has refused the server's certificate, before it sent a request. */

@@ -4,6 +4,7 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -100,6 +101,15 @@ final class ServletForwarder {
         Relay(HttpConnection client, Runnable unreachable) {
             this.client = client;
             this.unreachable = unreachable;
+        }
+
+        /** A response that never ends, such as a stream of events, must not outlast its client. */
+        @Override
+        public void channelActive(ChannelHandlerContext context) {
+            ChannelFuture clientClosed = client.channel().closeFuture();
+            ChannelFutureListener close = closed -> context.close();
+            clientClosed.addListener(close);
+            context.channel().closeFuture().addListener(closed -> clientClosed.removeListener(close));
         }
 
         @Override

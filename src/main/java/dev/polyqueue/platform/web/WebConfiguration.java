@@ -43,6 +43,7 @@ public class WebConfiguration {
         return initializers -> new HttpServer(
                 publicAddress,
                 tls,
+                settings.idleTimeout(),
                 workers ->
                         new RequestDispatcher(apis, errorFormats::stream, forwarder, workers, wallClock, hosts, tls));
     }

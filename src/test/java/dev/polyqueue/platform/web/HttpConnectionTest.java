@@ -12,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -37,6 +38,7 @@ class HttpConnectionTest {
     private final HttpServer server = new HttpServer(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             tls,
+            Duration.ofMinutes(5),
             workers -> new RequestDispatcher(
                     List.of(api),
                     Stream::empty,
