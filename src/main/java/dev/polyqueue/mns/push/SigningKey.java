@@ -26,10 +26,13 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 /** Signs pushed messages with a key that all nodes of a cluster share and keep across restarts (contract section 4.5). */
 final class SigningKey {
 
-    private static final String SECRET = "mns-push-key";
+    private static final int KEY_BITS = 2_048; // the service has 512
+
+    /** Contains the length, so that a shorter key that an earlier version has stored is not found. */
+    private static final String SECRET = "mns-push-key-" + KEY_BITS;
+
     private static final String ALIAS = "push";
     private static final char[] NO_PASSWORD = {};
-    private static final int KEY_BITS = 1_024; // the service has 512
     private static final int SERIAL_BITS = 120;
     private static final Duration VALIDITY = Duration.ofDays(36_500);
     private static final Base64.Encoder PEM_ENCODER = Base64.getMimeEncoder(64, new byte[] {'\n'});
