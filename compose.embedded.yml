@@ -7,7 +7,8 @@ services:
     pull_policy: build
     ports:
       # Programs configured for LocalStack expect SQS on port 4566: POLYQUEUE_PORT=4566 docker compose -f ... up
-      - "${POLYQUEUE_PORT:-9324}:9324"
+      # Only this machine can connect. To let others in: PUBLISH_ADDRESS=0.0.0.0 docker compose -f ... up
+      - "${PUBLISH_ADDRESS:-127.0.0.1}:${POLYQUEUE_PORT:-9324}:9324"
     volumes:
       - data:/var/lib/polyqueue
     # leaves PostgreSQL time to shut down cleanly

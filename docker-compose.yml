@@ -31,7 +31,8 @@ services:
       POLYQUEUE_TEST_TOOLS: "true"
     ports:
       # Programs configured for LocalStack expect SQS on port 4566: POLYQUEUE_PORT=4566 docker compose up
-      - "${POLYQUEUE_PORT:-9324}:9324"
+      # Only this machine can connect. To let others in: PUBLISH_ADDRESS=0.0.0.0 docker compose up
+      - "${PUBLISH_ADDRESS:-127.0.0.1}:${POLYQUEUE_PORT:-9324}:9324"
     stop_grace_period: 30s
     restart: unless-stopped
 

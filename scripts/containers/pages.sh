@@ -7,13 +7,14 @@ free_port() {
   echo "$port"
 }
 
-# as_written <directory> <page> <mark> <port>: runs the command after the mark on the page, and sends and receives a message
+# as_written <directory> <page> <mark> <port>: runs the command after the mark on the page, sends and receives a message,
+# and checks that the port is published on 127.0.0.1
 as_written() {
   local command port url i
   port=$(free_port)
   url=http://localhost:$port
   command=$(snippet "$2" "$3")
-  command=${command//-p $4:/-p $port:}
+  command=${command//-p 127.0.0.1:$4:/-p 127.0.0.1:$port:}
   command=${command//-v polyqueue:/-v polyqueue-page:}
   echo "+ $command"
   # for machines where Compose is a separate program
@@ -35,6 +36,7 @@ as_written() {
   curl -fsS "$url/000000000000/page?Action=SendMessage&MessageBody=Hello"
   curl -fsS "$url/000000000000/page?Action=ReceiveMessage&WaitTimeSeconds=5" | grep '<Body>Hello</Body>'
   curl -fsS "$url/?Action=ListQueues" > "$work/queues"
+  command docker ps --format '{{.Ports}}' | grep -F "127.0.0.1:$port->"
   stop_containers "publish=$port"
   stop_containers label=com.docker.compose.project=polyqueue-page
   wait $! || true
