@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -67,7 +68,26 @@ public final class ServerProcess implements AutoCloseable {
 
     /** Starts a server on an existing database without waiting until it is ready. */
     public static ServerProcess launch(TestDatabase database) {
-        return launch(Path.of("target"), freePort(), on(database));
+        return launch(database, Map.of());
+    }
+
+    /** Starts a server on an existing database, and waits until it is ready. See {@link #launch(TestDatabase, Map, String...)}. */
+    public static ServerProcess start(TestDatabase database, Map<String, String> environment, String... jvmOptions) {
+        return launch(database, environment, jvmOptions).awaitReady();
+    }
+
+    /**
+     * Starts a server on an existing database without waiting until it is ready.
+     *
+     * @param environment additional environment variables
+     * @param jvmOptions such as {@code -Xmx256m}; they override the defaults
+     */
+    public static ServerProcess launch(TestDatabase database, Map<String, String> environment, String... jvmOptions) {
+        List<String> program = new ArrayList<>(List.of(jvmOptions));
+        program.addAll(program());
+        Map<String, String> variables = new HashMap<>(on(database));
+        variables.putAll(environment);
+        return launch(program, Path.of("target"), freePort(), variables);
     }
 
     private static Map<String, String> on(TestDatabase database) {
@@ -156,6 +176,35 @@ public final class ServerProcess implements AutoCloseable {
             return Long.parseLong(Files.readAllLines(pidFile).get(0).strip());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Whether the process exists, paused or not. */
+    public boolean isAlive() {
+        return process.isAlive();
+    }
+
+    /** Freezes the server with SIGSTOP. Its connections stay open. Not available on Windows. */
+    public void pause() {
+        signal("STOP");
+    }
+
+    /** Lets a paused server continue, with SIGCONT. */
+    public void resume() {
+        signal("CONT");
+    }
+
+    private void signal(String name) {
+        try {
+            // The shell's own kill, since small Linux images have no program of that name.
+            Process kill = new ProcessBuilder("sh", "-c", "kill -s " + name + " " + pid()).start();
+            if (!kill.waitFor(MAX_START.toSeconds(), TimeUnit.SECONDS) || kill.exitValue() != 0) {
+                throw new AssertionError("cannot send SIG" + name + " to the server, see " + output);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
         }
     }
 
