@@ -32,6 +32,7 @@ jobs:
           name: reports-of-java-${{ matrix.java }}
           path: |
             target/surefire-reports/
+            target/faults/
             target/*.log
 
   # on a machine of each architecture: emulation takes ten times as long and proves less

@@ -1,0 +1,34 @@
+# The long run of the fault test, with new seeds every night. See docs/reliability.md.
+name: faults
+on:
+  schedule:
+    - cron: '41 2 * * *'
+  workflow_dispatch:
+    inputs:
+      seed:
+        description: The first seed. By default, one that no other run has used
+        type: number
+permissions:
+  contents: read
+jobs:
+  faults:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - name: Inject faults for 30 minutes
+        env:
+          SEED: ${{ inputs.seed }}
+        run: mvn -q -B test -Dtest=FaultTest -Dfaults.minutes=30 -Dfaults.seed="${SEED:-$((GITHUB_RUN_NUMBER * 1000))}"
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: evidence
+          path: |
+            target/faults/
+            target/surefire-reports/

@@ -1,0 +1,130 @@
+package dev.polyqueue.faults;
+
+import dev.polyqueue.faults.Http.Response;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.apache.hc.core5.http.ContentType;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** One of the two consumer groups of an OCI queue. The primary one gets all messages, the other those with even numbers. */
+record OciApi(Queue queue, String queueId, String consumerGroupId) implements QueueApi {
+
+    private static final JsonMapper JSON = JsonMapper.shared();
+    private static final Queue PRIMARY = new Queue("oci-primary", QueueType.OCI);
+    private static final Queue FILTERED = new Queue("oci-filtered", QueueType.OCI);
+    private static final int CHANNELS = 3;
+
+    /** Creates the queue, and returns its consumer groups, the primary one first. */
+    static List<OciApi> create(Http http) throws IOException {
+        String queueId = create(
+                http,
+                "/queues",
+                Map.of(
+                        "displayName", "faults",
+                        "compartmentId", "faults",
+                        "capabilities", List.of(Map.of("type", "CONSUMER_GROUPS"))));
+        String filteredId = create(
+                http, "/consumerGroups", Map.of("displayName", "even", "queueId", queueId, "filter", ":parity = 0"));
+        return List.of(new OciApi(PRIMARY, queueId, queueId), new OciApi(FILTERED, queueId, filteredId));
+    }
+
+    private static String create(Http http, String path, Map<String, ?> details) throws IOException {
+        Response accepted = call(http, "POST", path, details);
+        accepted.success();
+        return read(call(http, "GET", "/workRequests/" + accepted.header("opc-work-request-id")))
+                .at("/resources/0/identifier")
+                .asString();
+    }
+
+    @Override
+    public List<Queue> recipients(Message message) {
+        return message.number() % 2 == 0 ? List.of(PRIMARY, FILTERED) : List.of(PRIMARY);
+    }
+
+    @Override
+    public List<Sent> send(Http http, List<Message> messages) throws IOException {
+        List<?> entries = messages.stream()
+                .map(message -> Map.of("content", message.body(), "metadata", metadata(message)))
+                .toList();
+        call(http, "POST", "/queues/" + queueId + "/messages", Map.of("messages", entries))
+                .success();
+        return Collections.nCopies(messages.size(), new Sent(Outcome.ACKNOWLEDGED, null));
+    }
+
+    private static Map<String, ?> metadata(Message message) {
+        return Map.of(
+                "channelId",
+                "channel-" + message.number() % CHANNELS,
+                "customProperties",
+                Map.of("parity", Long.toString(message.number() % 2)));
+    }
+
+    @Override
+    public List<Received> receive(Http http, int maxMessages, Duration wait, Duration visibilityTimeout)
+            throws IOException {
+        String parameters = "&limit=%d&timeoutInSeconds=%d&visibilityInSeconds=%d"
+                .formatted(maxMessages, wait.toSeconds(), visibilityTimeout.toSeconds());
+        return read(call(http, "GET", messages("") + parameters))
+                .path("messages")
+                .valueStream()
+                .map(message -> new Received(
+                        message.get("content").asString(),
+                        message.get("receipt").asString(),
+                        message.get("deliveryCount").asInt(),
+                        null))
+                .toList();
+    }
+
+    @Override
+    public List<Outcome> delete(Http http, List<String> handles) throws IOException {
+        if (handles.size() == 1) {
+            return List.of(outcome(call(http, "DELETE", messages("/" + handles.get(0)))));
+        }
+        List<?> entries =
+                handles.stream().map(handle -> Map.of("receipt", handle)).toList();
+        return read(call(http, "POST", messages("/actions/deleteMessages"), Map.of("entries", entries)))
+                .get("entries")
+                .valueStream()
+                .map(entry -> switch (entry.path("errorCode").asInt(0)) {
+                    case 0 -> Outcome.ACKNOWLEDGED;
+                    case 404 -> Outcome.REFUSED;
+                    default -> Outcome.UNKNOWN;
+                })
+                .toList();
+    }
+
+    @Override
+    public Changed changeVisibility(Http http, String handle, Duration visibilityTimeout) throws IOException {
+        Map<String, Long> details = Map.of("visibilityInSeconds", visibilityTimeout.toSeconds());
+        return new Changed(outcome(call(http, "PUT", messages("/" + handle), details)), handle);
+    }
+
+    private String messages(String subpath) {
+        return "/queues/" + queueId + "/messages" + subpath + "?consumerGroupId=" + consumerGroupId;
+    }
+
+    private static Outcome outcome(Response response) throws IOException {
+        if (response.isError(404, "NotAuthorizedOrNotFound")) {
+            return Outcome.REFUSED;
+        }
+        response.success();
+        return Outcome.ACKNOWLEDGED;
+    }
+
+    private static JsonNode read(Response response) throws IOException {
+        return JSON.readTree(response.success());
+    }
+
+    private static Response call(Http http, String method, String path) throws IOException {
+        return http.send(http.request(method, "/20210201" + path));
+    }
+
+    private static Response call(Http http, String method, String path, Map<String, ?> body) throws IOException {
+        return http.send(http.request(method, "/20210201" + path)
+                .setEntity(JSON.writeValueAsString(body), ContentType.APPLICATION_JSON));
+    }
+}

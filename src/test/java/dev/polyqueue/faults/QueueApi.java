@@ -1,0 +1,56 @@
+package dev.polyqueue.faults;
+
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The wire format of one queue or consumer group. Each call makes one request: a batch for several messages, else the single
+ * action. An {@link IOException} means that its outcome is unknown.
+ */
+interface QueueApi {
+
+    /**
+     * @param number unique in its queue
+     * @param messageGroup on FIFO queues, else null
+     */
+    record Message(String body, long number, @Nullable String messageGroup) {}
+
+    record Sent(Outcome outcome, @Nullable BigInteger sequenceNumber) {}
+
+    record Received(
+            String body,
+            String handle,
+            int receiveCount,
+            @Nullable BigInteger sequenceNumber) {}
+
+    /** @param handle the one to use from now on */
+    record Changed(Outcome outcome, String handle) {}
+
+    Queue queue();
+
+    /** The queues in which a message must arrive. */
+    default List<Queue> recipients(Message message) {
+        return List.of(queue());
+    }
+
+    /** The visibility timeout that a receive gets if it asks for this one. */
+    default Duration timeoutOfReceive(Duration wanted) {
+        return wanted;
+    }
+
+    /** The shortest timeout that a change of visibility can set. */
+    default Duration shortestChange() {
+        return Duration.ZERO;
+    }
+
+    List<Sent> send(Http http, List<Message> messages) throws IOException;
+
+    List<Received> receive(Http http, int maxMessages, Duration wait, Duration visibilityTimeout) throws IOException;
+
+    List<Outcome> delete(Http http, List<String> handles) throws IOException;
+
+    Changed changeVisibility(Http http, String handle, Duration visibilityTimeout) throws IOException;
+}

@@ -1,0 +1,26 @@
+package dev.polyqueue.faults;
+
+/** The kinds of queues, and how long the contract lets each accept a receipt handle. */
+enum QueueType {
+    /** Accepts every handle of a message, even after another receive (SQS contract, section 5.2). */
+    SQS_STANDARD,
+    /** Accepts a handle while its receive keeps the message in flight (SQS contract, section 5.2). */
+    SQS_FIFO,
+    /** Accepts a handle until the message is received again (OCI contract, section 3.5). */
+    OCI,
+    /** Accepts a handle until it expires or the message is received again (MNS contract, sections 3.8 and 3.10). */
+    MNS;
+
+    boolean acceptsOlderHandles() {
+        return this == SQS_STANDARD;
+    }
+
+    boolean acceptsExpiredHandles() {
+        return this == SQS_STANDARD || this == OCI;
+    }
+
+    /** Whether deleting a deleted message is a success. */
+    boolean acceptsRepeatedDeletes() {
+        return this == SQS_STANDARD || this == SQS_FIFO;
+    }
+}

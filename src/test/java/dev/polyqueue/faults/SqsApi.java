@@ -1,0 +1,147 @@
+package dev.polyqueue.faults;
+
+import dev.polyqueue.faults.Http.Response;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.apache.hc.core5.http.ContentType;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A queue of SQS, in the JSON protocol.
+ *
+ * @param path of the queue's URL
+ */
+record SqsApi(Queue queue, String path) implements QueueApi {
+
+    private static final JsonMapper JSON = JsonMapper.shared();
+    private static final ContentType CONTENT_TYPE = ContentType.create("application/x-amz-json-1.0");
+
+    /** The error for a handle that has expired, or whose message is gone. */
+    private static final String REFUSAL = "InvalidParameterValue";
+
+    static SqsApi create(Http http, Queue queue) throws IOException {
+        ObjectNode request = JSON.createObjectNode().put("QueueName", queue.name());
+        if (queue.type() == QueueType.SQS_FIFO) {
+            request.putObject("Attributes").put("FifoQueue", "true");
+        }
+        String url = read(call(http, "CreateQueue", request)).get("QueueUrl").asString();
+        return new SqsApi(queue, URI.create(url).getPath());
+    }
+
+    @Override
+    public List<Sent> send(Http http, List<Message> messages) throws IOException {
+        ObjectNode request = request(http);
+        if (messages.size() == 1) {
+            return List.of(sent(read(call(http, "SendMessage", write(messages.get(0), request)))));
+        }
+        ArrayNode entries = request.putArray("Entries");
+        messages.forEach(message -> write(message, addEntry(entries)));
+        List<Sent> results = new ArrayList<>(Collections.nCopies(messages.size(), new Sent(Outcome.UNKNOWN, null)));
+        read(call(http, "SendMessageBatch", request))
+                .path("Successful")
+                .forEach(entry -> results.set(index(entry), sent(entry)));
+        return results;
+    }
+
+    @Override
+    public List<Received> receive(Http http, int maxMessages, Duration wait, Duration visibilityTimeout)
+            throws IOException {
+        ObjectNode request = request(http)
+                .put("MaxNumberOfMessages", maxMessages)
+                .put("WaitTimeSeconds", wait.toSeconds())
+                .put("VisibilityTimeout", visibilityTimeout.toSeconds());
+        request.putArray("MessageSystemAttributeNames").add("All");
+        return read(call(http, "ReceiveMessage", request))
+                .path("Messages")
+                .valueStream()
+                .map(message -> new Received(
+                        message.get("Body").asString(),
+                        message.get("ReceiptHandle").asString(),
+                        Integer.parseInt(message.at("/Attributes/ApproximateReceiveCount")
+                                .asString()),
+                        sequenceNumber(message.get("Attributes"))))
+                .toList();
+    }
+
+    @Override
+    public List<Outcome> delete(Http http, List<String> handles) throws IOException {
+        ObjectNode request = request(http);
+        if (handles.size() == 1) {
+            return List.of(outcome(call(http, "DeleteMessage", request.put("ReceiptHandle", handles.get(0)))));
+        }
+        ArrayNode entries = request.putArray("Entries");
+        handles.forEach(handle -> addEntry(entries).put("ReceiptHandle", handle));
+        JsonNode response = read(call(http, "DeleteMessageBatch", request));
+        List<Outcome> outcomes = new ArrayList<>(Collections.nCopies(handles.size(), Outcome.UNKNOWN));
+        response.path("Successful").forEach(entry -> outcomes.set(index(entry), Outcome.ACKNOWLEDGED));
+        response.path("Failed")
+                .valueStream()
+                .filter(entry -> entry.get("Code").asString().equals(REFUSAL))
+                .forEach(entry -> outcomes.set(index(entry), Outcome.REFUSED));
+        return outcomes;
+    }
+
+    @Override
+    public Changed changeVisibility(Http http, String handle, Duration visibilityTimeout) throws IOException {
+        ObjectNode request =
+                request(http).put("ReceiptHandle", handle).put("VisibilityTimeout", visibilityTimeout.toSeconds());
+        return new Changed(outcome(call(http, "ChangeMessageVisibility", request)), handle);
+    }
+
+    private ObjectNode request(Http http) {
+        return JSON.createObjectNode().put("QueueUrl", http.serverUrl() + path);
+    }
+
+    private static ObjectNode write(Message message, ObjectNode target) {
+        if (message.messageGroup() != null) {
+            target.put("MessageGroupId", message.messageGroup()).put("MessageDeduplicationId", message.body());
+        }
+        return target.put("MessageBody", message.body());
+    }
+
+    private static ObjectNode addEntry(ArrayNode entries) {
+        String id = Integer.toString(entries.size());
+        return entries.addObject().put("Id", id);
+    }
+
+    private static int index(JsonNode entry) {
+        return Integer.parseInt(entry.get("Id").asString());
+    }
+
+    private static Sent sent(JsonNode result) {
+        return new Sent(Outcome.ACKNOWLEDGED, sequenceNumber(result));
+    }
+
+    private static @Nullable BigInteger sequenceNumber(JsonNode fields) {
+        return fields.has("SequenceNumber")
+                ? new BigInteger(fields.get("SequenceNumber").asString())
+                : null;
+    }
+
+    private static Outcome outcome(Response response) throws IOException {
+        if (response.isError(400, REFUSAL + "Exception")) {
+            return Outcome.REFUSED;
+        }
+        response.success();
+        return Outcome.ACKNOWLEDGED;
+    }
+
+    private static JsonNode read(Response response) throws IOException {
+        return JSON.readTree(response.success());
+    }
+
+    private static Response call(Http http, String action, JsonNode request) throws IOException {
+        return http.send(http.request("POST", "/")
+                .setHeader("X-Amz-Target", "AmazonSQS." + action)
+                .setEntity(request.toString(), CONTENT_TYPE));
+    }
+}

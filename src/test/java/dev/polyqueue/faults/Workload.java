@@ -1,0 +1,155 @@
+package dev.polyqueue.faults;
+
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
+import org.awaitility.core.ConditionTimeoutException;
+
+/**
+ * Producers and consumers for each queue on each server. They stay with their server, so that one that hangs does not take the
+ * traffic away from the others.
+ */
+final class Workload implements AutoCloseable {
+
+    private static final int CONSUMERS = 2;
+    private static final int MAX_PAUSE_MILLIS = 120;
+    private static final Duration PATIENT = Duration.ofMinutes(1);
+
+    /** Shorter than many faults, so that some requests take effect after their clients have hung up. */
+    private static final Duration IMPATIENT = Duration.ofSeconds(2);
+
+    private static final int IMPATIENT_ONE_IN = 4;
+    private static final Duration MAX_DRAIN = Duration.ofMinutes(2);
+
+    private final History history;
+    private final Random seeds;
+    private final CloseableHttpClient httpClient = Http.newClient();
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final List<CompletableFuture<Void>> workers = new ArrayList<>();
+    private final Map<Node, CountDownLatch> stops = new HashMap<>();
+    private final AtomicLong messageNumbers = new AtomicLong();
+    private final Map<Queue, Agenda> agendas = new HashMap<>();
+    private final List<QueueApi> producedTo;
+    private final List<QueueApi> consumedFrom;
+
+    /** Creates the queues through the server, and begins to use it. */
+    Workload(Node first, History history, long seed) throws IOException {
+        this.history = history;
+        this.seeds = new Random(seed);
+        Http http = http(first, PATIENT);
+        QueueApi standard = SqsApi.create(http, new Queue("sqs", QueueType.SQS_STANDARD));
+        QueueApi fifo = SqsApi.create(http, new Queue("sqs.fifo", QueueType.SQS_FIFO));
+        List<OciApi> oci = OciApi.create(http);
+        QueueApi mns = MnsApi.create(http, new Queue("mns", QueueType.MNS));
+        producedTo = List.of(standard, fifo, oci.get(0), mns);
+        consumedFrom = List.of(standard, fifo, oci.get(0), oci.get(1), mns);
+        use(first);
+    }
+
+    List<Queue> queues() {
+        return consumedFrom.stream().map(QueueApi::queue).toList();
+    }
+
+    void use(Node node) {
+        stops.put(node, new CountDownLatch(1));
+        for (QueueApi api : producedTo) {
+            Random random = new Random(seeds.nextLong());
+            repeat(new Producer(client(api, node, random), messageNumbers, random), node, random);
+        }
+        for (QueueApi api : consumedFrom) {
+            Agenda agenda = agendas.computeIfAbsent(api.queue(), queue -> new Agenda(history));
+            for (int i = 0; i < CONSUMERS; i++) {
+                Random random = new Random(seeds.nextLong());
+                repeat(new Consumer(client(api, node, random), agenda, random), node, random);
+            }
+        }
+    }
+
+    void stopUsing(Node node) {
+        stops.get(node).countDown();
+    }
+
+    /**
+     * Stops all clients, then receives and deletes until no message is missing and every visibility timeout is over, so that
+     * deleted messages would have come back. If it gives up, the checker reports the missing ones.
+     */
+    void drain(List<Node> nodes) {
+        stop();
+        long timeoutsOver = history.now() + Consumer.LONG.toNanos();
+        List<Client> clients = nodes.stream()
+                .flatMap(node -> consumedFrom.stream()
+                        .map(api -> new Client(api, node.number(), () -> http(node, PATIENT), history)))
+                .toList();
+        try {
+            await().atMost(MAX_DRAIN).pollInSameThread().until(() -> {
+                boolean last = history.now() > timeoutsOver;
+                long deadline = history.now() + MAX_DRAIN.toNanos();
+                clients.forEach(client -> empty(client, deadline));
+                return last && new Checker(history, queues()).lost().isEmpty();
+            });
+        } catch (ConditionTimeoutException lost) {
+            // the checker says which
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        stops.values().forEach(CountDownLatch::countDown);
+        httpClient.close(); // ends the requests to a server that is still paused
+        threads.shutdownNow();
+    }
+
+    private void empty(Client client, long deadline) {
+        List<Receipt> receipts;
+        do {
+            receipts = client.receive(Consumer.MAX_BATCH, Duration.ZERO, Consumer.LONG);
+            client.delete(receipts);
+        } while (!receipts.isEmpty() && history.now() < deadline);
+    }
+
+    /** Waits until every request has ended. Fails if a client did, such as on a response that it cannot read. */
+    private void stop() {
+        stops.values().forEach(CountDownLatch::countDown);
+        CompletableFuture.allOf(workers.toArray(CompletableFuture[]::new)).join();
+    }
+
+    private void repeat(Runnable worker, Node node, Random random) {
+        CountDownLatch stop = stops.get(node);
+        workers.add(CompletableFuture.runAsync(
+                () -> {
+                    try {
+                        while (!stop.await(random.nextInt(MAX_PAUSE_MILLIS), TimeUnit.MILLISECONDS)) {
+                            worker.run();
+                        }
+                    } catch (InterruptedException closed) {
+                        Thread.currentThread().interrupt();
+                    }
+                },
+                threads));
+    }
+
+    private Client client(QueueApi api, Node node, Random random) {
+        return new Client(
+                api,
+                node.number(),
+                () -> http(node, random.nextInt(IMPATIENT_ONE_IN) == 0 ? IMPATIENT : PATIENT),
+                history);
+    }
+
+    private Http http(Node node, Duration timeout) {
+        return new Http(httpClient, node.process().url(), timeout);
+    }
+}
