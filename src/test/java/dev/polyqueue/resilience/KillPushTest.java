@@ -14,6 +14,7 @@ import com.aliyun.mns.model.TopicMeta;
 import dev.polyqueue.mns.conformance.Mns;
 import dev.polyqueue.mns.conformance.Receiver;
 import dev.polyqueue.testing.DataDirectory;
+import dev.polyqueue.testing.PostgresKill;
 import dev.polyqueue.testing.ServerProcess;
 import java.io.IOException;
 import java.net.URI;

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.platform.postgres.EmbeddedPostgres;
 import dev.polyqueue.testing.DataDirectory;
+import dev.polyqueue.testing.PostgresKill;
 import dev.polyqueue.testing.TestDatabase;
 import java.io.IOException;
 import java.net.URI;
