@@ -24,7 +24,7 @@ import org.springframework.util.FileSystemUtils;
  */
 @Order(1)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGSTOP")
-class FaultTest {
+class FaultToleranceTest {
 
     private static final long FIRST_SEED = Long.getLong("faults.seed", 1);
     private static final Duration LONG_RUN = Duration.ofMinutes(Long.getLong("faults.minutes", 0));
