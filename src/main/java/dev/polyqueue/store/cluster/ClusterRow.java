@@ -9,7 +9,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
  * @param node number of this node
  * @param receiptSecret authenticates receipt handles
  */
-public record ClusterRow(int node, byte[] receiptSecret) {
+record ClusterRow(int node, byte[] receiptSecret) {
 
     private static final int SECRET_BYTES = 32;
 
@@ -26,7 +26,7 @@ public record ClusterRow(int node, byte[] receiptSecret) {
             """;
 
     /** Joins the cluster that shares this database, or creates it if this is the first node. Needs a transaction. */
-    public static ClusterRow join(JdbcClient jdbc) {
+    static ClusterRow join(JdbcClient jdbc) {
         byte[] secret = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(secret);
         jdbc.sql(CREATE).param(secret).update();
