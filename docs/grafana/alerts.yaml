@@ -16,6 +16,13 @@ groups:
         annotations:
           summary: The database of {{ $labels.instance }} does not store messages
 
+      - alert: PolyqueueWriterStalled
+        expr: polyqueue_batch_stalled_seconds > 5
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $labels.instance }} makes no progress in storing messages ({{ $labels.executor }})'
+
       - alert: PolyqueueServerErrors
         expr: |
           sum by (instance, dialect, action) (rate(polyqueue_requests_seconds_count{outcome="server_error"}[5m]))

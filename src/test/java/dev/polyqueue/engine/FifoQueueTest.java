@@ -255,4 +255,16 @@ class FifoQueueTest {
     private static void send(Queue queue, String group, String... bodies) {
         Stream.of(bodies).forEach(body -> engine.sendFifo(queue, group, queue.id() + body, body));
     }
+
+    @Test
+    void sequenceNumbersGrowAfterAMessageGroupWasEmptiedThroughAServerWhoseClockIsAhead() {
+        Queue queue = engine.fifo();
+        send(queue, "g", "a");
+        server.database().jdbc().update(
+                "UPDATE fifo_delivery SET sequence = sequence + 1000000000000 WHERE group_id = ?", queue.primary().id());
+        Delivery ahead = engine.receive(queue, 1).get(0);
+        engine.delete(queue, ahead.receipt(), ReceiptRule.IN_FLIGHT);
+
+        assertThat(engine.sendFifo(queue, "g", "b", "b").sequence()).isGreaterThan(ahead.message().sequence());
+    }
 }
