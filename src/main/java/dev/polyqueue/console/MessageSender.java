@@ -98,10 +98,10 @@ final class MessageSender {
         return MessageService.onCurrentQueue(() -> {
             Queue queue = queues.find(key).orElseThrow(QueueMissing::new);
             outgoing.forEach(message -> check(queue, message));
-            List<SendRequest> shipments = apis.of(queue).shipments(queue, outgoing);
-            return messages.send(shipments).thenApply(sent -> {
+            List<SendRequest> requests = apis.of(queue).requests(queue, outgoing);
+            return messages.send(requests).thenApply(sent -> {
                 List<Sent> results = new ArrayList<>();
-                SendRequest first = shipments.get(0); // what other queues got is not reported
+                SendRequest first = requests.get(0); // what other queues got is not reported
                 for (int i = 0; i < outgoing.size(); i++) {
                     results.add(result(queue, first.queue(), first.messages().get(i), sent.get(i)));
                 }

@@ -134,8 +134,8 @@ public final class Actions {
     }
 
     /** What to store where when messages are sent to a queue. */
-    List<SendRequest> shipments(Queue queue, List<CheckedMessage> messages) {
-        return send.shipments(queue, messages);
+    List<SendRequest> requests(Queue queue, List<CheckedMessage> messages) {
+        return send.requests(queue, messages);
     }
 
     /** Shows the messages of a queue without receiving them. This is not an action of the API. */

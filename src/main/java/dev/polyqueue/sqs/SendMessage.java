@@ -54,7 +54,7 @@ final class SendMessage {
     }
 
     /** What to store where when messages are sent to a queue. */
-    List<SendRequest> shipments(Queue queue, List<CheckedMessage> messages) {
+    List<SendRequest> requests(Queue queue, List<CheckedMessage> messages) {
         return routes.requests(
                 queue, end -> messages.stream().map(each -> each.messageTo(end)).toList());
     }
@@ -98,7 +98,7 @@ final class SendMessage {
      */
     private CompletableFuture<List<SentMessage>> send(Queue queue, List<CheckedMessage> checked) {
         if (Forwarding.isSet(queue)) {
-            return messages.send(shipments(queue, checked)).thenApply(sent -> sent.subList(0, checked.size()));
+            return messages.send(requests(queue, checked)).thenApply(sent -> sent.subList(0, checked.size()));
         }
         List<NewMessage> toSend = new ArrayList<>(checked.size());
         for (CheckedMessage each : checked) {

@@ -102,9 +102,9 @@ final class SqsDescription extends ApiDescription {
     }
 
     @Override
-    public List<SendRequest> shipments(Queue queue, List<OutgoingMessage> messages) {
+    public List<SendRequest> requests(Queue queue, List<OutgoingMessage> messages) {
         return actions.get()
-                .shipments(
+                .requests(
                         queue,
                         messages.stream()
                                 .map(message -> OutgoingMessages.check(queue, message))

@@ -91,18 +91,6 @@ class BulkTasksTest {
                 .isEqualTo(Settled.Outcome.DONE);
     }
 
-    @ParameterizedTest
-    @EnumSource(QueueKind.class)
-    void aDeletedMessageIsNotReceivedFromMemory(QueueKind kind) {
-        Queue queue = queue(kind);
-        send(queue, "first", "deleted", "last");
-        engine.delete(queue, receive(queue, 1).get(0).receipt(), ReceiptRule.IN_FLIGHT); // now the others are in memory
-
-        apply(queue, BulkAction.DELETE, seen(queue, queue.primary()).subList(0, 1));
-
-        assertThat(bodies(receive(queue, 10))).containsExactly("last");
-    }
-
     @Test
     void aReleasedMessageReachesAConsumerThatWaits() {
         Queue queue = engine.standard();

@@ -5,7 +5,6 @@ import static dev.polyqueue.engine.EngineFixture.bytes;
 import static dev.polyqueue.engine.EngineFixture.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.EngineException.AttemptNotRepeatable;
 import dev.polyqueue.engine.message.Attributes;
@@ -24,10 +23,6 @@ import dev.polyqueue.engine.queue.QueueSettings;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import dev.polyqueue.testing.PlainQueue;
 import dev.polyqueue.testing.TestServer;
-import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -83,8 +78,6 @@ class FifoQueueTest {
 
         assertThat(bodies(engine.receive(queue, 10))).containsExactly("a");
     }
-
-
 
     @Test
     void aReturnedMessageIsDeliveredThoughTheNextOneIsInFlight() {
@@ -260,11 +253,15 @@ class FifoQueueTest {
     void sequenceNumbersGrowAfterAMessageGroupWasEmptiedThroughAServerWhoseClockIsAhead() {
         Queue queue = engine.fifo();
         send(queue, "g", "a");
-        server.database().jdbc().update(
-                "UPDATE fifo_delivery SET sequence = sequence + 1000000000000 WHERE group_id = ?", queue.primary().id());
+        server.database()
+                .jdbc()
+                .update(
+                        "UPDATE fifo_delivery SET sequence = sequence + 1000000000000 WHERE group_id = ?",
+                        queue.primary().id());
         Delivery ahead = engine.receive(queue, 1).get(0);
         engine.delete(queue, ahead.receipt(), ReceiptRule.IN_FLIGHT);
 
-        assertThat(engine.sendFifo(queue, "g", "b", "b").sequence()).isGreaterThan(ahead.message().sequence());
+        assertThat(engine.sendFifo(queue, "g", "b", "b").sequence())
+                .isGreaterThan(ahead.message().sequence());
     }
 }

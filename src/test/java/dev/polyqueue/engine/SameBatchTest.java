@@ -1,18 +1,18 @@
 package dev.polyqueue.engine;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.message.Receipt;
-import dev.polyqueue.engine.message.ReceiptRule;
-import dev.polyqueue.engine.message.Settled;
-import dev.polyqueue.testing.TestServer;
-import dev.polyqueue.engine.message.VisibilityChange;
 import static dev.polyqueue.engine.EngineFixture.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.engine.message.Receipt;
+import dev.polyqueue.engine.message.ReceiptRule;
+import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.Settled.Outcome;
+import dev.polyqueue.engine.message.VisibilityChange;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.testing.TestServer;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A message was received twice, and the receipts of both receives are used in one batch. */
 class SameBatchTest {
@@ -57,6 +57,8 @@ class SameBatchTest {
     }
 
     private static void assertOnlyLatestIsDone(List<Settled> results, boolean latestFirst) {
-        assertThat(results).extracting(result -> result.outcome() == Outcome.DONE).containsExactly(latestFirst, !latestFirst);
+        assertThat(results)
+                .extracting(result -> result.outcome() == Outcome.DONE)
+                .containsExactly(latestFirst, !latestFirst);
     }
 }

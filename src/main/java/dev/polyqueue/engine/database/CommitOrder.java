@@ -10,7 +10,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /**
  * Runs actions after the commit of their transactions, in the order in which these began to commit. A transaction that has seen the
  * changes of another one begins to commit later, so events that are reported this way are in causal order, whichever threads ran the
- * transactions.
+ * transactions. The price: a commit that the database does not answer delays the later ones, until its connection is aborted.
  */
 @Component
 public class CommitOrder {

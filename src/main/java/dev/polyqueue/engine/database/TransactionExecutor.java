@@ -37,33 +37,35 @@ public final class TransactionExecutor implements AutoCloseable {
 
     /**
      * Runs statements in one transaction. The future completes after the commit. It fails with {@link Overloaded} if too many
-     * transactions wait, and with {@link StoreUnavailable} if the database does not get to this one in time.
+     * transactions wait, and with {@link StoreUnavailable} if this one does not begin within the request timeout.
      */
     public <T> CompletableFuture<T> submit(Supplier<T> statements) {
-        long deadline = System.nanoTime() + timeoutNanos;
         CompletableFuture<T> result = new CompletableFuture<>();
+        CompletableFuture<Boolean> begun = new CompletableFuture<>();
+        begun.orTimeout(timeoutNanos, TimeUnit.NANOSECONDS)
+                .exceptionally(late -> result.completeExceptionally(StoreUnavailable.timedOut()));
         try {
             threads.execute(() -> {
-                try {
-                    result.complete(run(statements, deadline));
-                } catch (RuntimeException failure) {
-                    result.completeExceptionally(failure);
+                if (begun.complete(true)) {
+                    run(statements, result);
                 }
             });
         } catch (RejectedExecutionException full) {
+            begun.complete(false);
             result.completeExceptionally(closed ? StoreUnavailable.stopping() : new Overloaded());
         }
         return result;
     }
 
-    private <T> T run(Supplier<T> statements, long deadline) {
-        if (closed) {
-            throw StoreUnavailable.stopping();
+    private <T> void run(Supplier<T> statements, CompletableFuture<T> result) {
+        try {
+            if (closed) {
+                throw StoreUnavailable.stopping();
+            }
+            result.complete(retry.call(() -> Objects.requireNonNull(transactions.execute(status -> statements.get()))));
+        } catch (RuntimeException failure) {
+            result.completeExceptionally(failure);
         }
-        if (System.nanoTime() - deadline > 0) {
-            throw StoreUnavailable.timedOut();
-        }
-        return retry.call(() -> Objects.requireNonNull(transactions.execute(status -> statements.get())));
     }
 
     /** Fails the transactions that have not begun. */

@@ -26,6 +26,7 @@ public final class Receivers implements QueueListener {
 
     private static final long RECENT_MILLIS = 2_000;
     private static final long FULL_POLL_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long MAX_FULL_POLL_NANOS = TimeUnit.SECONDS.toNanos(20);
     private static final int FULL_POLL_PAUSE_FACTOR = 50;
 
     private record ChannelKey(int groupId, Channel channel) {}
@@ -192,7 +193,8 @@ public final class Receivers implements QueueListener {
                 }
                 if (fullPoll) {
                     long took = System.nanoTime() - startedAt;
-                    fullPollDue = startedAt + Math.max(FULL_POLL_NANOS, FULL_POLL_PAUSE_FACTOR * took);
+                    fullPollDue = startedAt
+                            + Math.min(MAX_FULL_POLL_NANOS, Math.max(FULL_POLL_NANOS, FULL_POLL_PAUSE_FACTOR * took));
                 }
             });
         }

@@ -9,7 +9,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Remembers where the next claim on an index range starts, so that it skips the dead entries left by earlier claims. A claim starts
- * earlier if this node has committed rows there since. Once a second, or less often if that is expensive, it starts at the beginning to
+ * earlier if this node has committed rows there since. Once a second, or up to every ten seconds if that is expensive, it starts at the beginning to
  * find rows that were locked, or that other nodes have committed late.
  */
 @Component
@@ -17,6 +17,7 @@ public class Watermarks {
 
     private static final long LATE_MILLIS = 200;
     private static final long FULL_SCAN_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long MAX_FULL_SCAN_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final int FULL_SCAN_PAUSE_FACTOR = 50;
     private static final int MAX_RANGES = 100_000;
 
@@ -75,7 +76,10 @@ public class Watermarks {
         public void found(long visibleAt, long id, long now) {
             long nanos = System.nanoTime();
             long due = start == null
-                    ? nanos + Math.max(FULL_SCAN_NANOS, FULL_SCAN_PAUSE_FACTOR * (nanos - startedAt))
+                    ? nanos
+                            + Math.min(
+                                    MAX_FULL_SCAN_NANOS,
+                                    Math.max(FULL_SCAN_NANOS, FULL_SCAN_PAUSE_FACTOR * (nanos - startedAt)))
                     : start.fullScanDue;
             if (marks.size() > MAX_RANGES) {
                 marks.clear();

@@ -141,12 +141,12 @@ public final class Dispatcher implements AutoCloseable {
         wakeWhenPushEnds = true;
         List<Backlog> backlogs = new ArrayList<>(store.backlogs().join());
         Collections.shuffle(backlogs); // gives every subscription a chance if the limits do not allow all pushes
-        List<PushDemand> wanted = new ArrayList<>();
+        List<DuePushes> wanted = new ArrayList<>();
         boolean full = false;
         int started;
         try {
             for (Backlog backlog : backlogs) {
-                full |= !addDemand(backlog, wanted);
+                full |= !addRequest(backlog, wanted);
             }
             started = leaseAndStart(wanted);
         } finally {
@@ -167,7 +167,7 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     /** Adds the request of a subscription if it has due pushes; false if there is no room for it. */
-    private boolean addDemand(Backlog backlog, List<PushDemand> wanted) {
+    private boolean addRequest(Backlog backlog, List<DuePushes> wanted) {
         Optional<Topic> topic = topics.find(backlog.topicId(), backlog.subscriptionId());
         if (topic.isEmpty()) {
             if (store.discard(backlog.topicId(), backlog.subscriptionId()).join() > 0) {
@@ -187,21 +187,21 @@ public final class Dispatcher implements AutoCloseable {
         if (room > 0) {
             LeaseRequest request =
                     new LeaseRequest(backlog.topicId(), subscription.id(), room, now, now + LEASE_MILLIS);
-            wanted.add(new PushDemand(topic.get(), subscription, request));
+            wanted.add(new DuePushes(topic.get(), subscription, request));
         }
         return room > 0;
     }
 
     /** Leases the wanted pushes and starts them; returns how many. */
-    private int leaseAndStart(List<PushDemand> wanted) {
+    private int leaseAndStart(List<DuePushes> wanted) {
         if (wanted.isEmpty()) {
             return 0;
         }
-        Map<Long, PushDemand> bySubscription =
+        Map<Long, DuePushes> bySubscription =
                 wanted.stream().collect(Collectors.toMap(each -> each.subscription.id(), each -> each));
         List<LeaseRequest> requests = wanted.stream().map(each -> each.request).toList();
         for (Leased leased : store.lease(requests).join()) {
-            PushDemand request = bySubscription.get(leased.lease().subscriptionId());
+            DuePushes request = bySubscription.get(leased.lease().subscriptionId());
             if (request != null) {
                 start(leased, request);
             }
@@ -211,7 +211,7 @@ public final class Dispatcher implements AutoCloseable {
                 .sum();
     }
 
-    private void start(Leased leased, PushDemand request) {
+    private void start(Leased leased, DuePushes request) {
         Push push = new Push(request.topic, request.subscription, leased.publication(), leased.failures());
         InFlightPush attempt = deliveries.prepare(push, leased.lease());
         if (inFlight.begin(attempt)) {
@@ -220,7 +220,7 @@ public final class Dispatcher implements AutoCloseable {
         }
     }
 
-    private void releaseUnused(PushDemand request) {
+    private void releaseUnused(DuePushes request) {
         Endpoint endpoint = request.subscription.endpoint();
         if (endpoint.queue() == null) {
             inFlight.release(endpoint.address(), request.left);
@@ -228,14 +228,14 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     /** How many pushes of one subscription a round can start. */
-    private static final class PushDemand {
+    private static final class DuePushes {
 
         private final Topic topic;
         private final Subscription subscription;
         private final LeaseRequest request;
         private int left;
 
-        PushDemand(Topic topic, Subscription subscription, LeaseRequest request) {
+        DuePushes(Topic topic, Subscription subscription, LeaseRequest request) {
             this.topic = topic;
             this.subscription = subscription;
             this.request = request;

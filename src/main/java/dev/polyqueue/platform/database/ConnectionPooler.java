@@ -12,7 +12,7 @@ import org.postgresql.PGStatement;
 /** Finds out whether a database URL leads to a pooler that gives each transaction any session, as PgBouncer does in transaction mode. */
 final class ConnectionPooler {
 
-    private static final int ROUNDS = 5;
+    private static final int ATTEMPTS = 5;
     private static final String OWN_NAME =
             "SELECT name FROM pg_prepared_statements WHERE statement LIKE '%Polyqueue looks for this statement%'";
 
@@ -51,7 +51,7 @@ final class ConnectionPooler {
             other.setAutoCommit(false);
             int first = backend(one);
             boolean changed = false;
-            for (int i = 0; i < ROUNDS && !changed; i++) {
+            for (int i = 0; i < ATTEMPTS && !changed; i++) {
                 changed = backend(other) == first || backend(one) != first;
                 other.rollback();
             }

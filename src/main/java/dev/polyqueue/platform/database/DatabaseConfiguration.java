@@ -49,8 +49,15 @@ public class DatabaseConfiguration {
     }
 
     @Bean
-    DatabaseStatus databaseStatus(ObjectProvider<DatabaseMaintenance> maintenance) {
-        return new DatabaseStatus(() -> maintenance.getObject().tryToStore(), System::nanoTime);
+    DatabaseStatus databaseStatus(ObjectProvider<ReportingPool> pool, ObjectProvider<DatabaseMaintenance> maintenance) {
+        return new DatabaseStatus(
+                outage -> {
+                    if (outage == Outage.READ_ONLY) {
+                        pool.getObject().renew(); // after a failover, old connections may still lead to a standby
+                    }
+                    maintenance.getObject().tryToStore();
+                },
+                System::nanoTime);
     }
 
     @Bean
@@ -80,7 +87,7 @@ public class DatabaseConfiguration {
     @Bean
     @Primary
     SupervisedDataSource dataSource(ReportingPool pool, DatabaseTimeouts timeouts, DatabaseStatus status) {
-        return new SupervisedDataSource(pool, timeouts, silence -> {
+        return new SupervisedDataSource(pool, timeouts, false, silence -> {
             pool.renew();
             status.failed(Outage.UNREACHABLE, silence);
         });
@@ -126,7 +133,7 @@ public class DatabaseConfiguration {
     TransactionExecutor longTransactions(DataSourceTransactionManager manager, DatabaseTimeouts timeouts) {
         TransactionTemplate transactions = new TransactionTemplate(manager);
         transactions.setTimeout(DatabaseTimeouts.WHOLE_QUEUE_SECONDS);
-        return new TransactionExecutor("scan", 3, transactions, timeouts);
+        return new TransactionExecutor("scan", 4, transactions, timeouts);
     }
 
     @Bean

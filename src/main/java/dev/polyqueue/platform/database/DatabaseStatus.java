@@ -4,6 +4,7 @@ import dev.polyqueue.engine.database.Outage;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,7 +19,7 @@ public final class DatabaseStatus {
     private static final Logger log = LoggerFactory.getLogger(DatabaseStatus.class);
     private static final long BETWEEN_WARNINGS = TimeUnit.MINUTES.toNanos(1);
 
-    private final Runnable trial;
+    private final Consumer<Outage> trial;
     private final LongSupplier nanoTime;
     private final Map<Outage, Long> warnings = new EnumMap<>(Outage.class);
     private volatile @Nullable Outage outage;
@@ -28,10 +29,10 @@ public final class DatabaseStatus {
     private long lastFailure;
 
     /**
-     * @param trial throws unless messages can be stored
+     * @param trial is told the current outage, and throws unless messages can be stored
      * @param nanoTime like {@link System#nanoTime}
      */
-    DatabaseStatus(Runnable trial, LongSupplier nanoTime) {
+    DatabaseStatus(Consumer<Outage> trial, LongSupplier nanoTime) {
         this.trial = trial;
         this.nanoTime = nanoTime;
     }
@@ -76,12 +77,13 @@ public final class DatabaseStatus {
      */
     public void check() {
         started = true;
-        if (outage == null) {
+        Outage current = outage;
+        if (current == null) {
             return;
         }
         long trialStart = nanoTime.getAsLong();
         try {
-            trial.run();
+            trial.accept(current);
             succeeded(trialStart);
         } catch (RuntimeException e) {
             Outage kind = Outage.of(e);

@@ -45,8 +45,7 @@ final class ReportingPool extends HikariDataSource {
                 if (outage != null && outage != Outage.UNREACHABLE) {
                     status.failed(outage, failure);
                 }
-                // After a failover, this connection may lead to a standby for ever.
-                return outage == Outage.READ_ONLY ? Override.MUST_EVICT : Override.CONTINUE_EVICT;
+                return Override.CONTINUE_EVICT;
             }
         });
         return config;

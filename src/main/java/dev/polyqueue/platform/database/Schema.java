@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.database;
 
+import dev.polyqueue.engine.database.DatabaseTimeouts;
 import dev.polyqueue.engine.database.Outage;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.CoreErrorCode;
 import org.flywaydb.core.api.FlywayException;
@@ -23,7 +25,10 @@ import org.springframework.jdbc.datasource.AbstractDataSource;
 final class Schema {
 
     private static final Logger log = LoggerFactory.getLogger(Schema.class);
-    private static final Duration MIGRATION_TIMEOUT = Duration.ofMinutes(10);
+    /** Flyway's lock is a transaction that is idle while a script runs on another connection. */
+    private static final DatabaseTimeouts TIMEOUTS =
+            new DatabaseTimeouts(Duration.ofMinutes(2), Duration.ofMinutes(2), Duration.ofMinutes(2));
+
     private static final String MISSING_TABLE = "42P01";
     private static final String INSUFFICIENT_PRIVILEGE = "42501";
 
@@ -45,19 +50,10 @@ final class Schema {
         if (installed(database).filter(newest::equals).isPresent()) {
             return;
         }
-        try {
+        try (SupervisedDataSource connections =
+                new SupervisedDataSource(connections(database), TIMEOUTS, true, silence -> {})) {
             Flyway.configure(Schema.class.getClassLoader())
-                    .dataSource(new AbstractDataSource() {
-                        @Override
-                        public Connection getConnection() throws SQLException {
-                            return database.connect(Database.APPLICATION_NAME + " migration", MIGRATION_TIMEOUT);
-                        }
-
-                        @Override
-                        public Connection getConnection(String user, String password) throws SQLException {
-                            return getConnection();
-                        }
-                    })
+                    .dataSource(connections)
                     .locations("classpath:" + location)
                     .loggers("slf4j")
                     .load()
@@ -66,6 +62,22 @@ final class Schema {
         } catch (FlywayException e) {
             throw describe(e, database, newest);
         }
+    }
+
+    private static DataSource connections(Database database) {
+        return new AbstractDataSource() {
+            @Override
+            public Connection getConnection() throws SQLException {
+                return database.connect(
+                        Database.APPLICATION_NAME + " migration",
+                        TIMEOUTS.request().multipliedBy(2));
+            }
+
+            @Override
+            public Connection getConnection(String user, String password) throws SQLException {
+                return getConnection();
+            }
+        };
     }
 
     private static Optional<MigrationVersion> installed(Database database) {

@@ -28,15 +28,21 @@ final class SupervisedConnection implements InvocationHandler {
 
     private final Connection target;
     private final TransactionSettings settings;
+    private final boolean allowsAutoCommit;
     private final Consumer<SupervisedConnection> onClose;
     private boolean settingsSent;
 
     /** When the running call must be over, on the scale of {@link System#nanoTime}; null between calls. */
     private volatile @Nullable Long deadline;
 
-    SupervisedConnection(Connection target, TransactionSettings settings, Consumer<SupervisedConnection> onClose) {
+    SupervisedConnection(
+            Connection target,
+            TransactionSettings settings,
+            boolean allowsAutoCommit,
+            Consumer<SupervisedConnection> onClose) {
         this.target = target;
         this.settings = settings;
+        this.allowsAutoCommit = allowsAutoCommit;
         this.onClose = onClose;
     }
 
@@ -47,6 +53,14 @@ final class SupervisedConnection implements InvocationHandler {
     boolean isOverdue() {
         Long until = deadline;
         return until != null && System.nanoTime() - until > 0;
+    }
+
+    /** Whether a call is running whose transaction has a longer timeout than the usual one. */
+    boolean isInLongCall() {
+        Long until = deadline;
+        return until != null
+                && until - System.nanoTime()
+                        > settings.statementTimeout().plus(GRACE).toNanos();
     }
 
     /** Closes the socket, which makes the running call fail. */
@@ -81,14 +95,15 @@ final class SupervisedConnection implements InvocationHandler {
     }
 
     private Object statement(Method method, Object[] arguments) throws Throwable {
-        if (target.getAutoCommit()) {
+        if (target.getAutoCommit() && !allowsAutoCommit) {
             throw new IllegalTransactionStateException("Statements must run in a transaction");
         }
-        if (!settingsSent && method.getName().equals("prepareStatement") && arguments.length == 1) {
+        boolean first = !settingsSent && !target.getAutoCommit();
+        if (first && method.getName().equals("prepareStatement") && arguments.length == 1) {
             Statement both = target.prepareStatement(settings.sql() + ";\n" + arguments[0]);
             return proxy(PreparedStatement.class, new SupervisedStatement(both, true));
         }
-        if (!settingsSent) {
+        if (first) {
             try (PreparedStatement alone = target.prepareStatement(settings.sql())) {
                 executeWithSettings(alone, settings.statementTimeout());
             }

@@ -25,14 +25,20 @@ final class SupervisedDataSource extends DelegatingDataSource implements AutoClo
     private static final long CHECK_MILLIS = 200;
 
     private final TransactionSettings settings;
+    private final boolean allowsAutoCommit;
     private final Consumer<SQLException> onSilence;
     private final Set<SupervisedConnection> inUse = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService watchdog;
 
-    /** @param onSilence called before a silent connection is aborted */
-    SupervisedDataSource(DataSource pool, DatabaseTimeouts timeouts, Consumer<SQLException> onSilence) {
+    /**
+     * @param allowsAutoCommit for Flyway, which reads the catalog outside transactions
+     * @param onSilence called before a silent connection is aborted
+     */
+    SupervisedDataSource(
+            DataSource pool, DatabaseTimeouts timeouts, boolean allowsAutoCommit, Consumer<SQLException> onSilence) {
         super(pool);
         this.settings = new TransactionSettings(timeouts);
+        this.allowsAutoCommit = allowsAutoCommit;
         this.onSilence = onSilence;
         CustomizableThreadFactory threads = new CustomizableThreadFactory("database-watchdog-");
         threads.setDaemon(true);
@@ -42,16 +48,21 @@ final class SupervisedDataSource extends DelegatingDataSource implements AutoClo
 
     @Override
     public Connection getConnection() throws SQLException {
-        SupervisedConnection connection = new SupervisedConnection(super.getConnection(), settings, inUse::remove);
+        SupervisedConnection connection =
+                new SupervisedConnection(super.getConnection(), settings, allowsAutoCommit, inUse::remove);
         inUse.add(connection);
         return connection.proxy();
     }
 
+    /** One silent connection suggests that the others are too, so calls that may take longer get no more time either. */
     private void abortSilent() {
-        for (SupervisedConnection connection : inUse) {
-            if (connection.isOverdue() && inUse.remove(connection)) {
-                onSilence.accept(new SQLException("A connection has gone silent", "08006"));
-                connection.abort();
+        if (inUse.stream().anyMatch(SupervisedConnection::isOverdue)) {
+            onSilence.accept(new SQLException("A connection has gone silent", "08006"));
+            for (SupervisedConnection connection : inUse) {
+                if (connection.isOverdue() || connection.isInLongCall()) {
+                    inUse.remove(connection);
+                    connection.abort();
+                }
             }
         }
     }

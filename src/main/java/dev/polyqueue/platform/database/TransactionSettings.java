@@ -28,6 +28,8 @@ final class TransactionSettings {
               set_config('bytea_output', 'hex', true),
               set_config('plan_cache_mode', 'force_generic_plan', true),
               set_config('enable_indexscan', 'on', true),
+              set_config('enable_indexonlyscan', 'on', true),
+              set_config('enable_tidscan', 'on', true),
               set_config('enable_nestloop', 'on', true),
               set_config('enable_seqscan', 'off', true),
               set_config('enable_bitmapscan', 'off', true),

@@ -106,7 +106,7 @@ public abstract class ApiDescription {
     public abstract NewMessage newMessage(Queue queue, OutgoingMessage message);
 
     /** What to store where when valid messages are sent to a queue. The first shipment is what the sender is told about. */
-    public List<SendRequest> shipments(Queue queue, List<OutgoingMessage> messages) {
+    public List<SendRequest> requests(Queue queue, List<OutgoingMessage> messages) {
         return List.of(new SendRequest(
                 queue,
                 messages.stream().map(message -> newMessage(queue, message)).toList()));

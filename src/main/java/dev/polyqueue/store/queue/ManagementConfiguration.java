@@ -1,5 +1,6 @@
 package dev.polyqueue.store.queue;
 
+import dev.polyqueue.engine.database.TransactionExecutor;
 import dev.polyqueue.engine.queue.AccountStore;
 import dev.polyqueue.engine.queue.ClusterSecrets;
 import dev.polyqueue.engine.queue.QueueStore;
@@ -10,6 +11,7 @@ import dev.polyqueue.store.cluster.ClusterSecretRows;
 import javax.sql.DataSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Wires the queue store. */
 @Configuration(proxyBeanMethods = false)
@@ -26,8 +28,8 @@ public class ManagementConfiguration {
     }
 
     @Bean
-    ClusterSecrets clusterSecrets(DataSource dataSource) {
-        return new ClusterSecretRows(dataSource);
+    ClusterSecrets clusterSecrets(JdbcClient jdbc, TransactionExecutor shortTransactions) {
+        return new ClusterSecretRows(jdbc, shortTransactions);
     }
 
     @Bean

@@ -1,24 +1,24 @@
 package dev.polyqueue.engine.database;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.time.Duration;
-import io.micrometer.core.instrument.Gauge;
-import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.sql.SQLException;
-import java.util.concurrent.Semaphore;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.EngineException.StoreUnavailable;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which jobs share a transaction, and which run again when it fails. The transactions are made up. */
 class BatchExecutorTest {
@@ -128,7 +128,9 @@ class BatchExecutorTest {
     void aMetricShowsAWriterThatMakesNoProgress() {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         executor.bindTo(registry);
-        Gauge stalled = registry.get("polyqueue.batch.stalled.seconds").tag("executor", "test-1").gauge();
+        Gauge stalled = registry.get("polyqueue.batch.stalled.seconds")
+                .tag("executor", "test-1")
+                .gauge();
         gate.acquireUninterruptibly();
         NamedJob job = submit(new NamedJob(1, "slow"));
         await().until(() -> stalled.value() > 0.05);

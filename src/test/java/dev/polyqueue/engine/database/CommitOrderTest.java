@@ -1,13 +1,14 @@
 package dev.polyqueue.engine.database;
 
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 class CommitOrderTest {
 
@@ -24,7 +25,9 @@ class CommitOrderTest {
         await().until(() -> overtaking.getState() == Thread.State.WAITING || !overtaking.isAlive());
 
         earlier.afterCompletion(
-                earlierCommits ? TransactionSynchronization.STATUS_COMMITTED : TransactionSynchronization.STATUS_UNKNOWN);
+                earlierCommits
+                        ? TransactionSynchronization.STATUS_COMMITTED
+                        : TransactionSynchronization.STATUS_UNKNOWN);
         overtaking.join();
 
         assertThat(events).isEqualTo(earlierCommits ? List.of("earlier", "later") : List.of("later"));
@@ -34,7 +37,8 @@ class CommitOrderTest {
         TransactionSynchronizationManager.initSynchronization();
         try {
             order.afterCommit(() -> events.add(event));
-            TransactionSynchronization turn = TransactionSynchronizationManager.getSynchronizations().get(0);
+            TransactionSynchronization turn =
+                    TransactionSynchronizationManager.getSynchronizations().get(0);
             turn.beforeCommit(false);
             return turn;
         } finally {

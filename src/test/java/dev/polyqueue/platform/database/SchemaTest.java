@@ -132,10 +132,16 @@ class SchemaTest {
         }
         assertThat(checksums)
                 .containsExactlyInAnyOrderEntriesOf(Map.of(
-                        "V1__messages.sql", "a43dadf4",
-                        "V2__management.sql", "92d2e2a0",
-                        "V3__bulk_tasks.sql", "1e3ec535",
-                        "V4__rows_of_no_queue.sql", "1d46b067"));
+                        "V1__messages.sql",
+                        "a43dadf4",
+                        "V2__management.sql",
+                        "92d2e2a0",
+                        "V3__bulk_tasks.sql",
+                        "1e3ec535",
+                        "V4__rows_of_no_queue.sql",
+                        "1d46b067",
+                        "V5__durable_claims.sql",
+                        "0cfbb4af"));
     }
 
     private void execute(String sql) throws SQLException {

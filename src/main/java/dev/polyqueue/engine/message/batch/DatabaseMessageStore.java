@@ -99,7 +99,7 @@ class DatabaseMessageStore implements MessageStore {
 
     @Override
     public CompletableFuture<Attempt> repeat(Queue queue, ConsumerGroup group, String attemptId, long timeoutMillis) {
-        return writer.submit(new SingleJob<Attempt>(
+        return writer.submit(new CallbackJob<Attempt>(
                 queue.id(),
                 job -> attempts.repeat(
                         group.id(),
@@ -112,7 +112,7 @@ class DatabaseMessageStore implements MessageStore {
     @Override
     public CompletableFuture<Boolean> remember(
             Queue queue, ConsumerGroup group, String attemptId, List<Receipt> receipts) {
-        return writer.submit(new SingleJob<>(queue.id(), job -> {
+        return writer.submit(new CallbackJob<>(queue.id(), job -> {
             attempts.remember(group.id(), attemptId, receipts, clocks.now(queue.account()));
             return true;
         }));
@@ -121,13 +121,16 @@ class DatabaseMessageStore implements MessageStore {
     @Override
     public CompletableFuture<List<Settled>> delete(
             Queue queue, List<Receipt> receipts, ReceiptRule rule, Consumer<List<Settled>> committed) {
-        return writer.submit(SettleJob.deleting(queue, receipts, rule, committed));
+        return writer.submit(new SettleJob(queue, receipts, null, rule, committed));
     }
 
     @Override
     public CompletableFuture<List<Settled>> changeVisibility(
             Queue queue, List<VisibilityChange> changes, ReceiptRule rule, Consumer<List<Settled>> committed) {
-        return writer.submit(SettleJob.hiding(queue, changes, rule, committed));
+        List<Receipt> receipts = changes.stream().map(VisibilityChange::receipt).toList();
+        List<Long> timeouts =
+                changes.stream().map(VisibilityChange::timeoutMillis).toList();
+        return writer.submit(new SettleJob(queue, receipts, timeouts, rule, committed));
     }
 
     @Override

@@ -52,26 +52,28 @@ class MessageBatchService {
     }
 
     /**
-     * Runs the jobs and sets their results. Sends share their statements, and so do deletions and changes of visibility. Claims come last,
-     * so they find what the others have made visible, and hold their locks only while nothing waits for another one.
+     * Runs the jobs and sets their results. Sends share their statements, and so do changes of visibility and deletions, in this order. Claims come last,
+     * so they find what the others have made visible, and the transaction waits for no lock while it holds theirs.
      */
     @Transactional
     void execute(Batch<MessageJob<?>> batch) {
         lockTimeout.applyTo(batch);
-        Times times = clocks.times();
         List<SendJob> sends = batch.jobs(SendJob.class);
         List<SettleJob> settles = batch.jobs(SettleJob.class);
         List<ClaimJob> claims = batch.jobs(ClaimJob.class);
-        commitOrder.afterCommit(
-                () -> Stream.of(sends, settles, claims).flatMap(List::stream).forEach(MessageJob::report));
+        commitOrder.afterCommit(() -> Stream.of(
+                        sends, only(settles, job -> !job.deletes()), only(settles, SettleJob::deletes), claims)
+                .flatMap(List::stream)
+                .forEach(MessageJob::report));
 
-        writeStandard(only(sends, job -> !job.isFifo()), only(settles, job -> !job.isFifo()), times);
-        writeFifo(only(sends, SendJob::isFifo), only(settles, SettleJob::isFifo), times);
-        batch.jobs(SingleJob.class).forEach(SingleJob::run);
+        writeStandard(only(sends, job -> !job.isFifo()), only(settles, job -> !job.isFifo()));
+        writeFifo(only(sends, SendJob::isFifo), only(settles, SettleJob::isFifo));
+        batch.jobs(CallbackJob.class).forEach(CallbackJob::run);
         claims.forEach(this::claim);
     }
 
-    private void writeStandard(List<SendJob> sends, List<SettleJob> settles, Times times) {
+    private void writeStandard(List<SendJob> sends, List<SettleJob> settles) {
+        Times times = clocks.times();
         if (!sends.isEmpty()) {
             distribute(standard.send(queues(sends), messages(sends), times), sends, job -> job.messages.size());
         }
@@ -80,15 +82,16 @@ class MessageBatchService {
         }
     }
 
-    private void writeFifo(List<SendJob> sends, List<SettleJob> settles, Times times) {
+    private void writeFifo(List<SendJob> sends, List<SettleJob> settles) {
         List<RoutedMessage> messages = messages(sends);
-        List<Settlement> settlements = settlements(settles, times);
-        fifo.lock(messages, settlements);
+        fifo.lock(
+                messages, settles.stream().flatMap(job -> job.receipts.stream()).toList());
+        Times times = clocks.times();
         if (!sends.isEmpty()) {
             distribute(fifo.send(queues(sends), messages, times), sends, job -> job.messages.size());
         }
         if (!settles.isEmpty()) {
-            distribute(fifo.settle(settlements), settles, SettleJob::rows);
+            distribute(fifo.settle(settlements(settles, times)), settles, SettleJob::rows);
         }
     }
 

@@ -86,7 +86,7 @@ public class MessageWriter implements MeterBinder, AutoCloseable {
     /** Completes when each writer has committed a write, as it would for a send. */
     public CompletableFuture<?> probe() {
         return CompletableFuture.allOf(executor.probeKeys().stream()
-                .map(key -> submit(new SingleJob<>(key, job -> {
+                .map(key -> submit(new CallbackJob<>(key, job -> {
                     standard.probe();
                     return true;
                 })))

@@ -4,54 +4,57 @@ import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.Settlement;
-import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks.Times;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Deletes deliveries or changes their visibility. */
 final class SettleJob extends MessageJob<List<Settled>> {
 
+    final List<Receipt> receipts;
     private final Queue queue;
-    private final List<Settlement> untimed;
+    private final ReceiptRule rule;
+    private final @Nullable List<Long> timeoutsMillis;
     private final Consumer<List<Settled>> committed;
 
-    private SettleJob(Queue queue, Stream<Settlement> untimed, Consumer<List<Settled>> committed) {
+    /** @param timeoutsMillis the new visibility timeout for each receipt, or null to delete */
+    SettleJob(
+            Queue queue,
+            List<Receipt> receipts,
+            @Nullable List<Long> timeoutsMillis,
+            ReceiptRule rule,
+            Consumer<List<Settled>> committed) {
         super(queue.id());
         this.queue = queue;
-        this.untimed = untimed.toList();
+        this.receipts = receipts;
+        this.timeoutsMillis = timeoutsMillis;
+        this.rule = rule;
         this.committed = committed;
-    }
-
-    static SettleJob deleting(
-            Queue queue, List<Receipt> receipts, ReceiptRule rule, Consumer<List<Settled>> committed) {
-        return new SettleJob(
-                queue, receipts.stream().map(receipt -> new Settlement(receipt, rule, null, 0)), committed);
-    }
-
-    static SettleJob hiding(
-            Queue queue, List<VisibilityChange> changes, ReceiptRule rule, Consumer<List<Settled>> committed) {
-        return new SettleJob(
-                queue,
-                changes.stream().map(change -> new Settlement(change.receipt(), rule, change.timeoutMillis(), 0)),
-                committed);
     }
 
     boolean isFifo() {
         return queue.isFifo();
     }
 
+    boolean deletes() {
+        return timeoutsMillis == null;
+    }
+
     /** What to do at the time of the transaction. */
     Stream<Settlement> settlements(Times times) {
         long now = times.of(queue.account());
-        return untimed.stream().map(each -> new Settlement(each.receipt(), each.rule(), each.timeoutMillis(), now));
+        return IntStream.range(0, receipts.size())
+                .mapToObj(i -> new Settlement(
+                        receipts.get(i), rule, timeoutsMillis == null ? null : timeoutsMillis.get(i), now));
     }
 
     @Override
     protected int rows() {
-        return untimed.size();
+        return receipts.size();
     }
 
     @Override

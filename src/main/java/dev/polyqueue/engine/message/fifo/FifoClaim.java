@@ -5,6 +5,7 @@ import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.Delivery;
+import dev.polyqueue.engine.message.LockResult;
 import dev.polyqueue.engine.message.Watermarks.Scan;
 import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository.Head;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository.Ready;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -24,24 +26,25 @@ import org.jspecify.annotations.Nullable;
  */
 final class FifoClaim {
 
-    private static final int MAX_GROUPS = 256;
+    private static final int MAX_MESSAGE_GROUPS = 256;
 
     private final FifoDeliveryRepository deliveries;
-    private final MessageGroupRepository groups;
+    private final MessageGroupRepository messageGroups;
     private final ClaimRequest request;
     private final int groupId;
     private final long now;
     private final long maxBytes;
     private @Nullable DeadLetterTarget target;
+    private boolean targetBusy;
 
     FifoClaim(
             FifoDeliveryRepository deliveries,
-            MessageGroupRepository groups,
+            MessageGroupRepository messageGroups,
             ClaimRequest request,
             long now,
             long maxBytes) {
         this.deliveries = deliveries;
-        this.groups = groups;
+        this.messageGroups = messageGroups;
         this.request = request;
         this.groupId = request.group().id();
         this.now = now;
@@ -50,48 +53,52 @@ final class FifoClaim {
     }
 
     ClaimResult run(Scan scan) {
-        List<Ready> ready = groups.lockReady(groupId, scan, now, Math.min(MAX_GROUPS, request.total()));
+        List<Ready> ready = messageGroups.lockReady(groupId, scan, now, Math.min(MAX_MESSAGE_GROUPS, request.total()));
         if (ready.isEmpty()) {
             scan.foundNothing(now);
             return ClaimResult.empty(request.limits().length);
         }
         scan.found(ready.get(0).readyAt(), ready.get(0).firstSequence(), now);
-        int perGroup = Arrays.stream(request.limits()).max().orElseThrow();
-        List<Head> heads = deliveries.heads(groupId, ready, perGroup);
+        int perMessageGroup = Arrays.stream(request.limits()).max().orElseThrow();
+        List<Head> heads = deliveries.heads(groupId, ready, perMessageGroup);
         if (heads.stream().anyMatch(head -> isExpired(head) || isExhausted(head))) { // there may be many more
-            ready = groups.lockReady(groupId, scan, now, MAX_GROUPS);
-            heads = deliveries.heads(groupId, ready, perGroup + ClaimResult.MAX_REMOVALS / ready.size());
+            ready = messageGroups.lockReady(groupId, scan, now, MAX_MESSAGE_GROUPS);
+            heads = deliveries.heads(groupId, ready, perMessageGroup + ClaimResult.MAX_REMOVALS / ready.size());
         }
+        lockTarget(heads);
         Plan plan = new Plan(ready, heads);
-        if (!plan.exhausted.isEmpty() && !deadLetter(plan.exhausted)) {
-            target = null; // it no longer exists, so the messages are delivered instead
-            plan = new Plan(ready, heads);
+        if (!plan.exhausted.isEmpty()) {
+            deadLetter(plan.exhausted);
         }
         if (!plan.expired.isEmpty()) {
             deliveries.remove(keys(plan.expired));
         }
         List<List<Delivery>> shares = claim(plan.shares);
-        groups.updateHeads(plan.visited, group -> now, true);
+        messageGroups.updateHeads(plan.visited, group -> now, true);
         while (!plan.stopped() && shares.size() < request.limits().length) {
             shares.add(List.of());
         }
         return new ClaimResult(shares, plan.bytes, ids(plan.expired), ids(plan.exhausted));
     }
 
-    /** False if the target no longer exists. */
-    private boolean deadLetter(List<Head> exhausted) {
-        DeadLetterTarget to = Objects.requireNonNull(target);
-        List<MessageGroupKey> targetGroups = exhausted.stream()
-                .map(head -> new MessageGroupKey(to.groupId(), head.key().messageGroup()))
-                .toList();
-        if (!groups.lock(targetGroups)) {
-            return false;
+    private void lockTarget(List<Head> heads) {
+        Set<String> names = heads.stream()
+                .filter(this::isExhausted)
+                .map(head -> head.key().messageGroup())
+                .collect(Collectors.toSet());
+        LockResult result =
+                names.isEmpty() ? LockResult.LOCKED : messageGroups.tryLock(Objects.requireNonNull(target), names);
+        targetBusy = result == LockResult.BUSY;
+        if (result == LockResult.GONE) {
+            target = null; // so the messages are delivered instead
         }
+    }
+
+    private void deadLetter(List<Head> exhausted) {
         List<NewFifoDelivery> rows = deliveries.remove(keys(exhausted)).stream()
-                .map(row -> NewFifoDelivery.deadLetter(row, to, now))
+                .map(row -> NewFifoDelivery.deadLetter(row, Objects.requireNonNull(target), now))
                 .toList();
         deliveries.append(List.of(), rows);
-        return true;
     }
 
     private List<List<Delivery>> claim(List<List<Head>> planned) {
@@ -166,11 +173,11 @@ final class FifoClaim {
         private void take(List<Head> group, List<Head> share, int limit) {
             for (int i = 0; i < group.size() && share.size() < limit && !full; i++) {
                 Head head = group.get(i);
-                if (isExpired(head) || isExhausted(head)) {
+                if (isExpired(head) || isExhausted(head) && !targetBusy) {
                     (isExpired(head) ? expired : exhausted).add(head);
                     removedBytes += head.bytes();
                     full = removedBytes >= ClaimResult.MAX_REMOVED_BYTES;
-                } else if (head.visibleAt() > now) {
+                } else if (head.visibleAt() > now || isExhausted(head)) {
                     return; // it blocks those behind it
                 } else if (bytes + head.bytes() > maxBytes) {
                     full = true;

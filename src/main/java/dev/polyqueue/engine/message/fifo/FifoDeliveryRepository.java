@@ -32,10 +32,9 @@ public class FifoDeliveryRepository {
 
     private static final long DEDUPLICATION_MILLIS = 300_000;
 
-    // A message gets the sequence number that its server proposes, unless its message group has reached a higher one
-    // through
-    // another server: then the messages of the batch are numbered after that. Also counts the queues that are as the
-    // sender knows them.
+    // A message gets the sequence number that its server proposes, unless its message group has reached a higher
+    // one through another server: then the messages of the batch are numbered after that. Also counts the queues
+    // that are as the sender knows them.
     private static final String APPEND = """
             WITH numbered AS MATERIALIZED (
               SELECT message.*, latest.version, last.sequence IS NULL AS first,

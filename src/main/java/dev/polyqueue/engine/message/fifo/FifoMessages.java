@@ -5,6 +5,7 @@ import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.PackedAttributes;
+import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
@@ -19,12 +20,13 @@ import dev.polyqueue.engine.time.UniqueIds;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.springframework.stereotype.Component;
 
 /** Sends, settles and claims the messages of FIFO queues. Results are in the order of the arguments. */
@@ -32,25 +34,28 @@ import org.springframework.stereotype.Component;
 public class FifoMessages {
 
     private final FifoDeliveryRepository deliveries;
-    private final MessageGroupRepository groups;
+    private final MessageGroupRepository messageGroups;
     private final Watermarks watermarks;
     private final UniqueIds ids;
 
     FifoMessages(
-            FifoDeliveryRepository deliveries, MessageGroupRepository groups, Watermarks watermarks, UniqueIds ids) {
+            FifoDeliveryRepository deliveries,
+            MessageGroupRepository messageGroups,
+            Watermarks watermarks,
+            UniqueIds ids) {
         this.deliveries = deliveries;
-        this.groups = groups;
+        this.messageGroups = messageGroups;
         this.watermarks = watermarks;
         this.ids = ids;
     }
 
     /** Locks the message groups of everything that the transaction is going to send and settle. */
-    public void lock(List<RoutedMessage> messages, List<Settlement> settlements) {
+    public void lock(List<RoutedMessage> messages, List<Receipt> receipts) {
         List<MessageGroupKey> keys = new ArrayList<>();
         messages.forEach(message -> keys.add(MessageGroupKey.of(message)));
-        settlements.forEach(settlement -> keys.add(MessageGroupKey.of(settlement.receipt())));
+        receipts.forEach(receipt -> keys.add(MessageGroupKey.of(receipt)));
         if (!keys.isEmpty()) {
-            groups.lock(keys);
+            messageGroups.lock(keys);
         }
     }
 
@@ -92,11 +97,11 @@ public class FifoMessages {
     private NewFifoDelivery row(RoutedMessage routed, long now) {
         NewMessage message = routed.message();
         MessageGroupKey group = MessageGroupKey.of(routed);
-        boolean perGroup = routed.queue().settings().deduplicationScope() == DeduplicationScope.MESSAGE_GROUP;
+        boolean perMessageGroup = routed.queue().settings().deduplicationScope() == DeduplicationScope.MESSAGE_GROUP;
         long id = ids.next();
         return new NewFifoDelivery(
                 group,
-                perGroup ? group.name() : "",
+                perMessageGroup ? group.name() : "",
                 Objects.requireNonNull(message.deduplicationId()),
                 now + message.delayMillis(),
                 id,
@@ -123,32 +128,33 @@ public class FifoMessages {
         }
         Set<Received> hidden =
                 changes.isEmpty() ? Set.of() : deliveries.hideInFlight(changes.values(), Settlement::hiddenUntil);
-        Set<Received> deleted = deletions.isEmpty() ? Set.of() : deliveries.deleteInFlight(deletions.values());
-        groups.updateHeads(times.keySet(), group -> Objects.requireNonNull(times.get(group)), false);
+        Set<Received> deleted =
+                new HashSet<>(deletions.isEmpty() ? Set.of() : deliveries.deleteInFlight(deletions.values()));
+        messageGroups.updateHeads(times.keySet(), group -> Objects.requireNonNull(times.get(group)), false);
 
-        Predicate<Settlement> done = each -> (each.deletes() ? deleted : hidden).contains(Received.of(each.receipt()));
-        List<FifoKey> missed = settlements.stream()
-                .filter(done.negate())
-                .map(each -> FifoKey.of(each.receipt()))
-                .toList();
+        Map<Settlement, Settled> done = new IdentityHashMap<>();
+        List<FifoKey> missed = new ArrayList<>();
+        for (Settlement each : settlements) {
+            Received received = Received.of(each.receipt());
+            if (each.deletes() && deleted.remove(received)) {
+                done.put(each, Settled.DONE);
+            } else if (!each.deletes() && hidden.contains(received)) {
+                long until = Objects.requireNonNull(changes.get(received)).hiddenUntil();
+                done.put(each, Settled.moved(each.receipt().hiddenUntil(until)));
+            } else {
+                missed.add(received.key());
+            }
+        }
         Set<FifoKey> existing = missed.isEmpty() ? Set.of() : deliveries.existing(missed);
         return settlements.stream()
-                .map(each -> {
-                    if (!done.test(each)) {
-                        return existing.contains(FifoKey.of(each.receipt())) ? Settled.STALE : Settled.GONE;
-                    }
-                    if (each.deletes()) {
-                        return Settled.DONE;
-                    }
-                    Settlement last = Objects.requireNonNull(changes.get(Received.of(each.receipt())));
-                    return Settled.moved(each.receipt().hiddenUntil(last.hiddenUntil()));
-                })
+                .map(each -> done.getOrDefault(
+                        each, existing.contains(FifoKey.of(each.receipt())) ? Settled.STALE : Settled.GONE))
                 .toList();
     }
 
     /** @param maxBytes how much of bodies and attributes to read at most */
     public ClaimResult claim(ClaimRequest request, long now, long maxBytes) {
-        return new FifoClaim(deliveries, groups, request, now, maxBytes)
+        return new FifoClaim(deliveries, messageGroups, request, now, maxBytes)
                 .run(watermarks.begin(request, Channel.NO_BUCKET));
     }
 }

@@ -4,6 +4,8 @@ import static dev.polyqueue.engine.database.SqlArrays.ints;
 import static dev.polyqueue.engine.database.SqlArrays.longs;
 import static dev.polyqueue.engine.database.SqlArrays.texts;
 
+import dev.polyqueue.engine.message.DeadLetterTarget;
+import dev.polyqueue.engine.message.LockResult;
 import dev.polyqueue.engine.message.Watermarks.Scan;
 import java.util.Collection;
 import java.util.List;
@@ -32,6 +34,18 @@ public class MessageGroupRepository {
             CROSS JOIN LATERAL (
               SELECT 1 FROM fifo_group WHERE group_id = wanted.group_id AND message_group = wanted.message_group
               ORDER BY version DESC LIMIT 1 FOR UPDATE) AS latest
+            """;
+
+    private static final String TRY_LOCK_CONSUMER_GROUP = """
+            SELECT EXISTS (SELECT 1 FROM consumer_group WHERE group_id = :groupId FOR NO KEY UPDATE SKIP LOCKED),
+                   EXISTS (SELECT 1 FROM consumer_group WHERE group_id = :groupId)
+            """;
+
+    private static final String TRY_LOCK = """
+            SELECT bool_and(
+                     EXISTS (SELECT 1 FROM fifo_group WHERE group_id = :groupId AND message_group = wanted.name FOR UPDATE SKIP LOCKED)
+                     OR NOT EXISTS (SELECT 1 FROM fifo_group WHERE group_id = :groupId AND message_group = wanted.name)), true
+            FROM unnest(:messageGroup::text[]) AS wanted(name)
             """;
 
     private static final String LOCK_READY = """
@@ -94,21 +108,31 @@ public class MessageGroupRepository {
 
     /**
      * Locks message groups, whether they exist or not. For that it first locks their consumer groups, which also keeps these from being
-     * purged. A batch does this once, before its claims, which wait for no lock; so the batches of different servers do not deadlock.
-     *
-     * @return whether all the consumer groups exist
+     * purged. A batch does this once for its sends and deletions, and its claims wait for no lock. Other orders, as in a redrive, can
+     * deadlock, which the lock timeout ends.
      */
-    public boolean lock(Collection<MessageGroupKey> groups) {
+    public void lock(Collection<MessageGroupKey> messageGroups) {
         List<MessageGroupKey> sorted =
-                groups.stream().distinct().sorted(MessageGroupKey.ORDER).toList();
-        int[] consumerGroups =
-                sorted.stream().mapToInt(MessageGroupKey::groupId).distinct().toArray();
-        List<Integer> existing = jdbc.sql(LOCK_CONSUMER_GROUPS)
-                .param("groupId", consumerGroups)
-                .query((row, n) -> row.getInt(1))
-                .list();
+                messageGroups.stream().distinct().sorted(MessageGroupKey.ORDER).toList();
+        jdbc.sql(LOCK_CONSUMER_GROUPS)
+                .param("groupId", ints(sorted, MessageGroupKey::groupId))
+                .query(row -> {});
         withGroups(LOCK, sorted).query(row -> {});
-        return existing.size() == consumerGroups.length;
+    }
+
+    /** Like {@link #lock} for message groups of a dead-letter queue, but does not wait. */
+    LockResult tryLock(DeadLetterTarget target, Collection<String> names) {
+        LockResult queue = jdbc.sql(TRY_LOCK_CONSUMER_GROUP)
+                .param("groupId", target.groupId())
+                .query(LockResult::read)
+                .single();
+        return queue != LockResult.LOCKED
+                ? queue
+                : jdbc.sql(TRY_LOCK)
+                        .param("groupId", target.groupId())
+                        .param("messageGroup", texts(names, name -> name))
+                        .query(LockResult::read)
+                        .single();
     }
 
     /** Locks message groups whose first message is visible and that nobody else has locked, the longest waiting first. */

@@ -17,13 +17,15 @@ public class ReceiveAttempts {
 
     private final ReceiveAttemptRepository attempts;
     private final FifoDeliveryRepository deliveries;
-    private final MessageGroupRepository groups;
+    private final MessageGroupRepository messageGroups;
 
     ReceiveAttempts(
-            ReceiveAttemptRepository attempts, FifoDeliveryRepository deliveries, MessageGroupRepository groups) {
+            ReceiveAttemptRepository attempts,
+            FifoDeliveryRepository deliveries,
+            MessageGroupRepository messageGroups) {
         this.attempts = attempts;
         this.deliveries = deliveries;
-        this.groups = groups;
+        this.messageGroups = messageGroups;
     }
 
     /** @param receipts those of one receive, at least one */
@@ -43,9 +45,8 @@ public class ReceiveAttempts {
             return new Attempt.Fresh();
         }
         List<Receipt> receipts = earlier.receipts();
-        List<MessageGroupKey> messageGroups =
-                receipts.stream().map(MessageGroupKey::of).toList();
-        groups.lock(messageGroups);
+        List<MessageGroupKey> keys = receipts.stream().map(MessageGroupKey::of).toList();
+        messageGroups.lock(keys);
         List<FifoRow> untouched = attempts.untouched(earlier, maxBytes.getAsLong());
         if (untouched.size() < receipts.size()) {
             return new Attempt.NotRepeatable();
@@ -54,7 +55,7 @@ public class ReceiveAttempts {
                 .map(receipt -> new Settlement(receipt, ReceiptRule.IN_FLIGHT, timeoutMillis, now))
                 .toList();
         deliveries.hideInFlight(changes, change -> now + timeoutMillis);
-        groups.updateHeads(messageGroups, now);
+        messageGroups.updateHeads(keys, now);
         attempts.save(groupId, attemptId, new Stored(now + timeoutMillis, receipts), now);
         // With the original receipts, so that the receipt handles stay the same.
         return new Attempt.Repeated(IntStream.range(0, receipts.size())

@@ -170,7 +170,7 @@ class MessageMaintenanceRepository {
     record Expired(long queueId, List<Long> ids) {}
 
     /** @param now the time of its account */
-    record LockedGroup(MessageGroupKey key, long now) {}
+    record LockedMessageGroup(MessageGroupKey key, long now) {}
 
     /** A consumer group that was purged or deleted. */
     record Discarded(int groupId, long queueId) {}
@@ -188,16 +188,16 @@ class MessageMaintenanceRepository {
         return expired(jdbc.sql(EXPIRED).params(AccountTimes.parameters(times)).param("limit", ROWS));
     }
 
-    List<LockedGroup> lockGroupsWithExpired(Times times) {
+    List<LockedMessageGroup> lockGroupsWithExpired(Times times) {
         return jdbc.sql(LOCK_EXPIRED_GROUPS)
                 .params(AccountTimes.parameters(times))
                 .param("limit", MESSAGE_GROUPS)
                 .query((row, n) ->
-                        new LockedGroup(new MessageGroupKey(row.getInt(1), row.getString(2)), row.getLong(3)))
+                        new LockedMessageGroup(new MessageGroupKey(row.getInt(1), row.getString(2)), row.getLong(3)))
                 .list();
     }
 
-    List<Expired> deleteExpired(LockedGroup group) {
+    List<Expired> deleteExpired(LockedMessageGroup group) {
         return expired(jdbc.sql(EXPIRED_FIFO)
                 .param("groupId", group.key().groupId())
                 .param("messageGroup", group.key().name())

@@ -5,7 +5,7 @@ import dev.polyqueue.engine.database.DatabaseTimeouts;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
 import dev.polyqueue.engine.message.maintenance.MessageMaintenanceRepository.Expired;
-import dev.polyqueue.engine.message.maintenance.MessageMaintenanceRepository.LockedGroup;
+import dev.polyqueue.engine.message.maintenance.MessageMaintenanceRepository.LockedMessageGroup;
 import dev.polyqueue.engine.message.maintenance.MessageMaintenanceRepository.Move;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.Clocks.Times;
@@ -55,7 +55,7 @@ public class MessageMaintenanceService {
     public int removeExpired() {
         Times times = clocks.times();
         List<Expired> expired = new ArrayList<>(repository.deleteExpired(times));
-        for (LockedGroup group : repository.lockGroupsWithExpired(times)) {
+        for (LockedMessageGroup group : repository.lockGroupsWithExpired(times)) {
             expired.addAll(repository.deleteExpired(group));
             messageGroups.updateHeads(List.of(group.key()), group.now());
         }

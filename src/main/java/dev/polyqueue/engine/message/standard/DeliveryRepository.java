@@ -9,6 +9,7 @@ import dev.polyqueue.engine.EngineException.QueueChanged;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.DeadLetterTarget;
+import dev.polyqueue.engine.message.LockResult;
 import dev.polyqueue.engine.message.Watermarks.Scan;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
@@ -45,8 +46,7 @@ public class DeliveryRepository {
             """;
 
     // Reads the buckets in the given order until it has enough rows. PostgreSQL knows the size of a body without
-    // reading it.
-    // If the consumer group does not exist, it was purged or removed, perhaps by another server.
+    // reading it. If the consumer group does not exist, it was purged or removed, perhaps by another server.
     private static final String LOCK_VISIBLE = """
             SELECT visible.*
             FROM unnest(:bucket::int4[], :startVisibleAt::int8[], :startId::int8[]) AS start(bucket, visible_at, id)
@@ -62,9 +62,8 @@ public class DeliveryRepository {
             WHERE EXISTS (SELECT 1 FROM consumer_group WHERE group_id = :groupId) LIMIT :limit
             """;
 
-    // Unless the buckets have a meaning, received messages move to one of their own. For a delivery that is claimed
-    // again,
-    // moved_delivery stores the new key, so that the receipts of earlier receives still find it.
+    // Unless the buckets have a meaning, received messages move to one of their own. For a delivery that is
+    // claimed again, moved_delivery stores the new key, so that the receipts of earlier receives still find it.
     private static final String CLAIM = """
             WITH claimed AS (
               UPDATE delivery
@@ -122,21 +121,23 @@ public class DeliveryRepository {
             JOIN moved_delivery ON moved_delivery.group_id = wanted.group_id AND moved_delivery.id = wanted.id
             """;
 
-    // Locks the row of the target, because messages moved there during a purge would be lost.
+    private static final String TRY_LOCK_TARGET = """
+            SELECT EXISTS (SELECT 1 FROM consumer_group WHERE group_id = :groupId FOR KEY SHARE SKIP LOCKED),
+                   EXISTS (SELECT 1 FROM consumer_group WHERE group_id = :groupId)
+            """;
+
     private static final String DEAD_LETTER = """
-            WITH target AS (SELECT group_id FROM consumer_group WHERE group_id = :targetGroupId FOR SHARE),
-            removed AS (
+            WITH removed AS (
               DELETE FROM delivery
               USING unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[]) AS key(group_id, bucket, visible_at, id)
               WHERE delivery.group_id = key.group_id AND delivery.bucket = key.bucket
-                AND delivery.visible_at = key.visible_at AND delivery.id = key.id AND EXISTS (SELECT 1 FROM target)
+                AND delivery.visible_at = key.visible_at AND delivery.id = key.id
               RETURNING delivery.*)
             INSERT INTO delivery (group_id, bucket, visible_at, id, sent_at, receive_count, previous_receives,
                                   first_received_at, source, channel, attributes, body)
-            SELECT target.group_id, removed.bucket, :now, removed.id, removed.sent_at, removed.receive_count,
+            SELECT :targetGroupId, removed.bucket, :now, removed.id, removed.sent_at, removed.receive_count,
                    removed.receive_count, removed.first_received_at, :source, removed.channel, removed.attributes, removed.body
-            FROM removed, target
-            RETURNING id
+            FROM removed
             """;
 
     // Locks the row of the dead-letter group, because messages moved there during a purge would be lost.
@@ -287,18 +288,21 @@ public class DeliveryRepository {
                 .list();
     }
 
-    /**
-     * Moves locked deliveries to a dead-letter queue, where they are visible at once.
-     *
-     * @return the IDs of those that were moved; none if the target no longer exists
-     */
-    List<Long> deadLetter(List<DeliveryKey> keys, DeadLetterTarget target, long now) {
-        return withKeys(DEAD_LETTER, keys)
+    /** Keeps a dead-letter target from being purged until the end of the transaction, because messages moved there would be lost. */
+    LockResult tryLock(DeadLetterTarget target) {
+        return jdbc.sql(TRY_LOCK_TARGET)
+                .param("groupId", target.groupId())
+                .query(LockResult::read)
+                .single();
+    }
+
+    /** Moves locked deliveries to a locked dead-letter target, where they are visible at once. */
+    void deadLetter(List<DeliveryKey> keys, DeadLetterTarget target, long now) {
+        withKeys(DEAD_LETTER, keys)
                 .param("targetGroupId", target.groupId())
                 .param("source", target.source(), Types.VARCHAR)
                 .param("now", now)
-                .query((row, n) -> row.getLong(1))
-                .list();
+                .update();
     }
 
     /**

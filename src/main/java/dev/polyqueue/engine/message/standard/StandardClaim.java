@@ -5,6 +5,7 @@ import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.Delivery;
+import dev.polyqueue.engine.message.LockResult;
 import dev.polyqueue.engine.message.Watermarks;
 import dev.polyqueue.engine.message.Watermarks.Scan;
 import dev.polyqueue.engine.message.standard.DeliveryRepository.Locked;
@@ -108,8 +109,8 @@ final class StandardClaim {
                 .map(bucket -> watermarks.begin(request, bucket))
                 .toList();
         List<Locked> locked = deliveries.lockVisible(request, scans, now, wanted);
-        if (bucketing
-                != Bucketing.CHANNEL) { // whose messages may return to their original position, before any watermark
+        // The messages of queues with channels may return to their original position, before any watermark.
+        if (bucketing != Bucketing.CHANNEL) {
             recordWatermarks(scans, locked, wanted);
         }
         boolean obstructed = locked.stream().anyMatch(row -> isExpired(row) || isExhausted(row));
@@ -139,46 +140,51 @@ final class StandardClaim {
 
     /** Returns the deliveries to claim, and removes those before them that must not be delivered. */
     private List<DeliveryKey> choose(List<Locked> locked, int wanted) {
+        LockResult targetLock = locked.stream().anyMatch(this::isExhausted)
+                ? deliveries.tryLock(Objects.requireNonNull(target))
+                : LockResult.LOCKED;
+        if (targetLock == LockResult.GONE) {
+            target = null; // so the messages are delivered instead
+        }
         List<DeliveryKey> chosen = new ArrayList<>();
         List<DeliveryKey> tooOld = new ArrayList<>();
         List<DeliveryKey> exhausted = new ArrayList<>();
-        long bytesBefore = bytes;
         long removedBytes = 0;
-        for (int i = 0;
-                i < locked.size() && chosen.size() < wanted && removedBytes < ClaimResult.MAX_REMOVED_BYTES;
-                i++) {
-            Locked row = locked.get(i);
-            if (isExpired(row) || isExhausted(row)) {
-                (isExpired(row) ? tooOld : exhausted).add(row.key());
-                removedBytes += row.bytes();
-            } else if (bytes + row.bytes() > maxBytes) {
-                stopped = true;
+        for (Locked row : locked) {
+            if (chosen.size() == wanted || removedBytes >= ClaimResult.MAX_REMOVED_BYTES) {
                 break;
-            } else {
+            }
+            if (isExpired(row)) {
+                tooOld.add(row.key());
+                removedBytes += row.bytes();
+            } else if (isExhausted(row)) {
+                if (targetLock == LockResult.LOCKED) {
+                    exhausted.add(row.key());
+                    removedBytes += row.bytes();
+                }
+            } else if (bytes + row.bytes() <= maxBytes) {
                 chosen.add(row.key());
                 bytes += row.bytes();
+            } else {
+                stopped = true;
+                break;
             }
         }
-        if (!exhausted.isEmpty() && !deadLetter(exhausted)) {
-            bytes = bytesBefore;
-            stopped = false;
-            return choose(locked, wanted);
-        }
-        if (!tooOld.isEmpty()) {
-            deliveries.delete(tooOld);
-            tooOld.forEach(key -> expired.add(key.id()));
-        }
-        stopped |= !tooOld.isEmpty() || !exhausted.isEmpty();
+        remove(tooOld, exhausted);
         return chosen;
     }
 
-    /** False if the target no longer exists, so that the messages are delivered instead. */
-    private boolean deadLetter(List<DeliveryKey> keys) {
-        if (deadLettered.addAll(deliveries.deadLetter(keys, Objects.requireNonNull(target), now))) {
-            return true;
+    private void remove(List<DeliveryKey> tooOld, List<DeliveryKey> exhausted) {
+        if (!tooOld.isEmpty()) {
+            deliveries.delete(tooOld);
+            tooOld.forEach(key -> expired.add(key.id()));
+            stopped = true;
         }
-        target = null;
-        return false;
+        if (!exhausted.isEmpty()) {
+            deliveries.deadLetter(exhausted, Objects.requireNonNull(target), now);
+            exhausted.forEach(key -> deadLettered.add(key.id()));
+            stopped = true;
+        }
     }
 
     private boolean isExpired(Locked row) {

@@ -7,11 +7,11 @@ import java.util.function.Function;
  *
  * @param <T> the result
  */
-final class SingleJob<T> extends MessageJob<T> {
+final class CallbackJob<T> extends MessageJob<T> {
 
-    private final Function<SingleJob<T>, T> statements;
+    private final Function<CallbackJob<T>, T> statements;
 
-    SingleJob(long queueId, Function<SingleJob<T>, T> statements) {
+    CallbackJob(long queueId, Function<CallbackJob<T>, T> statements) {
         super(queueId);
         this.statements = statements;
     }
