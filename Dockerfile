@@ -69,4 +69,5 @@ HEALTHCHECK --interval=5s --timeout=5s --start-period=60s --retries=6 CMD ["bash
 # UseCompressedOops is explicit because Java turns it off for very large heaps, such as half the memory of a large machine,
 # and the AOT cache would then not fit
 ENTRYPOINT ["java", "-XX:AOTCache=/opt/polyqueue/polyqueue.aot", "-Xlog:aot*=off", "-Xlog:cds*=off", \
-  "-XX:+UseSerialGC", "-XX:MaxRAMPercentage=50", "-XX:+UseCompressedOops", "-jar", "/opt/polyqueue/polyqueue.jar"]
+  "-XX:+UseSerialGC", "-XX:MaxRAMPercentage=50", "-XX:+UseCompressedOops", "-XX:+ExitOnOutOfMemoryError", \
+  "-jar", "/opt/polyqueue/polyqueue.jar"]

@@ -13,6 +13,7 @@ import dev.polyqueue.oci.OciConfiguration;
 import dev.polyqueue.oci.OciKeys;
 import dev.polyqueue.oci.queuefile.OciPart;
 import dev.polyqueue.platform.EngineConfiguration;
+import dev.polyqueue.platform.FatalErrors;
 import dev.polyqueue.platform.PlatformConfiguration;
 import dev.polyqueue.platform.StartChecks;
 import dev.polyqueue.platform.database.DatabaseInitializer;
@@ -117,6 +118,7 @@ public class Polyqueue {
             System.exit(1);
             return;
         }
+        FatalErrors.endProcessOf(server);
         server.run(args);
     }
 

@@ -9,11 +9,11 @@ import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.Dispatcher;
 import dev.polyqueue.platform.web.AccessInterceptor;
 import dev.polyqueue.platform.web.ApiNames;
+import dev.polyqueue.platform.web.PoolThreadFactory;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
@@ -63,26 +63,16 @@ public class TestToolsServlets {
         };
     }
 
-    private static ThreadFactory threads(String name) {
-        return task -> {
-            Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            thread.setContextClassLoader(
-                    TestToolsServlets.class.getClassLoader()); // else Tomcat reports a leak at its stop
-            return thread;
-        };
-    }
-
     /** Finishes the requests that wait. Its threads block only while a client is slow to read. */
     @Bean(destroyMethod = "shutdownNow")
     ExecutorService testToolsExecutor() {
-        return Executors.newCachedThreadPool(threads("test-tools"));
+        return Executors.newCachedThreadPool(new PoolThreadFactory("test-tools"));
     }
 
     /** Runs what blocks for the database. Has few threads, so that many tests at once do not slow down other clients. */
     @Bean(destroyMethod = "shutdownNow")
     ExecutorService accountExecutor() {
-        return Executors.newFixedThreadPool(ACCOUNT_THREADS, threads("test-accounts"));
+        return Executors.newFixedThreadPool(ACCOUNT_THREADS, new PoolThreadFactory("test-accounts"));
     }
 
     @Bean

@@ -68,7 +68,7 @@ final class HttpServer implements WebServer {
                 1,
                 TimeUnit.MINUTES,
                 new LinkedBlockingQueue<>(),
-                new DefaultThreadFactory("http-worker", true));
+                new PoolThreadFactory("http-worker"));
         workers.allowCoreThreadTimeOut(true);
         return workers;
     }

@@ -15,12 +15,16 @@ import io.netty.handler.codec.http2.Http2MultiplexHandler;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.timeout.IdleStateEvent;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sets up a new connection for the protocol of the client: HTTP/1.1, or HTTP/2 if the client begins with it ("prior knowledge").
  * Requests to upgrade to HTTP/2 are answered over HTTP/1.1.
  */
 final class ProtocolDetector extends ByteToMessageDecoder {
+
+    private static final Logger log = LoggerFactory.getLogger(ProtocolDetector.class);
 
     private static final int MAX_HEADER_BYTES = 64 * 1024;
     private static final HttpDecoderConfig HTTP_1 =
@@ -76,6 +80,7 @@ final class ProtocolDetector extends ByteToMessageDecoder {
     /** The client has disconnected, or has refused the server's certificate, before it sent a request. */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+        log.debug("Closed a connection after an error", failure);
         context.close();
     }
 }

@@ -24,12 +24,16 @@ import io.netty.util.ReferenceCountUtil;
 import java.net.SocketAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Forwards requests to the servlet container, which listens on this machine only, and sends its responses back as they arrive. All
  * pages and endpoints of Spring are there.
  */
 final class ServletForwarder {
+
+    private static final Logger log = LoggerFactory.getLogger(ServletForwarder.class);
 
     private final Supplier<CompletableFuture<SocketAddress>> address;
 
@@ -150,6 +154,7 @@ final class ServletForwarder {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+            log.debug("Closed a connection after an error", failure);
             context.close();
         }
     }
