@@ -3,6 +3,7 @@ package dev.polyqueue.console;
 import dev.polyqueue.console.ConsoleSettings.Mode;
 import dev.polyqueue.engine.bulk.BulkTasks;
 import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.message.search.MessageSearchService;
 import dev.polyqueue.engine.queue.Queues;
@@ -222,8 +223,13 @@ public class ConsoleServlets {
 
     @Bean
     TransferController transferController(
-            QueueCatalog catalog, MessageSearchService search, MessageSender sender, Clocks clocks, ApiNames apis) {
-        return new TransferController(catalog, search, sender, clocks, apis);
+            QueueCatalog catalog,
+            MessageSearchService search,
+            MessageSender sender,
+            Clocks clocks,
+            ApiNames apis,
+            MemoryBudget budget) {
+        return new TransferController(catalog, search, sender, clocks, apis, budget);
     }
 
     @Bean

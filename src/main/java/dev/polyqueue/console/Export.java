@@ -3,6 +3,8 @@ package dev.polyqueue.console;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.SearchPage;
+import dev.polyqueue.engine.EngineException;
+import dev.polyqueue.engine.EngineException.Overloaded;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Map;
@@ -12,6 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Writes messages in JSON, one in each line, and each of them once. */
@@ -23,6 +27,7 @@ final class Export implements Supplier<CompletableFuture<Optional<byte[]>>> {
         CompletableFuture<SearchPage> next(@Nullable MessagePosition after);
     }
 
+    private static final Logger log = LoggerFactory.getLogger(Export.class);
     private static final JsonMapper JSON = JsonMapper.shared();
 
     private final Source source;
@@ -60,9 +65,13 @@ final class Export implements Supplier<CompletableFuture<Optional<byte[]>>> {
 
     /** The response has begun, so only its last line can say that something is missing. */
     private Optional<byte[]> failure(Throwable outage) {
+        log.debug("An export has failed", outage);
         over = true;
+        String reason = EngineException.causeOf(outage) instanceof Overloaded
+                ? "the server is busy"
+                : "the database did not respond";
         String line = JSON.writeValueAsString(
-                Map.of("error", "This file is incomplete, because the database did not respond. Export it again"));
+                Map.of("error", "This file is incomplete, because " + reason + ". Export it again"));
         return Optional.of((line + "\n").getBytes(StandardCharsets.UTF_8));
     }
 }

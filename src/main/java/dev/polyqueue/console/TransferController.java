@@ -8,6 +8,7 @@ import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageSearchService;
 import dev.polyqueue.engine.message.search.SearchOrder;
 import dev.polyqueue.engine.message.search.SearchPage;
+import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
@@ -55,14 +56,21 @@ class TransferController {
     private final MessageSender sender;
     private final Clocks clocks;
     private final ApiNames apis;
+    private final MemoryBudget budget;
 
     TransferController(
-            QueueCatalog catalog, MessageSearchService search, MessageSender sender, Clocks clocks, ApiNames apis) {
+            QueueCatalog catalog,
+            MessageSearchService search,
+            MessageSender sender,
+            Clocks clocks,
+            ApiNames apis,
+            MemoryBudget budget) {
         this.catalog = catalog;
         this.search = search;
         this.sender = sender;
         this.clocks = clocks;
         this.apis = apis;
+        this.budget = budget;
     }
 
     /**
@@ -94,7 +102,7 @@ class TransferController {
                         .filename(apis.queueName(queue) + ".ndjson", StandardCharsets.UTF_8)
                         .build()
                         .toString());
-        Download.begin(request.startAsync(), new Export(source, found -> view(queue, filter, found)));
+        Download.begin(request.startAsync(), new Export(source, found -> view(queue, filter, found)), budget);
     }
 
     private Export.Source selected(Queue queue, ConsumerGroup group, String keys) {

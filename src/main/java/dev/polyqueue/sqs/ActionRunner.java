@@ -181,8 +181,8 @@ final class ActionRunner {
         }
 
         @Override
-        protected boolean isLarge(Result result) {
-            return result.isLarge();
+        protected long renderedBytes(Result result) {
+            return result.renderedBytes();
         }
 
         @Override

@@ -87,8 +87,11 @@ final class PeekMessages {
         }
 
         @Override
-        public boolean isLarge() {
-            return !found.isEmpty();
+        public long renderedBytes() {
+            return found.stream()
+                    .mapToLong(browsed ->
+                            ReceiveMessage.renderedBytes(browsed.seen().message()))
+                    .sum();
         }
     }
 }

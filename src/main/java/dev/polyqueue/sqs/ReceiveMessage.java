@@ -4,6 +4,7 @@ import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.EngineException.AttemptNotRepeatable;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.message.Delivery;
+import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Peeked;
@@ -28,7 +29,11 @@ final class ReceiveMessage {
 
     private static final int MAX_MESSAGES = 10;
     private static final int MAX_WAIT_SECONDS = 20;
-    private static final int LARGE_BYTES = 4_000;
+
+    /** The id, receipt handle, digests and system attributes of a message, with their markup. */
+    private static final int MESSAGE_OVERHEAD = 600;
+
+    private static final int ATTRIBUTE_OVERHEAD = 120;
 
     private final MessageService messages;
     private final InFlightLimit inFlight;
@@ -142,12 +147,12 @@ final class ReceiveMessage {
         }
 
         @Override
-        public boolean isLarge() {
-            int bytes = 0;
+        public long renderedBytes() {
+            long bytes = 0;
             for (Delivery delivery : deliveries) {
-                bytes += delivery.message().body().length;
+                bytes += ReceiveMessage.renderedBytes(delivery.message());
             }
-            return bytes > LARGE_BYTES;
+            return bytes;
         }
 
         @Override
@@ -166,6 +171,28 @@ final class ReceiveMessage {
                 messages.changeVisibility(queue, visibleNow, ReceiptRule.IN_FLIGHT);
             }
         }
+    }
+
+    /** About how many bytes {@link #writeMessage} writes at most. */
+    static long renderedBytes(Message message) {
+        long bytes = MESSAGE_OVERHEAD + escapedBytes(message.body());
+        for (Attribute attribute : message.attributes().user()) {
+            bytes += ATTRIBUTE_OVERHEAD
+                    + attribute.name().length()
+                    + attribute.type().length();
+            bytes += attribute.binary() ? attribute.value().length * 4L / 3 : escapedBytes(attribute.value());
+        }
+        return bytes;
+    }
+
+    private static long escapedBytes(byte[] utf8) {
+        long escaped = 0;
+        for (byte c : utf8) {
+            if (c >= 0 && c < ' ' || c == '"' || c == '&' || c == '<' || c == '>' || c == '\\') {
+                escaped++;
+            }
+        }
+        return utf8.length + escaped * (MemoryBudget.MAX_EXPANSION - 1);
     }
 
     /** Writes a message with the given attributes. */

@@ -14,6 +14,7 @@ import dev.polyqueue.sqs.protocol.SqsError;
 import dev.polyqueue.sqs.protocol.SqsException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Set;
@@ -265,7 +266,7 @@ final class SqsEndpoint {
         }
         return switch (encoding.trim().toLowerCase(Locale.ROOT)) {
             case "", "identity" -> request.body();
-            case "gzip", "x-gzip" -> unzip(request.body());
+            case "gzip", "x-gzip" -> unzip(request);
             default -> throw SqsError.CONTENT_ENCODING.exception(encoding);
         };
     }
@@ -274,24 +275,33 @@ final class SqsEndpoint {
      * Checks the limit of the server, which is more than the largest batch needs, even with every character escaped and every
      * binary value in base64.
      *
-     * @throws SqsException if the body is too long, so that it was not read
+     * @throws SqsException if the body was not read, because it is too long or there was no memory for it
      */
     static void checkLength(ApiRequest request) {
         if (request.isLongerThan(ApiRequest.MAX_BODY_BYTES)) {
             throw SqsError.MESSAGE_TOO_LONG.exception(SendMessage.MAX_BYTES);
         }
+        if (request.isThrottled()) {
+            throw SqsError.REQUEST_THROTTLED.exception();
+        }
     }
 
-    private static byte[] unzip(byte[] compressed) {
-        byte[] body;
-        try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(compressed))) {
-            body = in.readNBytes(ApiRequest.MAX_BODY_BYTES + 1);
+    /** Decompresses twice: first without keeping anything, to learn how much memory the body needs. */
+    private static byte[] unzip(ApiRequest request) {
+        try (InputStream measured = new GZIPInputStream(new ByteArrayInputStream(request.body()));
+                InputStream kept = new GZIPInputStream(new ByteArrayInputStream(request.body()))) {
+            int length = (int) measured.skip(ApiRequest.MAX_BODY_BYTES + 1);
+            if (length > ApiRequest.MAX_BODY_BYTES) {
+                throw SqsError.MESSAGE_TOO_LONG.exception(SendMessage.MAX_BYTES);
+            }
+            if (!request.tryReserve(length)) {
+                throw SqsError.REQUEST_THROTTLED.exception();
+            }
+            byte[] body = new byte[length];
+            kept.readNBytes(body, 0, length);
+            return body;
         } catch (IOException notGzip) {
             throw SqsError.NOT_COMPRESSED.exception();
         }
-        if (body.length > ApiRequest.MAX_BODY_BYTES) {
-            throw SqsError.MESSAGE_TOO_LONG.exception(SendMessage.MAX_BYTES);
-        }
-        return body;
     }
 }

@@ -52,7 +52,7 @@ class EventsController {
      *
      * @param cursor the value of {@code after} that selects later events only
      */
-    record Events(List<EventView> events, String cursor) {}
+    record Events(Iterable<EventView> events, String cursor) {}
 
     /**
      * The response if it is not.
@@ -61,7 +61,12 @@ class EventsController {
      * @param closest others that come closest
      */
     record Unexpected(
-            String code, String message, int status, List<EventView> events, List<EventView> closest, String cursor) {}
+            String code,
+            String message,
+            int status,
+            Iterable<EventView> events,
+            Iterable<EventView> closest,
+            String cursor) {}
 
     /**
      * Returns the selected events of the past. With a count or {@code none}, waits until there are as many as expected.
@@ -124,8 +129,10 @@ class EventsController {
         }
     }
 
-    private List<EventView> views(List<MessageEvent> events) {
-        return events.stream().map(event -> EventView.of(event, apis)).toList();
+    /** Each view has a copy of the body, so it is created only when it is written. */
+    private Iterable<EventView> views(List<MessageEvent> events) {
+        List<MessageEvent> copy = List.copyOf(events);
+        return () -> copy.stream().map(event -> EventView.of(event, apis)).iterator();
     }
 
     /** What a request expects. */

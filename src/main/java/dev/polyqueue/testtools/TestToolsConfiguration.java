@@ -32,7 +32,7 @@ public class TestToolsConfiguration {
     @Bean
     @Conditional(Enabled.class)
     History history(Clocks clocks, PolyqueueSettings settings) {
-        return new History(clocks, settings.historySize().toBytes());
+        return new History(clocks, settings.historyBytes());
     }
 
     @Bean

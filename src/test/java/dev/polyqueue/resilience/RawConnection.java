@@ -80,6 +80,15 @@ final class RawConnection implements AutoCloseable {
         }
     }
 
+    /** Whether a response has begun. Reads no more than its beginning. */
+    boolean hasResponded() {
+        try {
+            return in.position() > 0 || channel.read(in) > 0;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     private @Nullable Answer answer() {
         String text = new String(in.array(), 0, in.position(), StandardCharsets.ISO_8859_1);
         int headEnd = text.indexOf(HEAD_END);

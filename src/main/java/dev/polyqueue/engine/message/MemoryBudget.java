@@ -10,13 +10,16 @@ import java.util.function.Supplier;
  * Bounds the bytes of messages that the server holds at once: in requests, in batches that wait for the database, and in responses
  * that clients have not read yet.
  *
- * <p>Large requests may fill half of the budget and large responses three quarters. So senders cannot starve consumers, and
- * neither can stop small messages.
+ * <p>Large requests are admitted while at most half of the budget is in use. What has been admitted and large responses may fill it
+ * to seven eighths. So senders cannot starve consumers, and neither can stop small messages.
  */
 public final class MemoryBudget {
 
     /** The smallest budget with which the largest message can be sent and received. */
     public static final long MIN_BYTES = 8L << 20;
+
+    /** How much larger a message can get in JSON or XML, where {@code "} becomes {@code &quot;}. */
+    public static final int MAX_EXPANSION = 6;
 
     private static final long SMALL_BYTES = 64 << 10;
 
@@ -28,13 +31,12 @@ public final class MemoryBudget {
         this.limit = limit;
     }
 
-    /** Reserves memory for incoming messages. Empty if there is not enough: the request must then be throttled. */
-    public Optional<Reservation> tryReserve(long bytes) {
-        if (used.addAndGet(bytes) > (bytes <= SMALL_BYTES ? limit : limit / 2)) {
-            used.addAndGet(-bytes);
-            return Optional.empty();
-        }
-        return Optional.of(new Reservation(bytes));
+    /**
+     * Reserves memory for the body of a request. Empty if there is not enough: the request must then be throttled. A body that would
+     * never fit counts as three eighths of the budget, so that one such request is served at a time.
+     */
+    public Optional<Reservation> tryReserveForRequest(long bytes) {
+        return tryReserve(Math.min(bytes, limit / 8 * 3), limit / 2);
     }
 
     /** Runs a call that stores messages while their memory is reserved. Fails with {@link Overloaded} if there is not enough. */
@@ -44,17 +46,33 @@ public final class MemoryBudget {
                 .orElseGet(() -> CompletableFuture.failedFuture(new Overloaded()));
     }
 
-    /** Reserves what one claim may read: up to a quarter of the budget, and nothing if it is used up. */
+    /** Reserves memory for messages that wait to be stored. Empty if there is not enough: the request must then be throttled. */
+    public Optional<Reservation> tryReserve(long bytes) {
+        return tryReserve(bytes, largeLimit());
+    }
+
+    private Optional<Reservation> tryReserve(long bytes, long limitIfLarge) {
+        long max = bytes <= SMALL_BYTES ? limit : limitIfLarge;
+        long before = used.getAndUpdate(now -> now + bytes <= max ? now + bytes : now);
+        return before + bytes <= max ? Optional.of(new Reservation(bytes)) : Optional.empty();
+    }
+
+    /**
+     * Reserves what one batch of claims may read: as much as still fits if every byte of it must be escaped, and nothing if the budget
+     * is used up.
+     */
     public Reservation reserveForClaims() {
-        while (true) {
-            long before = used.get();
-            long large = Math.min(limit / 4, limit / 4 * 3 - before);
-            long small = Math.min(SMALL_BYTES, limit - before);
-            long bytes = Math.max(0, Math.max(large, small));
-            if (used.compareAndSet(before, before + bytes)) {
-                return new Reservation(bytes);
-            }
-        }
+        return new Reservation(readable(used.getAndUpdate(now -> now + readable(now))));
+    }
+
+    private long readable(long inUse) {
+        long large = (largeLimit() - inUse) / MAX_EXPANSION;
+        long small = Math.min(SMALL_BYTES, limit - inUse);
+        return Math.max(0, Math.max(large, small));
+    }
+
+    private long largeLimit() {
+        return limit / 8 * 7;
     }
 
     /** Accounts for messages that are in memory already, such as those of a response, even beyond the limit. */

@@ -1,6 +1,7 @@
 package dev.polyqueue.platform.metrics;
 
 import dev.polyqueue.engine.EngineException.StoreUnavailable;
+import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.engine.topic.Topics;
@@ -8,6 +9,7 @@ import dev.polyqueue.platform.database.DatabaseStatistics;
 import dev.polyqueue.platform.database.DatabaseStatus;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.TimeGauge;
+import io.micrometer.core.instrument.binder.BaseUnits;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import jakarta.validation.constraints.Max;
@@ -79,6 +81,20 @@ public class MetricsConfiguration {
         return registry -> Gauge.builder("polyqueue.receivers.waiting", receivers, Receivers::waiting)
                 .description("long polls waiting on this server")
                 .register(registry);
+    }
+
+    @Bean
+    MeterBinder memoryBudgetMeters(MemoryBudget budget) {
+        return registry -> {
+            Gauge.builder("polyqueue.memory.budget.used", budget, MemoryBudget::used)
+                    .description("memory that requests and responses with messages take on this server")
+                    .baseUnit(BaseUnits.BYTES)
+                    .register(registry);
+            Gauge.builder("polyqueue.memory.budget.limit", budget, MemoryBudget::limit)
+                    .description("the size of the memory budget")
+                    .baseUnit(BaseUnits.BYTES)
+                    .register(registry);
+        };
     }
 
     @Bean

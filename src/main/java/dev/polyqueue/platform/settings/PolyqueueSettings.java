@@ -33,7 +33,8 @@ import org.springframework.util.unit.DataSize;
  *     longer than clients and proxies keep idle connections, so that none sends a request while the server closes it
  * @param testTools whether the test tools below {@code /_polyqueue/} are on. Everyone who can reach the port can use them. By
  *     default, they are on with the bundled PostgreSQL, unless requests must be signed, and off with a database of your own
- * @param historySize memory for the history of messages, which the test tools show. The oldest events are dropped first
+ * @param historySize memory for the history of messages, which the test tools show. The oldest events are dropped first. By
+ *     default {@code 64MB}, or a sixteenth of the heap if that is less
  * @param memoryBudget how many bytes of messages the server holds at once, in requests and responses. Beyond that, receives return
  *     fewer messages and requests are throttled. By default, an eighth of the heap; at least {@code 8MB}
  * @param tls the server's certificate
@@ -53,7 +54,7 @@ public record PolyqueueSettings(
         Duration idleTimeout,
 
         @Nullable Boolean testTools,
-        @DefaultValue("64MB") DataSize historySize,
+        @Nullable DataSize historySize,
         @Nullable DataSize memoryBudget,
         @DefaultValue Database database,
         @DefaultValue TlsSettings tls,
@@ -150,6 +151,14 @@ public record PolyqueueSettings(
 
     public boolean hasTestTools() {
         return testTools == null ? !database.isGiven() : testTools;
+    }
+
+    /** The memory for the history of messages, in bytes. Reading the history takes as much again. */
+    public long historyBytes() {
+        return historySize == null
+                ? Math.min(
+                        DataSize.ofMegabytes(64).toBytes(), Runtime.getRuntime().maxMemory() / 16)
+                : historySize.toBytes();
     }
 
     /** The budget for messages in memory, in bytes. */

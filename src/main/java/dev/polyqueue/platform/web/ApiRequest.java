@@ -1,8 +1,10 @@
 package dev.polyqueue.platform.web;
 
 import dev.polyqueue.engine.message.Caller;
+import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import io.netty.handler.codec.http.HttpRequest;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
@@ -13,18 +15,26 @@ public final class ApiRequest implements Caller {
     /** Longer bodies are not read. */
     public static final int MAX_BODY_BYTES = 16 * 1024 * 1024;
 
+    /** What has become of a body. */
+    enum Body {
+        READ,
+        /** Dropped, because it is longer than {@link #MAX_BODY_BYTES}. */
+        TOO_LONG,
+        /** Dropped, because the memory budget had no room for it. */
+        THROTTLED
+    }
+
     private final HttpRequest head;
     private final byte[] body;
-    private final boolean tooLong;
+    private final Body state;
     private final HttpConnection connection;
     private final int pathStart;
     private final int pathEnd;
 
-    /** @param tooLong whether the body is longer than {@link #MAX_BODY_BYTES}, so that none of it is here */
-    ApiRequest(HttpRequest head, byte[] body, boolean tooLong, HttpConnection connection) {
+    ApiRequest(HttpRequest head, byte[] body, Body state, HttpConnection connection) {
         this.head = head;
         this.body = body;
-        this.tooLong = tooLong;
+        this.state = state;
         this.connection = connection;
         String uri = head.uri();
         this.pathStart = startOfPath(uri);
@@ -85,10 +95,26 @@ public final class ApiRequest implements Caller {
 
     /** Whether the body is longer than a number of bytes up to {@link #MAX_BODY_BYTES}. */
     public boolean isLongerThan(int bytes) {
-        return tooLong || body.length > bytes;
+        return state == Body.TOO_LONG || body.length > bytes;
     }
 
-    /** The body; empty if it is longer than {@link #MAX_BODY_BYTES}. */
+    /** Whether the server had no memory for the body. The response must then be the throttling error of the API. */
+    public boolean isThrottled() {
+        return state == Body.THROTTLED;
+    }
+
+    /**
+     * Reserves memory for another form of the body, such as the decompressed one, until the response has been sent.
+     *
+     * @return false if there is not enough, so that the request must be throttled
+     */
+    public boolean tryReserve(long bytes) {
+        Optional<Reservation> reservation = connection.dispatcher().budget().tryReserveForRequest(bytes);
+        reservation.ifPresent(connection::holdUntilSent);
+        return reservation.isPresent();
+    }
+
+    /** The body; empty if it is longer than {@link #MAX_BODY_BYTES}, or if the request {@link #isThrottled}. */
     public byte[] body() {
         return body;
     }

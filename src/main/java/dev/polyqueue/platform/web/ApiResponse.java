@@ -56,8 +56,9 @@ public final class ApiResponse {
         return body(bytes, bytes.length);
     }
 
-    /** Copies the beginning of a buffer, which the caller can then use again. */
+    /** Copies the beginning of a buffer, which the caller can then use again. The copy counts against the memory budget. */
     public ApiResponse body(byte[] buffer, int length) {
+        connection.holdUntilSent(connection.dispatcher().budget().reserve(length));
         body = connection.allocate(length).writeBytes(buffer, 0, length);
         return this;
     }

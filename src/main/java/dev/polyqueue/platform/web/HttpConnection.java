@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.web;
 
+import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -23,6 +24,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +50,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private final boolean secure;
     /** What the client has sent after the request that is being answered. */
     private final Deque<HttpObject> pipelined = new ArrayDeque<>(0);
+
+    /** Memory for the request that is being answered and for its response. */
+    private final Queue<Reservation> reservations = new ConcurrentLinkedQueue<>();
 
     private @Nullable IncomingRequest incoming;
     /** The request that is being answered, or was answered last. */
@@ -84,7 +90,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private void read(HttpObject part) {
         try {
             if (part instanceof HttpRequest head) {
-                incoming = new IncomingRequest(head, dispatcher.largeBodies());
+                incoming = new IncomingRequest(head, dispatcher.budget());
                 if (incoming.awaitsPermission()) {
                     channel.writeAndFlush(new DefaultFullHttpResponse(
                             HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE, Unpooled.EMPTY_BUFFER));
@@ -160,6 +166,20 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         return channel;
     }
 
+    /** Releases memory when the response has been written or the connection is closed. Any thread can call it. */
+    void holdUntilSent(Reservation reservation) {
+        reservations.add(reservation);
+        if (!channel.isActive()) {
+            releaseReservations();
+        }
+    }
+
+    private void releaseReservations() {
+        for (Reservation next = reservations.poll(); next != null; next = reservations.poll()) {
+            next.close();
+        }
+    }
+
     /** @param undelivered called by the thread of the connection if the client did not get the whole response */
     void send(HttpResponse response, Runnable undelivered) {
         begin(response);
@@ -179,6 +199,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             if (result.isSuccess()) {
                 sent();
             } else {
+                log.debug("Cannot send a response", result.cause());
                 undelivered.run();
                 channel.close();
             }
@@ -187,6 +208,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private void sent() {
         release(answered);
+        releaseReservations();
         answering = false;
         sending = false;
         if (discarding && open && channel instanceof DuplexChannel duplex) {
@@ -248,6 +270,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         open = false;
         release(incoming);
         release(answered);
+        releaseReservations();
         pipelined.forEach(ReferenceCountUtil::release);
         pipelined.clear();
     }

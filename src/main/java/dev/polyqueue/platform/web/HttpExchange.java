@@ -1,11 +1,15 @@
 package dev.polyqueue.platform.web;
 
 import dev.polyqueue.engine.EngineException;
+import dev.polyqueue.engine.EngineException.Overloaded;
+import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.platform.web.FaultInjector.ConnectionDropped;
 import dev.polyqueue.platform.web.RequestObserver.ObservedRequest;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A request to an API and its response, which may come later. It is written by the thread that completes the request.
@@ -19,6 +23,11 @@ public abstract class HttpExchange<R> {
      * it as soon as they have sent the request, but still read the response.
      */
     private static final long MAX_HALF_CLOSED_NANOS = 50_000_000;
+
+    /** Rendering more would delay others on the thread that has completed the request. */
+    private static final int MAX_QUICK_BYTES = 8_000;
+
+    private static final Logger log = LoggerFactory.getLogger(HttpExchange.class);
 
     private final ApiRequest request;
     private final ApiResponse response;
@@ -51,9 +60,9 @@ public abstract class HttpExchange<R> {
         destination = name;
     }
 
-    /** Whether the result is so large that rendering it would delay others. */
-    protected boolean isLarge(R result) {
-        return false;
+    /** About how many bytes the result has at most once it is rendered; 0 if it is always rendered at once. */
+    protected long renderedBytes(R result) {
+        return 0;
     }
 
     /** Whether the client must get the result, because {@link #undelivered} has something to undo. */
@@ -71,11 +80,29 @@ public abstract class HttpExchange<R> {
     /** Responds with the outcome of the future when it is complete. */
     public final void answer(CompletableFuture<? extends R> future) {
         future.whenComplete((result, failure) -> {
-            if (failure != null) {
-                fail(failure);
-            } else if (isLarge(result)) {
-                request.runOnWorker(() -> answer(result));
-            } else {
+            try {
+                if (failure == null) {
+                    answerSoon(result);
+                } else {
+                    fail(failure);
+                }
+            } catch (RuntimeException | Error bug) { // the future would hide it
+                log.error("Failed to respond to a request", bug);
+                response.abandon();
+            }
+        });
+    }
+
+    /** A large result counts against the memory budget while it waits for a worker. Once rendered, it counts as the response. */
+    private void answerSoon(R result) {
+        long bytes = renderedBytes(result);
+        if (bytes <= MAX_QUICK_BYTES) {
+            answer(result);
+            return;
+        }
+        Reservation waiting = request.connection().dispatcher().budget().reserve(bytes);
+        request.runOnWorker(() -> {
+            try (waiting) {
                 answer(result);
             }
         });
@@ -83,11 +110,15 @@ public abstract class HttpExchange<R> {
 
     /** Starts a request that may block on another thread, and responds with the outcome of its future. */
     public final void answerOnWorker(Supplier<CompletableFuture<? extends R>> call) {
+        if (request.isThrottled()) {
+            fail(new Overloaded());
+            return;
+        }
         request.runOnWorker(() -> {
             CompletableFuture<? extends R> future;
             try {
                 future = call.get();
-            } catch (RuntimeException refused) {
+            } catch (RuntimeException | Error refused) {
                 fail(refused);
                 return;
             }
@@ -103,7 +134,7 @@ public abstract class HttpExchange<R> {
         }
         try {
             render(result, response);
-        } catch (RuntimeException bug) {
+        } catch (RuntimeException | Error bug) {
             undelivered(result);
             fail(bug);
             return;
@@ -113,6 +144,7 @@ public abstract class HttpExchange<R> {
     }
 
     public final void fail(Throwable failure) {
+        log.debug("A request has failed", failure);
         Throwable cause = EngineException.causeOf(failure);
         if (cause instanceof ConnectionDropped) {
             response.abandon();

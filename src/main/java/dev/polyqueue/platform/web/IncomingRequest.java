@@ -1,5 +1,8 @@
 package dev.polyqueue.platform.web;
 
+import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.engine.message.MemoryBudget.Reservation;
+import dev.polyqueue.platform.web.ApiRequest.Body;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -13,33 +16,33 @@ import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** A request of which parts are still arriving. */
 final class IncomingRequest {
 
-    /** Memory for a larger body is allocated only as it arrives, because its Content-Length may be false. */
+    /** Memory for a larger body comes from the budget, and only once so much has arrived, because its Content-Length may be false. */
     private static final int MAX_TRUSTED_BYTES = 64 * 1024;
 
-    private static final long MAX_LARGE_BODIES = Runtime.getRuntime().maxMemory() / 4;
+    private static final byte[] EMPTY = {};
 
     private final HttpRequest head;
-    private final AtomicLong largeBodies;
-    private long reserved;
+    private final MemoryBudget budget;
+    private long contentLength;
+    private @Nullable Reservation reservation;
     private @Nullable HttpResponseStatus refusal;
-    private byte[] body = {};
+    private byte[] body = EMPTY;
     private int length;
     private boolean tooLong;
+    private boolean throttled;
     private boolean complete;
 
-    /** @param largeBodies the size of all large bodies on the server, including those that are still arriving */
-    IncomingRequest(HttpRequest head, AtomicLong largeBodies) {
+    IncomingRequest(HttpRequest head, MemoryBudget budget) {
         this.head = head;
-        this.largeBodies = largeBodies;
+        this.budget = budget;
         this.refusal = check(head);
         if (refusal == null) {
-            long contentLength = HttpUtil.getContentLength(head, 0L);
+            contentLength = HttpUtil.getContentLength(head, 0L);
             tooLong = contentLength > ApiRequest.MAX_BODY_BYTES;
             body = new byte[(int) Math.min(contentLength, MAX_TRUSTED_BYTES)];
         }
@@ -88,32 +91,43 @@ final class IncomingRequest {
             refusal = HttpResponseStatus.BAD_REQUEST;
         } else if (count > ApiRequest.MAX_BODY_BYTES - length) {
             tooLong = true;
-        } else if (count > 0) {
-            if (count > body.length - length && !grow(count)) {
-                return;
+        } else {
+            if (!throttled && count > body.length - length) {
+                grow(length + count);
             }
-            content.readBytes(body, length, count);
+            if (!throttled) {
+                content.readBytes(body, length, count);
+            }
             length += count;
         }
         complete = part instanceof LastHttpContent;
     }
 
-    /** Makes room for more bytes; false if large requests already use too much memory. */
-    private boolean grow(int count) {
-        int capacity = Math.max(length + count, Math.min(2 * body.length, ApiRequest.MAX_BODY_BYTES));
-        reserved += capacity - body.length;
-        if (largeBodies.addAndGet(capacity - body.length) > MAX_LARGE_BODIES) {
-            refusal = HttpResponseStatus.SERVICE_UNAVAILABLE;
-            return false;
+    /**
+     * Makes room for the whole body if its length is known, so that requests do not each get a part and all fail. Without memory, the
+     * body is read to its end and dropped: many clients read no response while they are sending.
+     */
+    private void grow(int needed) {
+        int capacity = contentLength >= needed
+                ? (int) contentLength
+                : Math.max(needed, Math.min(2 * body.length, ApiRequest.MAX_BODY_BYTES));
+        byte[] received = body;
+        release();
+        if (capacity > MAX_TRUSTED_BYTES) {
+            reservation = budget.tryReserveForRequest(capacity).orElse(null);
+            throttled = reservation == null;
         }
-        body = Arrays.copyOf(body, capacity);
-        return true;
+        if (!throttled) {
+            body = Arrays.copyOf(received, capacity);
+        }
     }
 
     /** Must be called when the request has been answered, or its client has disconnected. */
     void release() {
-        largeBodies.addAndGet(-reserved);
-        reserved = 0;
+        body = EMPTY;
+        if (reservation != null) {
+            reservation.close();
+        }
     }
 
     /** The error to respond with if the request is not valid HTTP. */
@@ -138,7 +152,12 @@ final class IncomingRequest {
     }
 
     ApiRequest toApiRequest(HttpConnection connection) {
-        byte[] whole = tooLong ? new byte[0] : length == body.length ? body : Arrays.copyOf(body, length);
-        return new ApiRequest(head, whole, tooLong, connection);
+        if (tooLong || throttled) {
+            return new ApiRequest(head, EMPTY, tooLong ? Body.TOO_LONG : Body.THROTTLED, connection);
+        }
+        if (length != body.length) {
+            body = Arrays.copyOf(body, length);
+        }
+        return new ApiRequest(head, body, Body.READ, connection);
     }
 }

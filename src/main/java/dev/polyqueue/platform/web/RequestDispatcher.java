@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.web;
 
+import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.platform.web.ErrorFormat.Report;
 import io.netty.handler.codec.DateFormatter;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -8,7 +9,6 @@ import java.time.InstantSource;
 import java.util.Date;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -32,7 +32,7 @@ final class RequestDispatcher {
     private final InstantSource wallClock;
     private final AllowedHosts hosts;
     private final boolean requiresTls;
-    private final AtomicLong largeBodies = new AtomicLong();
+    private final MemoryBudget budget;
     private volatile FormattedDate date = new FormattedDate(-1, AsciiString.EMPTY_STRING);
 
     /**
@@ -47,7 +47,8 @@ final class RequestDispatcher {
             Executor workers,
             InstantSource wallClock,
             AllowedHosts hosts,
-            Tls tls) {
+            Tls tls,
+            MemoryBudget budget) {
         this.apis = apis;
         this.errorFormats = errorFormats;
         this.servlets = servlets;
@@ -55,6 +56,7 @@ final class RequestDispatcher {
         this.wallClock = wallClock;
         this.hosts = hosts;
         this.requiresTls = tls.isOn();
+        this.budget = budget;
     }
 
     /** Called by the thread of the connection, which must not be busy for long. */
@@ -87,7 +89,7 @@ final class RequestDispatcher {
                 }
             }
             forward(request, response);
-        } catch (RuntimeException bug) {
+        } catch (RuntimeException | Error bug) {
             log.error("Failed to respond to {} {}", request.method(), request.path(), bug);
             refuse(request, HttpResponseStatus.INTERNAL_SERVER_ERROR, response);
         }
@@ -101,6 +103,8 @@ final class RequestDispatcher {
                     "Browsers may not use this server by this host name. To allow it, add it to POLYQUEUE_ALLOWED_HOSTS");
         } else if (request.isLongerThan(ApiRequest.MAX_BODY_BYTES)) {
             refuse(request, HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE, response);
+        } else if (request.isThrottled()) {
+            refuse(request, HttpResponseStatus.TOO_MANY_REQUESTS, response);
         } else {
             servlets.forward(request, () -> refuse(request, HttpResponseStatus.SERVICE_UNAVAILABLE, response));
         }
@@ -120,8 +124,8 @@ final class RequestDispatcher {
         return hosts.allow(host);
     }
 
-    AtomicLong largeBodies() {
-        return largeBodies;
+    MemoryBudget budget() {
+        return budget;
     }
 
     void runOnWorker(Runnable task) {

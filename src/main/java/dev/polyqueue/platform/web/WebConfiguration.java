@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.web;
 
+import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import java.net.InetSocketAddress;
 import java.time.InstantSource;
@@ -35,6 +36,7 @@ public class WebConfiguration {
             PolyqueueSettings settings,
             Environment environment,
             Tls tls,
+            MemoryBudget budget,
             InstantSource wallClock) {
         InetSocketAddress publicAddress =
                 address.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(address, port);
@@ -44,8 +46,8 @@ public class WebConfiguration {
                 publicAddress,
                 tls,
                 settings.idleTimeout(),
-                workers ->
-                        new RequestDispatcher(apis, errorFormats::stream, forwarder, workers, wallClock, hosts, tls));
+                workers -> new RequestDispatcher(
+                        apis, errorFormats::stream, forwarder, workers, wallClock, hosts, tls, budget));
     }
 
     /** The names in the settings, and those in the public URLs of the APIs. */

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.core.json.JsonFactory;
@@ -20,19 +21,25 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class Json {
 
-    private static final JsonFactory FACTORY = new JsonFactory();
-    private static final JsonFactory STRICT_FACTORY = JsonFactory.builder()
+    /** Far more than any valid request has. As objects, the millions that fit into a body would take hundreds of megabytes. */
+    private static final int MAX_TOKENS = 100_000;
+
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .streamReadConstraints(
+                    StreamReadConstraints.builder().maxTokenCount(MAX_TOKENS).build())
+            .build();
+    private static final JsonFactory STRICT_FACTORY = FACTORY.rebuild()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
 
     private Json() {}
 
-    /** @throws tools.jackson.core.JacksonException if the input is not exactly one JSON value, or is nested too deeply */
+    /** @throws tools.jackson.core.JacksonException if the input is not exactly one JSON value, has too many parts or is nested too deeply */
     public static @Nullable Object read(byte[] utf8) {
         return document(FACTORY.createParser(ObjectReadContext.empty(), utf8, 0, utf8.length));
     }
 
-    /** @throws tools.jackson.core.JacksonException if the input is not exactly one JSON value, or is nested too deeply */
+    /** @throws tools.jackson.core.JacksonException if the input is not exactly one JSON value, has too many parts or is nested too deeply */
     public static @Nullable Object read(String text) {
         return document(FACTORY.createParser(ObjectReadContext.empty(), text));
     }

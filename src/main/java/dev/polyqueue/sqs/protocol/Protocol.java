@@ -37,9 +37,9 @@ public interface Protocol {
             return this == NONE;
         }
 
-        /** Whether the result is so large that writing it takes long. */
-        default boolean isLarge() {
-            return false;
+        /** About how many bytes the messages in the result have at most once they are written, in any protocol. */
+        default long renderedBytes() {
+            return 0;
         }
 
         /** Whether {@link #undelivered} must be called if the client does not get the result. */
@@ -92,7 +92,7 @@ public interface Protocol {
     /** A growing buffer that a thread reuses for all its answers. */
     static final class Output {
 
-        /** Larger buffers are not reused. */
+        /** Threads do not keep larger buffers, which no budget would count. */
         private static final int MAX_REUSED_BYTES = 256 * 1024;
 
         private static final ThreadLocal<Output> OF_THREAD = ThreadLocal.withInitial(Output::new);
@@ -104,9 +104,6 @@ public interface Protocol {
         static Output ofThread() {
             Output output = OF_THREAD.get();
             output.length = 0;
-            if (output.bytes.length > MAX_REUSED_BYTES) {
-                output.bytes = new byte[4096];
-            }
             return output;
         }
 
@@ -145,6 +142,9 @@ public interface Protocol {
         private void ensureCapacity(int count) {
             if (bytes.length - length < count) {
                 bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, length + count));
+                if (bytes.length > MAX_REUSED_BYTES) {
+                    OF_THREAD.remove();
+                }
             }
         }
     }

@@ -3,6 +3,8 @@ package dev.polyqueue.platform.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.platform.settings.TlsSettings;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -35,6 +37,7 @@ class HttpConnectionTest {
     private final BlockingQueue<Wait> waits = new LinkedBlockingQueue<>();
     private final HttpApi api = (request, response) -> waits.add(new Wait(request, response));
     private final Tls tls = new Tls(new TlsSettings(null, null, null));
+    private final MemoryBudget budget = new MemoryBudget(MemoryBudget.MIN_BYTES);
     private final HttpServer server = new HttpServer(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             tls,
@@ -46,7 +49,8 @@ class HttpConnectionTest {
                     workers,
                     Clock.systemUTC(),
                     new AllowedHosts(List.of()),
-                    tls));
+                    tls,
+                    budget));
 
     @BeforeEach
     void start() {
@@ -80,10 +84,12 @@ class HttpConnectionTest {
         Wait wait = waits.take();
         CompletableFuture<String> undelivered = new CompletableFuture<>();
         wait.response.body(new byte[50_000_000]).send(() -> undelivered.complete("undelivered"));
+        assertThat(budget.used()).isEqualTo(50_000_000);
 
         client.close();
 
         assertThat(undelivered.get()).isEqualTo("undelivered");
+        await().until(() -> budget.used() == 0);
     }
 
     /** As with {@code nc -N}, which closes its side as soon as it has sent the request. */
@@ -147,6 +153,27 @@ class HttpConnectionTest {
 
             assertThat(client.readBody()).isEqualTo("too long");
             sender.join();
+        }
+    }
+
+    @Test
+    void aBodyWithoutMemoryIsDroppedAndItsConnectionStaysUsable() throws Exception {
+        String large = "x".repeat(1 << 20);
+        try (Client client = new Client()) {
+            Reservation others = budget.reserve(budget.limit() / 2);
+            client.send("POST", large);
+            Wait throttled = waits.take();
+            assertThat(throttled.request.isThrottled()).isTrue();
+            throttled.answer("throttled");
+            assertThat(client.readBody()).isEqualTo("throttled");
+
+            others.close();
+            client.send("POST", large);
+            Wait admitted = waits.take();
+            assertThat(admitted.request.body()).hasSize(large.length());
+            admitted.answer("stored");
+            assertThat(client.readBody()).isEqualTo("stored");
+            await().until(() -> budget.used() == 0);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.web;
 
+import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.platform.settings.TlsSettings;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.DefaultHttpRequest;
@@ -39,7 +40,8 @@ public final class TestExchange {
                 Runnable::run,
                 Clock.systemUTC(),
                 new AllowedHosts(List.of("queues.example")),
-                new Tls(new TlsSettings(null, null, null)));
+                new Tls(new TlsSettings(null, null, null)),
+                new MemoryBudget(MemoryBudget.MIN_BYTES));
         connection = new HttpConnection(channel, dispatcher, false);
         response = new ApiResponse(connection);
     }
@@ -50,7 +52,7 @@ public final class TestExchange {
     }
 
     public ApiRequest request() {
-        return new ApiRequest(head, new byte[0], false, connection);
+        return new ApiRequest(head, new byte[0], ApiRequest.Body.READ, connection);
     }
 
     public ApiResponse response() {
