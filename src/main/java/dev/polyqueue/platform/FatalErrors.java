@@ -5,7 +5,6 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
@@ -28,7 +27,7 @@ public final class FatalErrors {
     private static final int MAX_CAUSES = 20;
 
     private final org.slf4j.Logger log = LoggerFactory.getLogger("polyqueue");
-    private final AtomicBoolean ending = new AtomicBoolean();
+    private boolean ending;
 
     /** Dropped to make room for the last log line. */
     @SuppressWarnings("unused")
@@ -47,11 +46,12 @@ public final class FatalErrors {
         ((LoggerContext) LoggerFactory.getILoggerFactory()).addTurboFilter(new OutOfMemoryFilter());
     }
 
-    /** Skips the orderly shutdown, which needs memory and would wait for the dead thread. */
-    private void halt(Thread thread, Throwable failure) {
-        if (ending.getAndSet(true)) {
-            return;
+    /** Skips the orderly shutdown, which needs memory and would wait for the dead thread. Other threads that fail wait here. */
+    private synchronized void halt(Thread thread, Throwable failure) {
+        if (ending) {
+            return; // called for the log line below
         }
+        ending = true;
         try {
             reserve = null;
             if (isOutOfMemory(failure)) {
