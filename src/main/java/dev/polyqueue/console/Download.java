@@ -1,7 +1,5 @@
 package dev.polyqueue.console;
 
-import dev.polyqueue.engine.message.MemoryBudget;
-import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.ServletOutputStream;
 import jakarta.servlet.WriteListener;
@@ -10,48 +8,35 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Sends a long response as fast as the client reads it. Waiting for the client or for the next part holds no thread. */
 final class Download implements WriteListener {
 
-    private static final Logger log = LoggerFactory.getLogger(Download.class);
-
     private final AsyncContext context;
     private final ServletOutputStream out;
     private final Supplier<CompletableFuture<Optional<byte[]>>> parts;
-    private final MemoryBudget budget;
-    private @Nullable Reservation unsent;
     private byte @Nullable [] next;
     private boolean waiting;
     private boolean over;
 
     /** @param parts returns the next part of the response, which is empty after the last one. Its futures do not fail */
     private Download(
-            AsyncContext context,
-            ServletOutputStream out,
-            Supplier<CompletableFuture<Optional<byte[]>>> parts,
-            MemoryBudget budget) {
-        this.budget = budget;
+            AsyncContext context, ServletOutputStream out, Supplier<CompletableFuture<Optional<byte[]>>> parts) {
         this.context = context;
         this.out = out;
         this.parts = parts;
     }
 
-    /** @param budget counts each part until the client has read it */
-    static void begin(AsyncContext context, Supplier<CompletableFuture<Optional<byte[]>>> parts, MemoryBudget budget)
-            throws IOException {
+    static void begin(AsyncContext context, Supplier<CompletableFuture<Optional<byte[]>>> parts) throws IOException {
         context.setTimeout(0);
         ServletOutputStream out = context.getResponse().getOutputStream();
-        out.setWriteListener(new Download(context, out, parts, budget));
+        out.setWriteListener(new Download(context, out, parts));
     }
 
     @Override
     public synchronized void onWritePossible() throws IOException {
         while (!waiting && !over && out.isReady()) {
             if (next == null) {
-                release();
                 waiting = true;
                 parts.get().thenAcceptAsync(this::add);
             } else {
@@ -72,24 +57,15 @@ final class Download implements WriteListener {
             return;
         }
         next = part.get();
-        unsent = budget.reserve(next.length);
         try {
             onWritePossible();
-        } catch (IOException | RuntimeException | Error failure) { // the future would hide it
-            onError(failure);
-        }
-    }
-
-    private void release() {
-        if (unsent != null) {
-            unsent.close();
+        } catch (IOException disconnected) {
+            onError(disconnected);
         }
     }
 
     @Override
     public synchronized void onError(Throwable failure) {
-        log.debug("A download has failed", failure);
-        release();
         if (!over) {
             over = true;
             context.complete();

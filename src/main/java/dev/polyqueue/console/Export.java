@@ -3,8 +3,6 @@ package dev.polyqueue.console;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.SearchPage;
-import dev.polyqueue.engine.EngineException;
-import dev.polyqueue.engine.EngineException.Overloaded;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Map;
@@ -67,11 +65,8 @@ final class Export implements Supplier<CompletableFuture<Optional<byte[]>>> {
     private Optional<byte[]> failure(Throwable outage) {
         log.debug("An export has failed", outage);
         over = true;
-        String reason = EngineException.causeOf(outage) instanceof Overloaded
-                ? "the server is busy"
-                : "the database did not respond";
         String line = JSON.writeValueAsString(
-                Map.of("error", "This file is incomplete, because " + reason + ". Export it again"));
+                Map.of("error", "This file is incomplete, because the database did not respond. Export it again"));
         return Optional.of((line + "\n").getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -3,6 +3,8 @@ package dev.polyqueue.engine;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A failure that every dialect maps to an error response. It has no stack trace, because it is an answer and not a bug. */
 public abstract sealed class EngineException extends RuntimeException {
@@ -50,8 +52,13 @@ public abstract sealed class EngineException extends RuntimeException {
 
     /** The store failed or cannot be reached; whether the call took effect is unknown. */
     public static final class StoreUnavailable extends EngineException {
+
+        private static final Logger log = LoggerFactory.getLogger(StoreUnavailable.class);
+
+        /** Logs the cause, which callers treat as an outage. It can be an {@link OutOfMemoryError} that the JDBC driver has wrapped. */
         public StoreUnavailable(Throwable cause) {
             super("the store is unavailable", cause);
+            log.debug("The store is unavailable", cause);
         }
 
         /** The failure of a request that comes too late for a server that is shutting down. */

@@ -26,6 +26,7 @@ final class ChoreFailureLog {
     }
 
     void failed(String chore, RuntimeException failure) {
+        log.debug("Cannot {}", chore, failure);
         long now = nanoTime.getAsLong();
         Long last = logged.get(chore);
         if (Outage.of(failure) == null && (last == null || now - last >= LOG_INTERVAL_NANOS)) {

@@ -83,6 +83,8 @@ final class ChoreScheduler implements SmartLifecycle {
             if (!scheduler.isShutdown()) { // during a shutdown, failures are expected
                 failures.failed(chore.name(), e);
             }
+        } catch (Error e) { // the executor would hide it, and never run the job again
+            log.error("Cannot {}", chore.name(), e);
         }
         long rest = Math.max(MIN_REST_NANOS, chore.rest() * (System.nanoTime() - start));
         schedule(

@@ -130,6 +130,7 @@ public final class Dispatcher implements AutoCloseable {
             } catch (InterruptedException stop) {
                 return;
             } catch (RuntimeException e) {
+                log.debug("Cannot dispatch pushes", e);
                 if (!closed && !(e.getCause() instanceof StoreUnavailable)) { // the connection pool reports outages
                     log.warn("Cannot push messages of topics to their subscriptions: {}", e.getMessage());
                 }

@@ -13,6 +13,7 @@ import dev.polyqueue.mns.Ids;
 import dev.polyqueue.mns.MessageContent;
 import dev.polyqueue.mns.SubscriptionAttributes.ContentFormat;
 import dev.polyqueue.mns.push.PushRequest.Notification;
+import dev.polyqueue.platform.web.PoolThreadFactory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -39,7 +40,7 @@ final class MnsPushSender implements PushSender, AutoCloseable {
     private static final int THREADS = 8;
     private static final long IDLE_SECONDS = 30;
     private static final int MAX_KEPT_RETRIES = 100;
-    /** New threads get it, because Tomcat reports those with its own as a leak when it stops. */
+    /** The threads of the HTTP client get it, because Tomcat reports those with its own as a leak when it stops. */
     private static final ClassLoader LOADER = MnsPushSender.class.getClassLoader();
 
     /** A retry in some second. */
@@ -60,12 +61,12 @@ final class MnsPushSender implements PushSender, AutoCloseable {
         this.settings = settings;
         this.clock = clock;
         this.executor = new ThreadPoolExecutor(
-                THREADS, THREADS, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-                    Thread thread = new Thread(task, "push-post");
-                    thread.setDaemon(true);
-                    thread.setContextClassLoader(LOADER);
-                    return thread;
-                });
+                THREADS,
+                THREADS,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                new PoolThreadFactory("push-post"));
         executor.allowCoreThreadTimeOut(true);
         this.pushLog = new PushLog(System::nanoTime, CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES, executor));
     }

@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
+import org.springframework.scheduling.support.TaskUtils;
 
 /**
  * Hands out connections on which nothing depends on the database session, and no call waits for ever.
@@ -43,7 +44,11 @@ final class SupervisedDataSource extends DelegatingDataSource implements AutoClo
         CustomizableThreadFactory threads = new CustomizableThreadFactory("database-watchdog-");
         threads.setDaemon(true);
         this.watchdog = Executors.newSingleThreadScheduledExecutor(threads);
-        watchdog.scheduleWithFixedDelay(this::abortSilent, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+        watchdog.scheduleWithFixedDelay(
+                TaskUtils.decorateTaskWithErrorHandler(this::abortSilent, null, true),
+                CHECK_MILLIS,
+                CHECK_MILLIS,
+                TimeUnit.MILLISECONDS);
     }
 
     @Override

@@ -3,8 +3,6 @@ package dev.polyqueue.platform.web;
 import dev.polyqueue.engine.EngineException;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.http.converter.HttpMessageNotReadableException;
@@ -23,8 +21,6 @@ import tools.jackson.databind.exc.InvalidFormatException;
 @RestControllerAdvice("dev.polyqueue")
 public class InvalidRequestAdvice {
 
-    private static final Logger log = LoggerFactory.getLogger(InvalidRequestAdvice.class);
-
     record Problem(String code, String message, int status) {}
 
     /** Parameters such as {@code account.a} are unknown like others. By default, Spring fails to create what they name. */
@@ -41,7 +37,6 @@ public class InvalidRequestAdvice {
 
     @ExceptionHandler
     ResponseEntity<Problem> handle(EngineException failure) {
-        log.debug("A request has failed", failure);
         if (failure instanceof EngineException.Overloaded) {
             return answer(429, "TooManyRequests", "The server is busy. Try again");
         }
