@@ -2,8 +2,8 @@ package dev.polyqueue.console;
 
 import dev.polyqueue.console.ConsoleSettings.Mode;
 import dev.polyqueue.engine.bulk.BulkTasks;
-import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.message.search.MessageSearchService;
 import dev.polyqueue.engine.queue.Queues;

@@ -1,5 +1,6 @@
 package dev.polyqueue.console;
 
+import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.ServletOutputStream;
 import jakarta.servlet.WriteListener;
@@ -8,29 +9,40 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Sends a long response as fast as the client reads it. Waiting for the client or for the next part holds no thread. */
 final class Download implements WriteListener {
 
+    private static final Logger log = LoggerFactory.getLogger(Download.class);
+
     private final AsyncContext context;
     private final ServletOutputStream out;
     private final Supplier<CompletableFuture<Optional<byte[]>>> parts;
+    private final Reservation memory;
     private byte @Nullable [] next;
     private boolean waiting;
     private boolean over;
 
     /** @param parts returns the next part of the response, which is empty after the last one. Its futures do not fail */
     private Download(
-            AsyncContext context, ServletOutputStream out, Supplier<CompletableFuture<Optional<byte[]>>> parts) {
+            AsyncContext context,
+            ServletOutputStream out,
+            Supplier<CompletableFuture<Optional<byte[]>>> parts,
+            Reservation memory) {
+        this.memory = memory;
         this.context = context;
         this.out = out;
         this.parts = parts;
     }
 
-    static void begin(AsyncContext context, Supplier<CompletableFuture<Optional<byte[]>>> parts) throws IOException {
+    /** @param memory for one part at a time; released when the response is over */
+    static void begin(AsyncContext context, Supplier<CompletableFuture<Optional<byte[]>>> parts, Reservation memory)
+            throws IOException {
         context.setTimeout(0);
         ServletOutputStream out = context.getResponse().getOutputStream();
-        out.setWriteListener(new Download(context, out, parts));
+        out.setWriteListener(new Download(context, out, parts, memory));
     }
 
     @Override
@@ -52,23 +64,28 @@ final class Download implements WriteListener {
             return;
         }
         if (part.isEmpty()) {
-            over = true;
-            context.complete();
+            end();
             return;
         }
         next = part.get();
         try {
             onWritePossible();
-        } catch (IOException disconnected) {
-            onError(disconnected);
+        } catch (IOException | RuntimeException | Error failure) { // the future would hide it
+            onError(failure);
         }
     }
 
     @Override
     public synchronized void onError(Throwable failure) {
+        log.debug("A download has failed", failure);
         if (!over) {
-            over = true;
-            context.complete();
+            end();
         }
+    }
+
+    private void end() {
+        over = true;
+        memory.close();
+        context.complete();
     }
 }

@@ -3,12 +3,14 @@ package dev.polyqueue.console;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.console.MessageSender.Sent;
 import dev.polyqueue.engine.EngineException;
+import dev.polyqueue.engine.EngineException.Overloaded;
+import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageSearchService;
 import dev.polyqueue.engine.message.search.SearchOrder;
 import dev.polyqueue.engine.message.search.SearchPage;
-import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
@@ -50,6 +52,9 @@ class TransferController {
 
     private static final int MAX_PER_STEP = 500;
     private static final int MAX_REFUSALS = 1_000;
+
+    /** What the lines of one step can take, if it ends with the largest message and everything must be escaped. */
+    private static final int EXPORT_BYTES = 8 << 20;
 
     private final QueueCatalog catalog;
     private final MessageSearchService search;
@@ -95,6 +100,7 @@ class TransferController {
         Export.Source source = messages == null
                 ? after -> search.next(queue, chosen, filter.criteria(), after, MAX_PER_STEP)
                 : selected(queue, chosen, messages);
+        Reservation memory = budget.tryReserveForRequest(EXPORT_BYTES).orElseThrow(Overloaded::new);
         response.setContentType(LINES);
         response.setHeader(
                 HttpHeaders.CONTENT_DISPOSITION,
@@ -102,7 +108,7 @@ class TransferController {
                         .filename(apis.queueName(queue) + ".ndjson", StandardCharsets.UTF_8)
                         .build()
                         .toString());
-        Download.begin(request.startAsync(), new Export(source, found -> view(queue, filter, found)), budget);
+        Download.begin(request.startAsync(), new Export(source, found -> view(queue, filter, found)), memory);
     }
 
     private Export.Source selected(Queue queue, ConsumerGroup group, String keys) {

@@ -157,6 +157,7 @@ class MemoryLimitTest {
         String peek = "/_aws/sqs/messages?QueueUrl=" + queueUrl;
         String export = "/_polyqueue/queues/shown/export";
         assertThat(get(peek).body()).contains("&quot;");
+        await().until(() -> usedBytes() == 0);
         assertThat(get(export).body().lines().count()).isEqualTo(2 * BATCH);
 
         neverRead(server, peek);

@@ -21,6 +21,15 @@ public record Attributes(List<Attribute> user, Map<String, String> system) {
         system = Map.copyOf(system);
     }
 
+    /** The size of the values of the user attributes. */
+    public long valueBytes() {
+        long bytes = 0;
+        for (Attribute attribute : user) {
+            bytes += attribute.value().length;
+        }
+        return bytes;
+    }
+
     /** The user attribute with the given name, or null. */
     public @Nullable Attribute find(String name) {
         for (Attribute attribute : user) {

@@ -57,12 +57,14 @@ public final class MemoryBudget {
         return before + bytes <= max ? Optional.of(new Reservation(bytes)) : Optional.empty();
     }
 
-    /**
-     * Reserves what one batch of claims may read: as much as still fits if every byte of it must be escaped, and nothing if the budget
-     * is used up.
-     */
+    /** Reserves what a claim may read, see {@link #readable()}. That is nothing if the budget is used up. */
     public Reservation reserveForClaims() {
         return new Reservation(readable(used.getAndUpdate(now -> now + readable(now))));
+    }
+
+    /** How many bytes of messages can be read for a response now, even if every one of them must be escaped. */
+    public long readable() {
+        return readable(used.get());
     }
 
     private long readable(long inUse) {

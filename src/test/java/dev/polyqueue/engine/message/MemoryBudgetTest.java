@@ -25,13 +25,13 @@ class MemoryBudgetTest {
 
     @Test
     void unreadResponsesLeaveRoomForSmallMessagesHoweverTheyAreEscaped() {
-        for (long read = readable(); read >= MIB; read = readable()) {
+        for (long read = budget.readable(); read >= MIB; read = budget.readable()) {
             budget.reserve(read * MemoryBudget.MAX_EXPANSION);
         }
 
         assertThat(budget.tryReserveForRequest(MIB)).isEmpty();
         assertThat(budget.tryReserve(1_000)).isPresent();
-        assertThat(readable()).isGreaterThan(1_000);
+        assertThat(budget.readable()).isGreaterThan(1_000);
     }
 
     @Test
@@ -39,7 +39,7 @@ class MemoryBudgetTest {
         budget.reserve(budget.limit());
 
         assertThat(budget.tryReserve(1)).isEmpty();
-        assertThat(readable()).isZero();
+        assertThat(budget.readable()).isZero();
         assertThat(budget.used()).isEqualTo(budget.limit());
     }
 
@@ -53,11 +53,5 @@ class MemoryBudgetTest {
             assertThat(smallest.tryReserveForRequest(16 * MIB)).isEmpty();
         }
         assertThat(smallest.reserveForClaims().bytes()).isGreaterThan(MIB);
-    }
-
-    private long readable() {
-        try (Reservation claims = budget.reserveForClaims()) {
-            return claims.bytes();
-        }
     }
 }

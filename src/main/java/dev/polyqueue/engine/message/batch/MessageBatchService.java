@@ -69,7 +69,10 @@ class MessageBatchService {
         writeStandard(only(sends, job -> !job.isFifo()), only(settles, job -> !job.isFifo()));
         writeFifo(only(sends, SendJob::isFifo), only(settles, SettleJob::isFifo));
         batch.jobs(CallbackJob.class).forEach(CallbackJob::run);
-        claims.forEach(this::claim);
+        long claimedBytes = 0;
+        for (ClaimJob job : claims) {
+            claimedBytes += claim(job, claimedBytes);
+        }
     }
 
     private void writeStandard(List<SendJob> sends, List<SettleJob> settles) {
@@ -95,18 +98,24 @@ class MessageBatchService {
         }
     }
 
-    private void claim(ClaimJob job) {
+    /**
+     * Returns the size of the claimed messages.
+     *
+     * @param claimedBytes what earlier claims of the batch have read. Their responses are not rendered yet, and may need much more
+     */
+    private long claim(ClaimJob job, long claimedBytes) {
         ClaimRequest request = job.request();
         if (request == null || !request.group().enabled() && !request.group().isDeadLetterGroup()) {
             job.setResult(ClaimResult.empty(request == null ? 0 : request.limits().length));
-            return;
+            return 0;
         }
         long now = clocks.now(request.queue().account());
-        long maxBytes = job.hold(memory.reserveForClaims());
+        long maxBytes = Math.max(0, job.hold(memory.reserveForClaims()) - claimedBytes);
         ClaimResult result =
                 request.queue().isFifo() ? fifo.claim(request, now, maxBytes) : standard.claim(request, now, maxBytes);
         job.hold(memory.reserve(result.bytes()));
         job.setResult(result);
+        return result.bytes();
     }
 
     private static <J> List<J> only(List<J> jobs, Predicate<J> condition) {

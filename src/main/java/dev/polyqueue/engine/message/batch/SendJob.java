@@ -1,6 +1,5 @@
 package dev.polyqueue.engine.message.batch;
 
-import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.queue.Queue;
@@ -25,10 +24,8 @@ final class SendJob extends MessageJob<List<SentMessage>> {
         long size = 0;
         for (RoutedMessage routed : messages) {
             deliveries += routed.recipients().size();
-            size += routed.message().body().length;
-            for (Attribute attribute : routed.message().attributes().user()) {
-                size += attribute.value().length;
-            }
+            size += routed.message().body().length
+                    + routed.message().attributes().valueBytes();
         }
         this.rows = Math.max(1, deliveries);
         this.bytes = size;

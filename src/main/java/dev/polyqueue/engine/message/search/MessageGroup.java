@@ -3,7 +3,7 @@ package dev.polyqueue.engine.message.search;
 /**
  * The messages with the same message group in a FIFO queue.
  *
- * @param first the message that comes next, with the beginning of its body
+ * @param first the message that comes next, with the beginning of its body and without attributes
  * @param messages how many there are, up to {@link #MAX_COUNTED}
  * @param cursor where it is in the order of the message groups
  */

@@ -121,7 +121,8 @@ class MessageQueryRepository {
     private static final String BROWSE = """
             SELECT bucket, visible_at, id, receive_count, first_received_at, sent_at, source, channel, attributes, body
             FROM (
-              SELECT *, sum(octet_length(body)) OVER (ORDER BY bucket, visible_at, id) - octet_length(body) AS before
+              SELECT *, coalesce(sum(octet_length(body) + coalesce(octet_length(attributes), 0))
+                          OVER (ORDER BY bucket, visible_at, id ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING), 0) AS before
               FROM (
                 SELECT delivery.bucket, delivery.visible_at, delivery.id, delivery.receive_count,
                        coalesce(delivery.first_received_at, 0) AS first_received_at, delivery.sent_at, delivery.source,
@@ -142,7 +143,8 @@ class MessageQueryRepository {
             SELECT message_group, sequence, id, receive_count, first_received_at, sent_at, source, attributes, body,
                    visible_at
             FROM (
-              SELECT *, sum(octet_length(body)) OVER (ORDER BY sequence) - octet_length(body) AS before
+              SELECT *, coalesce(sum(octet_length(body) + coalesce(octet_length(attributes), 0))
+                          OVER (ORDER BY sequence ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING), 0) AS before
               FROM (
                 SELECT message_group, sequence, id, receive_count, coalesce(first_received_at, 0) AS first_received_at,
                        sent_at, source, attributes, body, visible_at

@@ -1,9 +1,11 @@
 package dev.polyqueue.engine.message.search;
 
+import dev.polyqueue.engine.EngineException.Overloaded;
 import dev.polyqueue.engine.database.TransactionExecutor;
 import dev.polyqueue.engine.message.Browse;
 import dev.polyqueue.engine.message.Browse.Browsed;
 import dev.polyqueue.engine.message.Channel;
+import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.Peeked;
 import dev.polyqueue.engine.message.VisibilityWindow;
@@ -19,10 +21,17 @@ import org.springframework.stereotype.Service;
 @Service
 public class MessageQueryService {
 
+    /** Browsing returns the first message whatever its size, so it needs room for the largest. */
+    private static final long MIN_BROWSE_BYTES = 1 << 20;
+
+    /** So many queues can be browsed at once, one by each thread for long transactions. */
+    private static final int BROWSE_SHARES = 3;
+
     private final MessageQueryRepository repository;
     private final CountCache counts;
     private final TransactionExecutor shortTransactions;
     private final TransactionExecutor longTransactions;
+    private final MemoryBudget memory;
     private final Clocks clocks;
 
     MessageQueryService(
@@ -30,11 +39,13 @@ public class MessageQueryService {
             CountCache counts,
             TransactionExecutor shortTransactions,
             TransactionExecutor longTransactions,
+            MemoryBudget memory,
             Clocks clocks) {
         this.repository = repository;
         this.counts = counts;
         this.shortTransactions = shortTransactions;
         this.longTransactions = longTransactions;
+        this.memory = memory;
         this.clocks = clocks;
     }
 
@@ -48,7 +59,13 @@ public class MessageQueryService {
     public CompletableFuture<List<Browsed>> browse(Queue queue, ConsumerGroup group, Browse browse) {
         return longTransactions.submit(() -> {
             long now = clocks.now(queue.account());
-            return repository.browse(queue, group.id(), browse, now, queue.expiredUntil(now));
+            long readable = memory.readable();
+            if (readable < MIN_BROWSE_BYTES) {
+                throw new Overloaded();
+            }
+            long bytes = Math.min(browse.bytes(), readable / BROWSE_SHARES);
+            Browse affordable = new Browse(browse.inFlight(), browse.delayed(), browse.limit(), bytes);
+            return repository.browse(queue, group.id(), affordable, now, queue.expiredUntil(now));
         });
     }
 

@@ -35,94 +35,106 @@ class MessageSearchRepository {
     private static final String LAST_GROUP = "\uFFFD";
 
     // The last row that was looked at is returned even if it does not match, because the next step continues after it.
-    // A step looks at fewer rows if they are large.
+    // A step looks at fewer rows, and returns fewer, if they are large.
 
     private static final String OLDEST_FIRST = """
             SELECT bucket, visible_at, id, message_group, sequence, receive_count, first_received_at, sent_at, source,
                    channel, attributes, substring(body FROM 1 FOR :bodyBytes), octet_length(body), matches, number
             FROM (
-              SELECT *, row_number() OVER () AS number, lead(false, 1, true) OVER () AS last,
-                     (visible_at <= :now OR CASE WHEN receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END)
-                       AND sent_at > :sentAfter AND sent_at >= :sentFrom AND sent_at < :sentUntil
-                       AND (:source = '' OR source = :source)
-                       AND (:attribute::bytea = '' OR position(:attribute::bytea IN attributes) > 0)
-                       AND (:moreText::bytea = '' OR position(:moreText::bytea IN body) > 0)
-                       AND (id = ANY (:ids::int8[]) OR (:exact::bytea = '' OR position(:exact::bytea IN body) > 0)
-                         AND CASE WHEN :pattern = '' THEN true
-                                  WHEN position(decode('00', 'hex') IN body) > 0 THEN position(:text::bytea IN body) > 0
-                                  ELSE convert_from(body, 'UTF8') ~ :pattern END) AS matches
+              SELECT *, sum(least(octet_length(body), :bodyBytes) + coalesce(octet_length(attributes), 0))
+                          OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS returned_before
               FROM (
-                SELECT *, sum(octet_length(body)) OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS bytes_before
+                SELECT *, row_number() OVER () AS number, lead(false, 1, true) OVER () AS last,
+                       (visible_at <= :now OR CASE WHEN receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END)
+                         AND sent_at > :sentAfter AND sent_at >= :sentFrom AND sent_at < :sentUntil
+                         AND (:source = '' OR source = :source)
+                         AND (:attribute::bytea = '' OR position(:attribute::bytea IN attributes) > 0)
+                         AND (:moreText::bytea = '' OR position(:moreText::bytea IN body) > 0)
+                         AND (id = ANY (:ids::int8[]) OR (:exact::bytea = '' OR position(:exact::bytea IN body) > 0)
+                           AND CASE WHEN :pattern = '' THEN true
+                                    WHEN position(decode('00', 'hex') IN body) > 0 THEN position(:text::bytea IN body) > 0
+                                    ELSE convert_from(body, 'UTF8') ~ :pattern END) AS matches
                 FROM (
-                  SELECT delivery.bucket, delivery.visible_at, delivery.id, NULL AS message_group, 0 AS sequence,
-                         delivery.receive_count, delivery.first_received_at, delivery.sent_at, delivery.source,
-                         delivery.channel, coalesce(delivery.attributes, payload.attributes) AS attributes,
-                         coalesce(delivery.body, payload.body) AS body
-                  FROM delivery
-                  LEFT JOIN payload
-                    ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
-                  WHERE delivery.group_id = :groupId AND delivery.bucket = :bucket
-                    AND (delivery.visible_at, delivery.id) > (:visibleAt, :id) AND delivery.visible_at <= :last
-                  ORDER BY delivery.visible_at, delivery.id LIMIT :rows) AS next) AS step
-              WHERE coalesce(bytes_before, 0) < :maxBytes) AS marked
-            WHERE matches OR last LIMIT :limit
+                  SELECT *, sum(octet_length(body)) OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS bytes_before
+                  FROM (
+                    SELECT delivery.bucket, delivery.visible_at, delivery.id, NULL AS message_group, 0 AS sequence,
+                           delivery.receive_count, delivery.first_received_at, delivery.sent_at, delivery.source,
+                           delivery.channel, coalesce(delivery.attributes, payload.attributes) AS attributes,
+                           coalesce(delivery.body, payload.body) AS body
+                    FROM delivery
+                    LEFT JOIN payload
+                      ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
+                    WHERE delivery.group_id = :groupId AND delivery.bucket = :bucket
+                      AND (delivery.visible_at, delivery.id) > (:visibleAt, :id) AND delivery.visible_at <= :last
+                    ORDER BY delivery.visible_at, delivery.id LIMIT :rows) AS next) AS step
+                WHERE coalesce(bytes_before, 0) < :maxBytes) AS marked
+              WHERE matches OR last LIMIT :limit) AS chosen
+            WHERE coalesce(returned_before, 0) < :maxReturnedBytes
             """;
 
     private static final String NEWEST_FIRST = """
             SELECT bucket, visible_at, id, message_group, sequence, receive_count, first_received_at, sent_at, source,
                    channel, attributes, substring(body FROM 1 FOR :bodyBytes), octet_length(body), matches, number
             FROM (
-              SELECT *, row_number() OVER () AS number, lead(false, 1, true) OVER () AS last,
-                     (visible_at <= :now OR CASE WHEN receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END)
-                       AND sent_at > :sentAfter AND sent_at >= :sentFrom AND sent_at < :sentUntil
-                       AND (:source = '' OR source = :source)
-                       AND (:attribute::bytea = '' OR position(:attribute::bytea IN attributes) > 0)
-                       AND (:moreText::bytea = '' OR position(:moreText::bytea IN body) > 0)
-                       AND (id = ANY (:ids::int8[]) OR (:exact::bytea = '' OR position(:exact::bytea IN body) > 0)
-                         AND CASE WHEN :pattern = '' THEN true
-                                  WHEN position(decode('00', 'hex') IN body) > 0 THEN position(:text::bytea IN body) > 0
-                                  ELSE convert_from(body, 'UTF8') ~ :pattern END) AS matches
+              SELECT *, sum(least(octet_length(body), :bodyBytes) + coalesce(octet_length(attributes), 0))
+                          OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS returned_before
               FROM (
-                SELECT *, sum(octet_length(body)) OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS bytes_before
+                SELECT *, row_number() OVER () AS number, lead(false, 1, true) OVER () AS last,
+                       (visible_at <= :now OR CASE WHEN receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END)
+                         AND sent_at > :sentAfter AND sent_at >= :sentFrom AND sent_at < :sentUntil
+                         AND (:source = '' OR source = :source)
+                         AND (:attribute::bytea = '' OR position(:attribute::bytea IN attributes) > 0)
+                         AND (:moreText::bytea = '' OR position(:moreText::bytea IN body) > 0)
+                         AND (id = ANY (:ids::int8[]) OR (:exact::bytea = '' OR position(:exact::bytea IN body) > 0)
+                           AND CASE WHEN :pattern = '' THEN true
+                                    WHEN position(decode('00', 'hex') IN body) > 0 THEN position(:text::bytea IN body) > 0
+                                    ELSE convert_from(body, 'UTF8') ~ :pattern END) AS matches
                 FROM (
-                  SELECT delivery.bucket, delivery.visible_at, delivery.id, NULL AS message_group, 0 AS sequence,
-                         delivery.receive_count, delivery.first_received_at, delivery.sent_at, delivery.source,
-                         delivery.channel, coalesce(delivery.attributes, payload.attributes) AS attributes,
-                         coalesce(delivery.body, payload.body) AS body
-                  FROM delivery
-                  LEFT JOIN payload
-                    ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
-                  WHERE delivery.group_id = :groupId AND delivery.bucket = :bucket
-                    AND (delivery.visible_at, delivery.id) < (:visibleAt, :id) AND delivery.visible_at > :last
-                  ORDER BY delivery.visible_at DESC, delivery.id DESC LIMIT :rows) AS next) AS step
-              WHERE coalesce(bytes_before, 0) < :maxBytes) AS marked
-            WHERE matches OR last LIMIT :limit
+                  SELECT *, sum(octet_length(body)) OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS bytes_before
+                  FROM (
+                    SELECT delivery.bucket, delivery.visible_at, delivery.id, NULL AS message_group, 0 AS sequence,
+                           delivery.receive_count, delivery.first_received_at, delivery.sent_at, delivery.source,
+                           delivery.channel, coalesce(delivery.attributes, payload.attributes) AS attributes,
+                           coalesce(delivery.body, payload.body) AS body
+                    FROM delivery
+                    LEFT JOIN payload
+                      ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
+                    WHERE delivery.group_id = :groupId AND delivery.bucket = :bucket
+                      AND (delivery.visible_at, delivery.id) < (:visibleAt, :id) AND delivery.visible_at > :last
+                    ORDER BY delivery.visible_at DESC, delivery.id DESC LIMIT :rows) AS next) AS step
+                WHERE coalesce(bytes_before, 0) < :maxBytes) AS marked
+              WHERE matches OR last LIMIT :limit) AS chosen
+            WHERE coalesce(returned_before, 0) < :maxReturnedBytes
             """;
 
     private static final String FIFO = """
             SELECT 0, visible_at, id, message_group, sequence, receive_count, first_received_at, sent_at, source,
                    NULL, attributes, substring(body FROM 1 FOR :bodyBytes), octet_length(body), matches, number
             FROM (
-              SELECT *, row_number() OVER () AS number, lead(false, 1, true) OVER () AS last,
-                     CASE WHEN visible_at <= :now THEN :visible::boolean
-                          WHEN receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END
-                       AND sent_at > :sentAfter AND sent_at >= :sentFrom AND sent_at < :sentUntil
-                       AND (:source = '' OR source = :source)
-                       AND (:attribute::bytea = '' OR position(:attribute::bytea IN attributes) > 0)
-                       AND (:moreText::bytea = '' OR position(:moreText::bytea IN body) > 0)
-                       AND (id = ANY (:ids::int8[]) OR (:exact::bytea = '' OR position(:exact::bytea IN body) > 0)
-                         AND CASE WHEN :pattern = '' THEN true
-                                  WHEN position(decode('00', 'hex') IN body) > 0 THEN position(:text::bytea IN body) > 0
-                                  ELSE convert_from(body, 'UTF8') ~ :pattern END) AS matches
+              SELECT *, sum(least(octet_length(body), :bodyBytes) + coalesce(octet_length(attributes), 0))
+                          OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS returned_before
               FROM (
-                SELECT *, sum(octet_length(body)) OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS bytes_before
+                SELECT *, row_number() OVER () AS number, lead(false, 1, true) OVER () AS last,
+                       CASE WHEN visible_at <= :now THEN :visible::boolean
+                            WHEN receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END
+                         AND sent_at > :sentAfter AND sent_at >= :sentFrom AND sent_at < :sentUntil
+                         AND (:source = '' OR source = :source)
+                         AND (:attribute::bytea = '' OR position(:attribute::bytea IN attributes) > 0)
+                         AND (:moreText::bytea = '' OR position(:moreText::bytea IN body) > 0)
+                         AND (id = ANY (:ids::int8[]) OR (:exact::bytea = '' OR position(:exact::bytea IN body) > 0)
+                           AND CASE WHEN :pattern = '' THEN true
+                                    WHEN position(decode('00', 'hex') IN body) > 0 THEN position(:text::bytea IN body) > 0
+                                    ELSE convert_from(body, 'UTF8') ~ :pattern END) AS matches
                 FROM (
-                  SELECT * FROM fifo_delivery
-                  WHERE group_id = :groupId AND (message_group, sequence) > (:messageGroup, :sequence)
-                    AND message_group <= :lastGroup
-                  ORDER BY message_group, sequence LIMIT :rows) AS next) AS step
-              WHERE coalesce(bytes_before, 0) < :maxBytes) AS marked
-            WHERE matches OR last LIMIT :limit
+                  SELECT *, sum(octet_length(body)) OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS bytes_before
+                  FROM (
+                    SELECT * FROM fifo_delivery
+                    WHERE group_id = :groupId AND (message_group, sequence) > (:messageGroup, :sequence)
+                      AND message_group <= :lastGroup
+                    ORDER BY message_group, sequence LIMIT :rows) AS next) AS step
+                WHERE coalesce(bytes_before, 0) < :maxBytes) AS marked
+              WHERE matches OR last LIMIT :limit) AS chosen
+            WHERE coalesce(returned_before, 0) < :maxReturnedBytes
             """;
 
     private static final String NEXT_BUCKET = """
@@ -167,7 +179,7 @@ class MessageSearchRepository {
 
     private static final String GROUPS = """
             SELECT 0, first.visible_at, first.id, first.message_group, first.sequence, first.receive_count,
-                   first.first_received_at, first.sent_at, first.source, NULL, first.attributes,
+                   first.first_received_at, first.sent_at, first.source, NULL, NULL::bytea,
                    substring(first.body FROM 1 FOR :bodyBytes), octet_length(first.body), counted.messages,
                    chosen.first_sequence
             FROM (
@@ -191,7 +203,7 @@ class MessageSearchRepository {
     // Reads the first message of every group.
     private static final String MOST_RECEIVED_GROUPS = """
             SELECT 0, first.visible_at, first.id, first.message_group, first.sequence, first.receive_count,
-                   first.first_received_at, first.sent_at, first.source, NULL, first.attributes,
+                   first.first_received_at, first.sent_at, first.source, NULL, NULL::bytea,
                    substring(first.body FROM 1 FOR :bodyBytes), octet_length(first.body), counted.messages, 0
             FROM (
               SELECT first.* FROM fifo_group
@@ -306,6 +318,7 @@ class MessageSearchRepository {
                 .param("pattern", text.pattern())
                 .param("text", utf8(criteria.text()))
                 .param("maxBytes", MAX_BYTES)
+                .param("maxReturnedBytes", MessageSearchService.MAX_PAGE_BYTES)
                 .param("bodyBytes", criteria.bodyBytes())
                 .param("rows", rows)
                 .param("limit", limit)

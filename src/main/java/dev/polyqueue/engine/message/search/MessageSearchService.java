@@ -23,6 +23,9 @@ public class MessageSearchService {
     /** PostgreSQL reads so many rows with bodies of a kilobyte in about 10 milliseconds. */
     private static final int MAX_ROWS = 5_000;
 
+    /** A step ends once the bodies and attributes that it returns have this size. */
+    static final int MAX_PAGE_BYTES = 256 << 10;
+
     private final MessageSearchRepository repository;
     private final TransactionExecutor longTransactions;
     private final Clocks clocks;
@@ -69,8 +72,9 @@ public class MessageSearchService {
         boolean descending = order != SearchOrder.OLDEST_FIRST;
         List<FoundMessage> found = new ArrayList<>();
         int read = 0;
+        long bytes = 0;
         MessagePosition position = after;
-        while (found.size() < limit && read < MAX_ROWS) {
+        while (found.size() < limit && read < MAX_ROWS && bytes < MAX_PAGE_BYTES) {
             List<Row> rows = position == null
                     ? List.of()
                     : repository.standard(search, position, MAX_ROWS - read, limit - found.size());
@@ -84,7 +88,11 @@ public class MessageSearchService {
                 position = MessagePosition.standard(next.get(), start, 0);
                 read++; // so that a step also ends if there are many buckets
             } else {
-                found.addAll(matching(rows));
+                for (FoundMessage each : matching(rows)) {
+                    found.add(each);
+                    bytes += each.message().body().length
+                            + each.message().attributes().valueBytes();
+                }
                 Row last = rows.get(rows.size() - 1);
                 read += last.number();
                 position = last.found().position();
