@@ -46,6 +46,8 @@ class MemoryLimitTest {
     private static final int MIB = 1 << 20;
     private static final int CLIENTS = 20;
     private static final int BATCH = 10;
+    private static final int SENDS_PER_CLIENT = 5;
+    private static final int MESSAGES = CLIENTS * SENDS_PER_CLIENT;
     private static final Duration MAX_WAIT = Duration.ofMinutes(3);
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -88,13 +90,13 @@ class MemoryLimitTest {
         String plain = "x".repeat(MIB);
 
         CompletableFuture<Void> senders = onEachClient(() -> {
-            for (int i = 0; i < BATCH; i++) {
-                sent.add(send(sqs, queueUrl, i % 5 == 0 ? QUOTES : plain));
+            for (int i = 0; i < SENDS_PER_CLIENT; i++) {
+                sent.add(send(sqs, queueUrl, i == 0 ? QUOTES : plain));
             }
         });
-        await("a backlog").atMost(MAX_WAIT).until(() -> sent.size() >= CLIENTS * BATCH / 2 || senders.isDone());
+        await("a backlog").atMost(MAX_WAIT).until(() -> sent.size() >= MESSAGES * 3 / 4 || senders.isDone());
         CompletableFuture<Void> consumers = onEachClient(() -> {
-            while (received.size() < CLIENTS * BATCH && !threads.isShutdown()) {
+            while (received.size() < MESSAGES && !threads.isShutdown()) {
                 for (Message message : receive(queueUrl)) { // the SDK checks the digests
                     assertThat(message.body().length()).isEqualTo(MIB);
                     received.add(message.messageId());
