@@ -8,9 +8,14 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * A network between a server and its database that a test can break.
@@ -26,14 +31,38 @@ public final class TcpProxy implements AutoCloseable {
     private static final int CONNECT_TIMEOUT_MILLIS = 30_000;
     private static final int BUFFER_BYTES = 16 * 1024;
 
+    /** Small, so that the writer of a long transfer blocks on a silent connection. */
+    private static final int SOCKET_BUFFER_BYTES = 64 * 1024;
+
+    private static final int LONG_TRANSFER_BYTES = 128 * 1024;
+
+    /** The way that bytes take. */
+    public enum Direction {
+        TO_DATABASE,
+        FROM_DATABASE
+    }
+
+    /** Waits for the first bytes that meet a condition, which is tested before they are passed on. */
+    private record Watch(Predicate<Chunk> condition, Consumer<Connection> action) {}
+
+    /** @param transferred the bytes that went in this direction since the last ones in the other, including these */
+    private record Chunk(Direction direction, byte[] bytes, int length, long transferred) {
+
+        boolean contains(String text) {
+            return new String(bytes, 0, length, StandardCharsets.ISO_8859_1).contains(text);
+        }
+    }
+
     private final InetSocketAddress target;
     private final ServerSocket listener;
     private final Set<Connection> connections = new HashSet<>();
+    private final List<Watch> watches = new ArrayList<>();
     private boolean newConnectionsAreSilent;
 
     private TcpProxy(InetSocketAddress target) throws IOException {
         this.target = target;
         this.listener = new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress());
+        listener.setReceiveBufferSize(SOCKET_BUFFER_BYTES);
     }
 
     /** Starts a proxy on a free port of the loopback interface. */
@@ -73,6 +102,32 @@ public final class TcpProxy implements AutoCloseable {
     public synchronized void silenceAll() {
         silenceOpenConnections();
         newConnectionsAreSilent = true;
+    }
+
+    /**
+     * Silences the next connection that carries 128 KiB in one direction without an answer, which is in the middle of a large
+     * statement or result. The future completes then.
+     */
+    public CompletableFuture<Void> silenceDuringLongTransfer(Direction direction) {
+        return watch(
+                chunk -> chunk.direction() == direction && chunk.transferred() > LONG_TRANSFER_BYTES,
+                connection -> connection.silent = true);
+    }
+
+    /** Completes when the ASCII text is next sent to the database on a connection that is not silent. */
+    public CompletableFuture<Void> whenSent(String text) {
+        return watch(chunk -> chunk.direction() == Direction.TO_DATABASE && chunk.contains(text), connection -> {});
+    }
+
+    private synchronized CompletableFuture<Void> watch(Predicate<Chunk> condition, Consumer<Connection> action) {
+        CompletableFuture<Void> seen = new CompletableFuture<>();
+        watches.add(new Watch(condition, action.andThen(connection -> seen.complete(null))));
+        return seen;
+    }
+
+    /** Lets new connections work again. Those that are silent stay so. */
+    public synchronized void resumeNewConnections() {
+        newConnectionsAreSilent = false;
     }
 
     /** Ends all silence, and delivers what was held back. */
@@ -132,12 +187,14 @@ public final class TcpProxy implements AutoCloseable {
         }
     }
 
-    /** A client's connection, and the one to the target that continues it. The proxy's monitor guards {@code silent}. */
+    /** A client's connection, and the one to the target that continues it. The proxy's monitor guards its state. */
     private final class Connection {
 
         private final Socket client;
         private final Socket server = new Socket();
         private boolean silent;
+        private Direction lastDirection = Direction.TO_DATABASE;
+        private long transferred;
 
         Connection(Socket client, boolean silent) {
             this.client = client;
@@ -147,6 +204,7 @@ public final class TcpProxy implements AutoCloseable {
         void run() {
             try {
                 awaitEndOfSilence();
+                server.setReceiveBufferSize(SOCKET_BUFFER_BYTES);
                 server.connect(target, CONNECT_TIMEOUT_MILLIS);
                 server.setTcpNoDelay(true);
                 client.setTcpNoDelay(true);
@@ -154,14 +212,15 @@ public final class TcpProxy implements AutoCloseable {
                 closeAfterSilence();
                 return;
             }
-            inBackground(() -> copy(server, client));
-            copy(client, server);
+            inBackground(() -> copy(server, client, Direction.FROM_DATABASE));
+            copy(client, server, Direction.TO_DATABASE);
         }
 
-        private void copy(Socket from, Socket to) {
+        private void copy(Socket from, Socket to, Direction direction) {
             byte[] buffer = new byte[BUFFER_BYTES];
             try {
                 for (int length; (length = from.getInputStream().read(buffer)) >= 0; ) {
+                    inspect(direction, buffer, length);
                     awaitEndOfSilence();
                     to.getOutputStream().write(buffer, 0, length);
                 }
@@ -169,6 +228,20 @@ public final class TcpProxy implements AutoCloseable {
                 // one end is gone, which the other learns from the close
             }
             closeAfterSilence();
+        }
+
+        private void inspect(Direction direction, byte[] bytes, int length) {
+            synchronized (TcpProxy.this) {
+                transferred = direction == lastDirection ? transferred + length : length;
+                lastDirection = direction;
+                Chunk chunk = new Chunk(direction, bytes, length, transferred);
+                for (Watch watch : List.copyOf(watches)) {
+                    if (!silent && watch.condition().test(chunk)) {
+                        watches.remove(watch);
+                        watch.action().accept(this);
+                    }
+                }
+            }
         }
 
         private void closeAfterSilence() {
