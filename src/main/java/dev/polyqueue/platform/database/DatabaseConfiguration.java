@@ -87,7 +87,7 @@ public class DatabaseConfiguration {
     @Bean
     @Primary
     SupervisedDataSource dataSource(ReportingPool pool, DatabaseTimeouts timeouts, DatabaseStatus status) {
-        return new SupervisedDataSource(pool, timeouts, false, silence -> {
+        return new SupervisedDataSource(pool, timeouts, silence -> {
             pool.renew();
             status.failed(Outage.UNREACHABLE, silence);
         });

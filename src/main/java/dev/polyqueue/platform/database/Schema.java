@@ -1,6 +1,5 @@
 package dev.polyqueue.platform.database;
 
-import dev.polyqueue.engine.database.DatabaseTimeouts;
 import dev.polyqueue.engine.database.Outage;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -10,7 +9,6 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.CoreErrorCode;
 import org.flywaydb.core.api.FlywayException;
@@ -19,16 +17,14 @@ import org.flywaydb.core.api.exception.FlywayValidateException;
 import org.flywaydb.core.internal.exception.FlywayMigrateException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.jdbc.datasource.AbstractDataSource;
+import org.springframework.dao.DataAccessException;
+import org.springframework.transaction.TransactionException;
 
 /** Brings a database's schema up to date with the versioned scripts on the class path. */
 final class Schema {
 
     private static final Logger log = LoggerFactory.getLogger(Schema.class);
-    /** Flyway's lock is a transaction that is idle while a script runs on another connection. */
-    private static final DatabaseTimeouts TIMEOUTS =
-            new DatabaseTimeouts(Duration.ofMinutes(2), Duration.ofMinutes(2), Duration.ofMinutes(2));
-
+    private static final Duration MIGRATION_TIMEOUT = Duration.ofMinutes(10);
     private static final String MISSING_TABLE = "42P01";
     private static final String INSUFFICIENT_PRIVILEGE = "42501";
 
@@ -50,34 +46,22 @@ final class Schema {
         if (installed(database).filter(newest::equals).isPresent()) {
             return;
         }
-        try (SupervisedDataSource connections =
-                new SupervisedDataSource(connections(database), TIMEOUTS, true, silence -> {})) {
-            Flyway.configure(Schema.class.getClassLoader())
-                    .dataSource(connections)
-                    .locations("classpath:" + location)
-                    .loggers("slf4j")
-                    .load()
-                    .migrate();
+        try (Connection connection = database.connect(Database.APPLICATION_NAME + " migration", MIGRATION_TIMEOUT)) {
+            MigrationTransaction.run(
+                    connection,
+                    MIGRATION_TIMEOUT,
+                    dataSource -> Flyway.configure(Schema.class.getClassLoader())
+                            .dataSource(dataSource)
+                            .locations("classpath:" + location)
+                            .loggers("slf4j")
+                            .load()
+                            .migrate());
             log.info("Migrated the database schema to version {}", newest);
         } catch (FlywayException e) {
             throw describe(e, database, newest);
+        } catch (SQLException | DataAccessException | TransactionException e) {
+            throw describe(new FlywayException(e), database, newest);
         }
-    }
-
-    private static DataSource connections(Database database) {
-        return new AbstractDataSource() {
-            @Override
-            public Connection getConnection() throws SQLException {
-                return database.connect(
-                        Database.APPLICATION_NAME + " migration",
-                        TIMEOUTS.request().multipliedBy(2));
-            }
-
-            @Override
-            public Connection getConnection(String user, String password) throws SQLException {
-                return getConnection();
-            }
-        };
     }
 
     private static Optional<MigrationVersion> installed(Database database) {

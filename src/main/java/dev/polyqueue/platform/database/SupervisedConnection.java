@@ -28,21 +28,15 @@ final class SupervisedConnection implements InvocationHandler {
 
     private final Connection target;
     private final TransactionSettings settings;
-    private final boolean allowsAutoCommit;
     private final Consumer<SupervisedConnection> onClose;
     private boolean settingsSent;
 
     /** When the running call must be over, on the scale of {@link System#nanoTime}; null between calls. */
     private volatile @Nullable Long deadline;
 
-    SupervisedConnection(
-            Connection target,
-            TransactionSettings settings,
-            boolean allowsAutoCommit,
-            Consumer<SupervisedConnection> onClose) {
+    SupervisedConnection(Connection target, TransactionSettings settings, Consumer<SupervisedConnection> onClose) {
         this.target = target;
         this.settings = settings;
-        this.allowsAutoCommit = allowsAutoCommit;
         this.onClose = onClose;
     }
 
@@ -95,15 +89,14 @@ final class SupervisedConnection implements InvocationHandler {
     }
 
     private Object statement(Method method, Object[] arguments) throws Throwable {
-        if (target.getAutoCommit() && !allowsAutoCommit) {
+        if (target.getAutoCommit()) {
             throw new IllegalTransactionStateException("Statements must run in a transaction");
         }
-        boolean first = !settingsSent && !target.getAutoCommit();
-        if (first && method.getName().equals("prepareStatement") && arguments.length == 1) {
+        if (!settingsSent && method.getName().equals("prepareStatement") && arguments.length == 1) {
             Statement both = target.prepareStatement(settings.sql() + ";\n" + arguments[0]);
             return proxy(PreparedStatement.class, new SupervisedStatement(both, true));
         }
-        if (first) {
+        if (!settingsSent) {
             try (PreparedStatement alone = target.prepareStatement(settings.sql())) {
                 executeWithSettings(alone, settings.statementTimeout());
             }

@@ -26,20 +26,14 @@ final class SupervisedDataSource extends DelegatingDataSource implements AutoClo
     private static final long CHECK_MILLIS = 200;
 
     private final TransactionSettings settings;
-    private final boolean allowsAutoCommit;
     private final Consumer<SQLException> onSilence;
     private final Set<SupervisedConnection> inUse = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService watchdog;
 
-    /**
-     * @param allowsAutoCommit for Flyway, which reads the catalog outside transactions
-     * @param onSilence called before a silent connection is aborted
-     */
-    SupervisedDataSource(
-            DataSource pool, DatabaseTimeouts timeouts, boolean allowsAutoCommit, Consumer<SQLException> onSilence) {
+    /** @param onSilence called before a silent connection is aborted */
+    SupervisedDataSource(DataSource pool, DatabaseTimeouts timeouts, Consumer<SQLException> onSilence) {
         super(pool);
         this.settings = new TransactionSettings(timeouts);
-        this.allowsAutoCommit = allowsAutoCommit;
         this.onSilence = onSilence;
         CustomizableThreadFactory threads = new CustomizableThreadFactory("database-watchdog-");
         threads.setDaemon(true);
@@ -53,8 +47,7 @@ final class SupervisedDataSource extends DelegatingDataSource implements AutoClo
 
     @Override
     public Connection getConnection() throws SQLException {
-        SupervisedConnection connection =
-                new SupervisedConnection(super.getConnection(), settings, allowsAutoCommit, inUse::remove);
+        SupervisedConnection connection = new SupervisedConnection(super.getConnection(), settings, inUse::remove);
         inUse.add(connection);
         return connection.proxy();
     }

@@ -1,0 +1,59 @@
+package dev.polyqueue.platform.database;
+
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * Makes all that Flyway does one transaction. By itself, Flyway uses many, under the timeouts of the database or the role, and
+ * leaves its search path and role in the sessions of a connection pooler.
+ */
+final class MigrationTransaction {
+
+    // The lock makes servers that start together take turns. PostgreSQL has transaction_timeout from version 17 on.
+    private static final String BEGIN = """
+            SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
+            SET LOCAL statement_timeout = %1$d;
+            SET LOCAL lock_timeout = 0;
+            SET LOCAL idle_in_transaction_session_timeout = %1$d;
+            SELECT set_config(name, '0', true) FROM pg_settings WHERE name = 'transaction_timeout';
+            SELECT pg_advisory_xact_lock(7814706)
+            """;
+
+    private static final String END = "RESET search_path; RESET ROLE";
+    private static final Set<String> IGNORED_CALLS = Set.of("commit", "setAutoCommit");
+
+    private MigrationTransaction() {}
+
+    /**
+     * @param timeout for each statement, and for each pause between two
+     * @param migration gets a data source whose connections all take part in the transaction
+     */
+    static void run(Connection connection, Duration timeout, Consumer<DataSource> migration) {
+        DataSource dataSource = new SingleConnectionDataSource(connection, true);
+        JdbcTemplate jdbc = new JdbcTemplate(dataSource);
+        new TransactionTemplate(new DataSourceTransactionManager(dataSource)).executeWithoutResult(status -> {
+            jdbc.execute(String.format(Locale.ROOT, BEGIN, timeout.toMillis()));
+            migration.accept(new SingleConnectionDataSource(withoutCommits(connection), true));
+            jdbc.execute(END);
+        });
+    }
+
+    private static Connection withoutCommits(Connection connection) {
+        return (Connection) Proxy.newProxyInstance(
+                MigrationTransaction.class.getClassLoader(),
+                new Class<?>[] {Connection.class},
+                (proxy, method, arguments) -> IGNORED_CALLS.contains(method.getName())
+                        ? null
+                        : AopUtils.invokeJoinpointUsingReflection(connection, method, arguments));
+    }
+}
