@@ -156,6 +156,9 @@ final class SupervisedConnection implements InvocationHandler {
                 // From @Transactional(timeout). The driver would enforce it with a cancel request, which can go
                 // unanswered too.
                 timeout = Duration.ofSeconds((int) arguments[0]);
+                if (!settingsSent) { // a connection that is silent already must not get the longer timeout
+                    supervise(settings.statementTimeout(), () -> target.isValid(0));
+                }
                 return null;
             }
             if (carriesSettings && name.startsWith("set") && method.getDeclaringClass() == PreparedStatement.class) {
