@@ -48,7 +48,7 @@ public final class DepthCache {
         if (number == 0 || start - countedAt >= Math.max(maxAge.toNanos(), COST_FACTOR * cost)) {
             latest = count();
             countedAt = System.nanoTime();
-            cost = countedAt - start;
+            cost = latest == null ? 0 : countedAt - start; // the wait for a failure says nothing about the next count
         }
         return Optional.ofNullable(latest);
     }

@@ -15,6 +15,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.hibernate.validator.constraints.time.DurationMin;
 import org.springframework.beans.factory.ObjectProvider;
@@ -99,13 +100,14 @@ public class MetricsConfiguration {
 
     @Bean
     MeterBinder databaseMeters(DatabaseStatus status, DatabaseStatistics database, Clock clock) {
+        ScrapeQuery<Double> age = new ScrapeQuery<>(() -> Optional.of(oldestTransactionAge(database, clock.now())));
         return registry -> {
             Gauge.builder("polyqueue.database.available", status, it -> it.isAvailable() ? 1 : 0)
                     .description("1 while the database stores messages, otherwise 0")
                     .register(registry);
             TimeGauge.builder(
                             "polyqueue.database.oldest.transaction.age",
-                            () -> oldestTransactionAge(database, clock.now()),
+                            () -> age.get().orElse(Double.NaN),
                             TimeUnit.SECONDS)
                     .description("how long the oldest transaction in the database has been open")
                     .register(registry);

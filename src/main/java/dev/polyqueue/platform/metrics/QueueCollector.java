@@ -21,22 +21,20 @@ final class QueueCollector implements MultiCollector {
     /** The queue label for the sum of all queues without their own series. The other labels are empty. */
     static final String OTHERS = "others";
 
-    private final DepthCache depths;
-    private final Duration refresh;
+    private final ScrapeQuery<DepthCache.Snapshot> depths;
     private final ReportedQueues reported;
     private long lastNumber;
 
     /** @param refresh the minimum time between two counts */
     QueueCollector(DepthCache depths, Duration refresh, ReportedQueues reported) {
-        this.depths = depths;
-        this.refresh = refresh;
+        this.depths = new ScrapeQuery<>(() -> depths.snapshot(refresh));
         this.reported = reported;
     }
 
     @Override
     public synchronized MetricSnapshots collect() {
         QueueSeries series = new QueueSeries();
-        Optional<DepthCache.Snapshot> snapshot = depths.snapshot(refresh);
+        Optional<DepthCache.Snapshot> snapshot = depths.get();
         snapshot.ifPresent(counted -> {
             if (counted.number() != lastNumber) {
                 lastNumber = counted.number();

@@ -1,0 +1,34 @@
+package dev.polyqueue.platform.metrics;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
+
+/** A query for which a scrape waits only briefly: the other metrics are needed most when the database does not respond. */
+final class ScrapeQuery<T> {
+
+    /** Prometheus gives a scrape ten seconds by default, and a scrape has two such queries. */
+    private static final long MAX_WAIT_SECONDS = 4;
+
+    private final Supplier<Optional<T>> query;
+    private final SimpleAsyncTaskExecutor threads = new SimpleAsyncTaskExecutor("scrape-query-");
+    private CompletableFuture<Optional<T>> latest = CompletableFuture.completedFuture(Optional.empty());
+
+    ScrapeQuery(Supplier<Optional<T>> query) {
+        this.query = query;
+        threads.setDaemon(true);
+    }
+
+    /** Runs the query. Empty if it takes too long, or if the one of an earlier scrape is still running. */
+    synchronized Optional<T> get() {
+        if (!latest.isDone()) {
+            return Optional.empty();
+        }
+        latest = CompletableFuture.supplyAsync(query, threads);
+        return latest.copy()
+                .completeOnTimeout(Optional.empty(), MAX_WAIT_SECONDS, TimeUnit.SECONDS)
+                .join();
+    }
+}
