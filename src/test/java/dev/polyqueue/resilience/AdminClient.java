@@ -1,0 +1,83 @@
+package dev.polyqueue.resilience;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The requests of operators and test tools to a server. */
+record AdminClient(String url) {
+
+    private static final HttpClient HTTP = HttpClient.newHttpClient();
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    HttpResponse<String> readiness() {
+        return send(request("/actuator/health/readiness"));
+    }
+
+    HttpResponse<String> liveness() {
+        return send(request("/actuator/health/liveness"));
+    }
+
+    /** All metrics, as Prometheus scrapes them. */
+    String metrics() {
+        return successful(request("/actuator/prometheus"));
+    }
+
+    /** @param series the name of a metric, with its labels as Prometheus writes them */
+    double metric(String series) {
+        return metrics()
+                .lines()
+                .filter(line -> line.startsWith(series + " "))
+                .mapToDouble(line -> Double.parseDouble(line.substring(series.length())))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("there is no metric " + series));
+    }
+
+    /** Waits until a long poll waits on this server. */
+    void awaitLongPoll() {
+        await("a waiting long poll")
+                .pollInterval(Duration.ofMillis(20))
+                .until(() -> metric("polyqueue_receivers_waiting") > 0);
+    }
+
+    /** @param path below {@code /_polyqueue}, with the query */
+    JsonNode get(String path) {
+        return JsonMapper.shared().readTree(successful(request("/_polyqueue" + path)));
+    }
+
+    /** Moves the clocks of all clients that name no account. */
+    void advanceClock(Duration by) {
+        successful(request("/_polyqueue/clock/advance")
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString("{\"by\": \"" + by + "\"}")));
+    }
+
+    private HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(URI.create(url + path)).timeout(TIMEOUT);
+    }
+
+    private static String successful(HttpRequest.Builder request) {
+        HttpResponse<String> response = send(request);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return response.body();
+    }
+
+    private static HttpResponse<String> send(HttpRequest.Builder request) {
+        try {
+            return HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}
