@@ -38,7 +38,7 @@ class FrozenServerTest {
     private static final int WAITING_REQUESTS = 40;
 
     /** Fewer than a server has threads for management requests, each of which waits on one. */
-    private static final int WAITING_CHANGES = 8;
+    private static final int WAITING_CHANGES = 40;
 
     private static final String LARGE_BODY = "x".repeat(1_000_000);
     private static final String SHORT_TIMEOUT = "polyqueue.database.idle-transaction-timeout=1s";

@@ -24,13 +24,15 @@ class IdleLongPollsTest {
     private static final int QUEUES = 100;
     private static final int POLLS_PER_QUEUE = 20;
     private static final int BATCH = 10;
-    private static final int MAX_THREADS = 100;
+    /** The pools of the server, all full, and a tenth of what the polls would need if each held a thread. */
+    private static final int MAX_THREADS = 200;
+
     private static final double MIN_RATE_KEPT = 0.5;
     private static final double LATEST_WAKE_MILLIS = 50;
     private static final Duration MEASURED = Duration.ofSeconds(2);
     private static final int TRIES = 4;
 
-    private record Figures(double alone, double beside, int threads, double median, double p99) {
+    private record Measurement(double alone, double beside, int threads, double median, double p99) {
 
         boolean good() {
             return beside >= MIN_RATE_KEPT * alone && threads < MAX_THREADS && p99 <= LATEST_WAKE_MILLIS;
@@ -52,7 +54,7 @@ class IdleLongPollsTest {
             List<String> idle = queues(sqs, "idle", QUEUES);
             Throughput.measure(sqs, busy, MEASURED); // warms up
             try (IdlePolls polls = new IdlePolls(server.url(), idle, POLLS_PER_QUEUE)) {
-                Figures figures = measure(server, sqs, busy, idle, polls);
+                Measurement figures = measure(server, sqs, busy, idle, polls);
                 for (int i = 1; i < TRIES && !figures.good(); i++) {
                     figures = measure(server, sqs, busy, idle, polls); // the machine may have been busy
                 }
@@ -64,15 +66,15 @@ class IdleLongPollsTest {
         }
     }
 
-    private static Figures measure(
+    private static Measurement measure(
             ServerProcess server, SqsClient sqs, List<String> busy, List<String> idle, IdlePolls polls) {
         double alone = Throughput.measure(sqs, busy, MEASURED);
         polls.begin();
         double beside = Throughput.measure(sqs, busy, MEASURED);
         int threads = threads(server);
         List<Double> wakes = wakeAll(sqs, idle, polls);
-        Figures figures =
-                new Figures(alone, beside, threads, wakes.get(wakes.size() / 2), wakes.get(wakes.size() * 99 / 100));
+        Measurement figures = new Measurement(
+                alone, beside, threads, wakes.get(wakes.size() / 2), wakes.get(wakes.size() * 99 / 100));
         System.out.println(wakes.size() + " idle long polls: " + figures);
         return figures;
     }

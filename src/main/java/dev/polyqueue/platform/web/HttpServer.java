@@ -38,7 +38,8 @@ final class HttpServer implements WebServer {
     /** Connections that can wait to be accepted. The system drops others, whose clients retry after seconds. */
     private static final int BACKLOG = 4_096;
 
-    private static final int MAX_WORKERS = 16;
+    /** Many, because requests that change a queue keep theirs while they wait for a lock of a frozen server. */
+    private static final int MAX_WORKERS = 64;
 
     private final InetSocketAddress address;
     private final Tls tls;
