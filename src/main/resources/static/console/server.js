@@ -60,7 +60,7 @@ export class ServerScreen extends Component {
     const dead = tables.reduce((sum, each) => sum + each.dead, 0);
     return table({ class: 'figures' }, tbody(
       figure('Servers on this database', count(servers.length),
-        servers.length === 1 ? 'Any number can share it. Those behind a connection pooler in transaction mode are not listed' : servers.map(({ address, since }) => `${address ?? 'local'} for ${this.clock.since(since)}`).join(', ')),
+        servers.length === 1 ? 'Any number can share it. Behind a connection pooler in transaction mode, the others cannot be seen' : servers.map(({ address, since }) => `${address ?? 'local'} for ${this.clock.since(since)}`).join(', ')),
       figure('Waiting consumers', count(waitingConsumers), 'Long polls on this server. Thousands are fine, as they hold no thread'),
       figure('Oldest transaction', oldest ? duration(oldest.seconds) : 'None',
         [oldest?.seconds >= 10 && `${oldest.client || 'A client'} (${oldest.owner}). `, 'Normal: seconds. PostgreSQL keeps deleted messages until it ends'],
@@ -74,10 +74,10 @@ export class ServerScreen extends Component {
       .sort((one, other) => other.requests - one.requests);
     return section(
       h2('Batch executors'),
-      p({ class: 'note' }, 'Requests that wait together share statements and a commit. Normal: few wait, and a batch takes some milliseconds.',
+      p({ class: 'note' }, 'Requests that wait together share statements and a commit. Normal: few wait, and a batch takes some milliseconds. Failed batches and refused requests count since the start.',
         used.length < executors.length && ' Executors without requests since the start are left out.'),
       used.length > 0 && table(
-        thead(tr(th('Executor'), th({ class: 'number' }, 'Waiting'), th({ class: 'number' }, 'Requests/s'), th({ class: 'number' }, 'Batch'),
+        thead(tr(th('Executor'), th({ class: 'number' }, 'Waiting'), th({ class: 'number' }, 'Requests/s'), th({ class: 'number' }, 'Time per batch'),
           th({ class: 'number wide' }, 'Failed'), th({ class: 'number wide' }, 'Refused'))),
         tbody(used.map(({ name, waiting, failed, refused }) => {
           const isBad = of(name, 'bad') > 0;
@@ -94,6 +94,7 @@ export class ServerScreen extends Component {
   tables(tables) {
     return section(
       h2('Tables with messages'),
+      p({ class: 'note' }, 'PostgreSQL’s estimates. The three delivery tables always have 100 placeholder rows, which keep query plans stable.'),
       table(
         thead(tr(th('Table'), th({ class: 'number' }, 'Rows'), th({ class: 'number' }, 'Deleted'), th({ class: 'number' }, 'Vacuumed'))),
         tbody(tables.map(({ name, live, dead, vacuumed }) => tr({ key: name },

@@ -119,6 +119,13 @@ class PgBouncerTest {
     }
 
     @Test
+    void theLogSaysThatAPoolerWasFound() {
+        try (ServerProcess server = ServerProcess.start(pooled)) {
+            assertThat(server.output()).contains("Found a connection pooler in transaction mode");
+        }
+    }
+
+    @Test
     void theServerDoesNotStartWithPreparedStatements() throws IOException {
         try (PgBouncer own = PgBouncer.start(postgres.newDatabase(), "transaction", SESSIONS);
                 ServerProcess server = ServerProcess.launch(own.database())) {

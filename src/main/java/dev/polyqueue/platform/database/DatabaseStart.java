@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 
 /**
@@ -14,6 +16,8 @@ import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
  * <p>Spring destroys this bean after the connection pool that depends on it, so the bundled PostgreSQL stops last.
  */
 public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger(DatabaseStart.class);
 
     private final DatabaseSource source;
     private final Schema schema;
@@ -58,6 +62,9 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
         try {
             Database database = source.open();
             sharesSessions = ConnectionPooler.sharesSessions(database);
+            if (sharesSessions) {
+                log.info("Found a connection pooler in transaction mode, so polling replaces LISTEN");
+            }
             schema.bringUpToDate(database);
             ready.complete(database);
         } catch (Throwable e) { // callers that wait must see any failure
