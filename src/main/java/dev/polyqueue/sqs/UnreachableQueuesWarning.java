@@ -1,5 +1,6 @@
 package dev.polyqueue.sqs;
 
+import dev.polyqueue.engine.EngineException.StoreUnavailable;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.QueueListing;
 import dev.polyqueue.engine.queue.Queues;
@@ -29,8 +30,17 @@ final class UnreachableQueuesWarning implements ApplicationListener<ApplicationR
         this.keys = keys;
     }
 
+    /** An exception would stop the server, which already serves requests. */
     @Override
     public void onApplicationEvent(ApplicationReadyEvent event) {
+        try {
+            warn();
+        } catch (StoreUnavailable e) {
+            log.debug("Cannot look for unreachable queues", e);
+        }
+    }
+
+    private void warn() {
         List<String> regions = queues.regions(Dialect.SQS);
         List<String> others = regions.stream()
                 .filter(region -> !region.equals(settings.region()))

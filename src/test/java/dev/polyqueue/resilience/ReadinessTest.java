@@ -119,6 +119,21 @@ class ReadinessTest {
         }
     }
 
+    @Test
+    void aServerThatHasStartedGoesOnIfItsFirstQueryFails() throws SQLException {
+        TestDatabase own = postgres.newDatabase();
+        Node.start(own).close();
+        Node started;
+        try (HeldLock lock = new HeldLock(own, "LOCK TABLE queue")) {
+            started = Node.start(own, "polyqueue.database.timeout=5s");
+        }
+        try (started) {
+            await("a send")
+                    .ignoreExceptions()
+                    .untilAsserted(() -> started.createQueue(SqsQueue.STANDARD).send("stored"));
+        }
+    }
+
     private static void configure(String change) {
         Sql.run(database, "ALTER SYSTEM " + change);
         Sql.run(database, "SELECT pg_reload_conf()");
