@@ -123,8 +123,10 @@ class MemoryLimitTest {
                 .failFast(() -> assertThat(server.output()).doesNotContain("OutOfMemoryError"))
                 .until(() -> usedBytes() > gauge("limit") / 2);
 
+        // A response counts twice while it is rendered, which can throttle even a small message for that moment.
+        // The large requests below show that the unread responses still fill the budget afterwards.
         for (int i = 0; i < BATCH; i++) {
-            sqs.sendMessage(send -> send.queueUrl(small).messageBody("small"));
+            send(sqs, small, "small");
             assertThat(receive(small)).hasSize(1);
         }
         String tooMuch = "x".repeat(MIB);
