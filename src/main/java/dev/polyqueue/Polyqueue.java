@@ -16,6 +16,7 @@ import dev.polyqueue.platform.EngineConfiguration;
 import dev.polyqueue.platform.FatalErrors;
 import dev.polyqueue.platform.PlatformConfiguration;
 import dev.polyqueue.platform.StartChecks;
+import dev.polyqueue.platform.cluster.ClusterConfiguration;
 import dev.polyqueue.platform.database.DatabaseInitializer;
 import dev.polyqueue.platform.openapi.SwaggerUiServlet;
 import dev.polyqueue.platform.settings.BadSetting;
@@ -30,14 +31,8 @@ import dev.polyqueue.queuefile.QueueFiles;
 import dev.polyqueue.sqs.SqsConfiguration;
 import dev.polyqueue.sqs.SqsKeys;
 import dev.polyqueue.sqs.queuefile.SqsPart;
-import dev.polyqueue.store.account.AccountConfiguration;
-import dev.polyqueue.store.cluster.ClusterConfiguration;
-import dev.polyqueue.store.queue.ManagementConfiguration;
-import dev.polyqueue.store.redrive.RedriveConfiguration;
-import dev.polyqueue.store.topic.TopicConfiguration;
 import dev.polyqueue.testtools.TestToolsConfiguration;
 import dev.polyqueue.testtools.TestToolsServlets;
-import dev.polyqueue.upkeep.UpkeepConfiguration;
 import java.util.List;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.SpringApplication;
@@ -54,11 +49,6 @@ import org.springframework.context.annotation.Import;
     QueueFileConfiguration.class,
     EngineConfiguration.class,
     ClusterConfiguration.class,
-    ManagementConfiguration.class,
-    RedriveConfiguration.class,
-    TopicConfiguration.class,
-    AccountConfiguration.class,
-    UpkeepConfiguration.class,
     SqsConfiguration.class,
     OciConfiguration.class,
     MnsConfiguration.class,

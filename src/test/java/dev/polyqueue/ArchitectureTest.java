@@ -23,10 +23,12 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import dev.polyqueue.platform.DialectUrl;
+import jakarta.persistence.Entity;
 import java.sql.Connection;
 import java.time.Clock;
 import java.time.InstantSource;
 import java.util.Date;
+import org.springframework.data.repository.Repository;
 
 /** Rules for the dependencies between packages. Some also allow that a package does not exist yet. */
 @AnalyzeClasses(packages = "dev.polyqueue", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -43,8 +45,7 @@ class ArchitectureTest {
                     "org.springframework.http..",
                     "jakarta.servlet..",
                     "io.netty..",
-                    "java.net.http..",
-                    "tools.jackson..");
+                    "java.net.http..");
 
     @ArchTest
     static final ArchRule NOBODY_COMMITS_BY_HAND = noClasses().should().callMethod(Connection.class, "commit");
@@ -140,7 +141,7 @@ class ArchitectureTest {
             .areTopLevelClasses()
             .and(not(type(Polyqueue.class)))
             .and(not(nameMatching(
-                    ".*\\.(Actions|ApiDocument|FilterVisitor|LingeringSocketFactory|MessageContent|StartArchive)")))
+                    ".*\\.(Actions|ApiDocument|FilterVisitor|LingeringSocketFactory|MessageContent|MessageMaintenanceService|QueueLoader|StartArchive)")))
             .should(new ArchCondition<JavaClass>("be used by another package") {
                 @Override
                 public void check(JavaClass type, ConditionEvents events) {
@@ -162,22 +163,11 @@ class ArchitectureTest {
             .resideInAPackage("org.antlr..");
 
     @ArchTest
-    static final ArchRule ONLY_WIRING_KNOWS_THE_STORE = noClasses()
-            .that()
-            .resideInAPackage("dev.polyqueue..")
-            .and()
-            .resideOutsideOfPackages("dev.polyqueue", "dev.polyqueue.store..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage("dev.polyqueue.store..")
-            .allowEmptyShould(true);
-
-    @ArchTest
-    static final ArchRule ONLY_THE_ENGINE_THE_STORE_AND_THEIR_WIRING_TOUCH_JDBC = noClasses()
+    static final ArchRule ONLY_THE_ENGINE_AND_ITS_WIRING_TOUCH_JDBC = noClasses()
             .that()
             .resideOutsideOfPackages(
                     "dev.polyqueue.engine..",
-                    "dev.polyqueue.store..",
+                    "dev.polyqueue.platform.cluster..",
                     "dev.polyqueue.platform.database..",
                     "dev.polyqueue.platform.postgres..")
             .should()
@@ -185,14 +175,22 @@ class ArchitectureTest {
             .resideInAnyPackage("java.sql..", "javax.sql..", "org.postgresql..", "org.springframework.jdbc..");
 
     @ArchTest
-    static final ArchRule ONLY_THE_STORES_OF_QUEUES_AND_TOPICS_USE_JPA = noClasses()
+    static final ArchRule ONLY_THE_ENGINE_AND_ITS_WIRING_USE_JPA = noClasses()
             .that()
-            .resideOutsideOfPackages(
-                    "dev.polyqueue.store.queue..", "dev.polyqueue.store.topic..", "dev.polyqueue.platform.database..")
+            .resideOutsideOfPackages("dev.polyqueue.engine..", "dev.polyqueue.platform.database..")
             .should()
             .dependOnClassesThat(
                     resideInAnyPackage("jakarta.persistence..", "org.hibernate..", "org.springframework.data..")
                             .and(resideOutsideOfPackage("org.hibernate.validator.."))); // which is not part of JPA
+
+    @ArchTest
+    static final ArchRule ENTITIES_AND_THEIR_REPOSITORIES_STAY_BESIDE_THEIR_SERVICES = classes()
+            .that()
+            .areAnnotatedWith(Entity.class)
+            .or()
+            .areAssignableTo(Repository.class)
+            .should()
+            .bePackagePrivate();
 
     @ArchTest
     static final ArchRule ONLY_THE_CLOCK_READS_THE_TIME = noClasses()

@@ -3,7 +3,7 @@ package dev.polyqueue.console;
 import dev.polyqueue.engine.bulk.BulkAction;
 import dev.polyqueue.engine.bulk.BulkResult;
 import dev.polyqueue.engine.bulk.BulkTask;
-import dev.polyqueue.engine.bulk.BulkTasks;
+import dev.polyqueue.engine.bulk.BulkTaskService;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
@@ -35,12 +35,12 @@ class BulkController {
     private static final int MAX_PER_SECOND = 1_000_000;
 
     private final QueueCatalog catalog;
-    private final BulkTasks tasks;
+    private final BulkTaskService tasks;
     private final TaskSelection selection;
     private final Clocks clocks;
     private final ApiNames apis;
 
-    BulkController(QueueCatalog catalog, BulkTasks tasks, TaskSelection selection, Clocks clocks, ApiNames apis) {
+    BulkController(QueueCatalog catalog, BulkTaskService tasks, TaskSelection selection, Clocks clocks, ApiNames apis) {
         this.catalog = catalog;
         this.tasks = tasks;
         this.selection = selection;

@@ -1,17 +1,17 @@
 package dev.polyqueue.console;
 
 import dev.polyqueue.console.ConsoleSettings.Mode;
-import dev.polyqueue.engine.bulk.BulkTasks;
+import dev.polyqueue.engine.bulk.BulkTaskService;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.message.search.MessageSearchService;
-import dev.polyqueue.engine.queue.Queues;
-import dev.polyqueue.engine.redrive.MoveTasks;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.redrive.MoveTaskService;
 import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.PushSender;
-import dev.polyqueue.engine.topic.Topics;
+import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.database.DatabaseStatistics;
 import dev.polyqueue.platform.database.DatabaseStatus;
 import dev.polyqueue.platform.metrics.DepthCache;
@@ -133,7 +133,7 @@ public class ConsoleServlets {
     }
 
     @Bean
-    QueueCatalog queueCatalog(Queues queues, ApiNames apis) {
+    QueueCatalog queueCatalog(QueueService queues, ApiNames apis) {
         return new QueueCatalog(queues, apis);
     }
 
@@ -165,10 +165,10 @@ public class ConsoleServlets {
     QueuesController queuesController(
             QueueCatalog catalog,
             QueueCounts counts,
-            Queues queues,
+            QueueService queues,
             MessageService messages,
-            MoveTasks tasks,
-            BulkTasks bulk,
+            MoveTaskService tasks,
+            BulkTaskService bulk,
             Clocks clocks,
             ApiNames apis) {
         return new QueuesController(catalog, counts, queues, messages, tasks, bulk, clocks, apis);
@@ -180,7 +180,7 @@ public class ConsoleServlets {
     }
 
     @Bean
-    TopicsController topicsController(Topics topics, List<PushSender> senders, Clocks clocks, ApiNames apis) {
+    TopicsController topicsController(TopicService topics, List<PushSender> senders, Clocks clocks, ApiNames apis) {
         return new TopicsController(topics, senders, clocks, apis);
     }
 
@@ -195,7 +195,7 @@ public class ConsoleServlets {
     }
 
     @Bean
-    MessageSender messageSender(Queues queues, MessageService messages, ApiNames apis) {
+    MessageSender messageSender(QueueService queues, MessageService messages, ApiNames apis) {
         return new MessageSender(queues, messages, apis);
     }
 
@@ -206,14 +206,14 @@ public class ConsoleServlets {
 
     @Bean
     ReplaceController replaceController(
-            QueueCatalog catalog, MessageSearchService search, MessageSender sender, BulkTasks tasks) {
+            QueueCatalog catalog, MessageSearchService search, MessageSender sender, BulkTaskService tasks) {
         return new ReplaceController(catalog, search, sender, tasks);
     }
 
     @Bean
     BulkController bulkController(
             QueueCatalog catalog,
-            BulkTasks tasks,
+            BulkTaskService tasks,
             MessageSearchService search,
             Clocks clocks,
             ApiNames apis,

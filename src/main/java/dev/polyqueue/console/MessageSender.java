@@ -9,7 +9,7 @@ import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.platform.web.ApiDescription;
 import dev.polyqueue.platform.web.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
@@ -41,11 +41,11 @@ final class MessageSender {
             .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
 
-    private final Queues queues;
+    private final QueueService queues;
     private final MessageService messages;
     private final ApiNames apis;
 
-    MessageSender(Queues queues, MessageService messages, ApiNames apis) {
+    MessageSender(QueueService queues, MessageService messages, ApiNames apis) {
         this.queues = queues;
         this.messages = messages;
         this.apis = apis;

@@ -2,8 +2,8 @@ package dev.polyqueue.console;
 
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
-import dev.polyqueue.engine.queue.Queues;
 import dev.polyqueue.platform.web.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
 import java.util.ArrayList;
@@ -56,14 +56,14 @@ final class QueueCatalog {
         }
     }
 
-    private final Queues queues;
+    private final QueueService queues;
     private final ApiNames apis;
     private List<Entry> entries = List.of();
     private volatile Map<QueueKey, List<String>> sources = Map.of();
     private long changeNumber = Long.MIN_VALUE;
     private long readAgainAt = System.nanoTime();
 
-    QueueCatalog(Queues queues, ApiNames apis) {
+    QueueCatalog(QueueService queues, ApiNames apis) {
         this.queues = queues;
         this.apis = apis;
     }

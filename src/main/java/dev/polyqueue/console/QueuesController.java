@@ -4,18 +4,18 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.console.QueueCatalog.Entry;
 import dev.polyqueue.console.QueueDetails.Group;
 import dev.polyqueue.console.QueueDetails.RedriveView;
-import dev.polyqueue.engine.bulk.BulkTasks;
+import dev.polyqueue.engine.account.Account;
+import dev.polyqueue.engine.bulk.BulkTaskService;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
-import dev.polyqueue.engine.queue.Account;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.redrive.MoveTask;
-import dev.polyqueue.engine.redrive.MoveTasks;
+import dev.polyqueue.engine.redrive.MoveTaskService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.platform.web.ApiDescription;
 import dev.polyqueue.platform.web.ApiDescription.GroupActions;
@@ -53,20 +53,20 @@ class QueuesController {
 
     private final QueueCatalog catalog;
     private final QueueCounts counts;
-    private final Queues queues;
+    private final QueueService queues;
     private final MessageService messages;
-    private final MoveTasks tasks;
-    private final BulkTasks bulk;
+    private final MoveTaskService tasks;
+    private final BulkTaskService bulk;
     private final Clocks clocks;
     private final ApiNames apis;
 
     QueuesController(
             QueueCatalog catalog,
             QueueCounts counts,
-            Queues queues,
+            QueueService queues,
             MessageService messages,
-            MoveTasks tasks,
-            BulkTasks bulk,
+            MoveTaskService tasks,
+            BulkTaskService bulk,
             Clocks clocks,
             ApiNames apis) {
         this.catalog = catalog;

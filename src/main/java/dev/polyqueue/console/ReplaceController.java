@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.polyqueue.console.MessageSender.Sent;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.bulk.BulkAction;
-import dev.polyqueue.engine.bulk.BulkTasks;
+import dev.polyqueue.engine.bulk.BulkTaskService;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageSearchService;
@@ -32,9 +32,9 @@ class ReplaceController {
     private final QueueCatalog catalog;
     private final MessageSearchService search;
     private final MessageSender sender;
-    private final BulkTasks tasks;
+    private final BulkTaskService tasks;
 
-    ReplaceController(QueueCatalog catalog, MessageSearchService search, MessageSender sender, BulkTasks tasks) {
+    ReplaceController(QueueCatalog catalog, MessageSearchService search, MessageSender sender, BulkTaskService tasks) {
         this.catalog = catalog;
         this.search = search;
         this.sender = sender;

@@ -2,7 +2,7 @@ package dev.polyqueue.console;
 
 import dev.polyqueue.engine.bulk.BulkAction;
 import dev.polyqueue.engine.bulk.BulkTask;
-import dev.polyqueue.engine.bulk.BulkTasks;
+import dev.polyqueue.engine.bulk.BulkTaskService;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageSearchService;
@@ -24,12 +24,12 @@ final class TaskSelection {
 
     private static final int MAX_PER_STEP = 1_000;
 
-    private final BulkTasks tasks;
+    private final BulkTaskService tasks;
     private final MessageSearchService search;
     private final Clocks clocks;
     private final Executor executor;
 
-    TaskSelection(BulkTasks tasks, MessageSearchService search, Clocks clocks, Executor executor) {
+    TaskSelection(BulkTaskService tasks, MessageSearchService search, Clocks clocks, Executor executor) {
         this.tasks = tasks;
         this.search = search;
         this.clocks = clocks;

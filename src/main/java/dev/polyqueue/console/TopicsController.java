@@ -1,7 +1,7 @@
 package dev.polyqueue.console;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.polyqueue.engine.queue.Account;
+import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.PushSender;
@@ -9,7 +9,7 @@ import dev.polyqueue.engine.topic.PushSender.Failure;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
-import dev.polyqueue.engine.topic.Topics;
+import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.engine.topic.WaitingPushes;
 import dev.polyqueue.platform.web.ApiDescription;
 import dev.polyqueue.platform.web.ApiDescription.TopicActions;
@@ -45,13 +45,13 @@ class TopicsController {
 
     private static final int MAX_LISTED = 1_000;
 
-    private final Topics topics;
+    private final TopicService topics;
     private final Map<Dialect, PushSender> senders;
     private final Clocks clocks;
     private final ApiDescription api;
     private final TopicActions actions;
 
-    TopicsController(Topics topics, List<PushSender> senders, Clocks clocks, ApiNames apis) {
+    TopicsController(TopicService topics, List<PushSender> senders, Clocks clocks, ApiNames apis) {
         this.topics = topics;
         this.senders = senders.stream().collect(Collectors.toMap(PushSender::dialect, Function.identity()));
         this.clocks = clocks;

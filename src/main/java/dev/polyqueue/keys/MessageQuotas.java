@@ -2,7 +2,7 @@ package dev.polyqueue.keys;
 
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.platform.metrics.DepthCache;
 import dev.polyqueue.platform.web.ApiDescription;
 import java.time.Duration;
@@ -10,14 +10,14 @@ import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
 
 /** Counts the messages in the queues of those keys that may store only a number of them. */
-public final class MessageQuotas {
+final class MessageQuotas {
 
     private final KeysFile keys;
     private final DepthCache depths;
-    private final Queues queues;
+    private final QueueService queues;
     private final ObjectProvider<ApiDescription> apis;
 
-    MessageQuotas(KeysFile keys, DepthCache depths, Queues queues, ObjectProvider<ApiDescription> apis) {
+    MessageQuotas(KeysFile keys, DepthCache depths, QueueService queues, ObjectProvider<ApiDescription> apis) {
         this.keys = keys;
         this.depths = depths;
         this.queues = queues;

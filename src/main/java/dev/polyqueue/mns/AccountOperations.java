@@ -1,6 +1,6 @@
 package dev.polyqueue.mns;
 
-import dev.polyqueue.engine.queue.AccountStore;
+import dev.polyqueue.engine.account.AccountAttributesService;
 import dev.polyqueue.engine.time.Clocks;
 import java.util.HashMap;
 import java.util.Map;
@@ -11,10 +11,10 @@ final class AccountOperations {
     private static final String LOGGING_BUCKET = "LoggingBucket";
     private static final String TRACE_ENABLED = "TraceEnabled";
 
-    private final AccountStore accounts;
+    private final AccountAttributesService accounts;
     private final Clocks clocks;
 
-    AccountOperations(AccountStore accounts, Clocks clocks) {
+    AccountOperations(AccountAttributesService accounts, Clocks clocks) {
         this.accounts = accounts;
         this.clocks = clocks;
     }

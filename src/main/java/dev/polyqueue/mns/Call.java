@@ -1,13 +1,13 @@
 package dev.polyqueue.mns;
 
-import dev.polyqueue.engine.queue.Account;
+import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
-import dev.polyqueue.engine.topic.Topics;
+import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.keys.Key;
 import dev.polyqueue.keys.Rights;
 import dev.polyqueue.platform.web.ApiRequest;
@@ -84,7 +84,7 @@ record Call(
     }
 
     /** @throws MnsException if the queue in the path does not exist or its name is invalid */
-    Queue queue(Queues queues) {
+    Queue queue(QueueService queues) {
         return queues.find(queueKey()).orElseThrow(MnsErrors::noQueue);
     }
 
@@ -94,7 +94,7 @@ record Call(
     }
 
     /** @throws MnsException if the topic in the path does not exist or its name is invalid */
-    Topic topic(Topics topics) {
+    Topic topic(TopicService topics) {
         return topics.find(topicKey()).orElseThrow(MnsErrors::noTopic);
     }
 

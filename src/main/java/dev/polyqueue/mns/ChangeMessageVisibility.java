@@ -3,7 +3,7 @@ package dev.polyqueue.mns;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -14,10 +14,10 @@ import java.util.concurrent.TimeUnit;
  */
 final class ChangeMessageVisibility {
 
-    private final Queues queues;
+    private final QueueService queues;
     private final Receipts receipts;
 
-    ChangeMessageVisibility(Queues queues, Receipts receipts) {
+    ChangeMessageVisibility(QueueService queues, Receipts receipts) {
         this.queues = queues;
         this.receipts = receipts;
     }

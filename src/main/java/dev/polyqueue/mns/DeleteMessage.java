@@ -4,7 +4,7 @@ import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.Settled.Outcome;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.mns.Batch.Entry;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -15,10 +15,10 @@ import java.util.concurrent.CompletableFuture;
 /** Deletes one message or a batch by receipt handles (contract sections 3.8 and 3.9). */
 final class DeleteMessage {
 
-    private final Queues queues;
+    private final QueueService queues;
     private final Receipts receipts;
 
-    DeleteMessage(Queues queues, Receipts receipts) {
+    DeleteMessage(QueueService queues, Receipts receipts) {
         this.queues = queues;
         this.receipts = receipts;
     }

@@ -1,13 +1,13 @@
 package dev.polyqueue.mns;
 
+import dev.polyqueue.engine.account.AccountAttributesService;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.ReceiptHandles;
-import dev.polyqueue.engine.queue.AccountStore;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.Publisher;
 import dev.polyqueue.engine.topic.PushSender;
-import dev.polyqueue.engine.topic.Topics;
+import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.keys.Keys;
 import dev.polyqueue.platform.DialectUrl;
 import dev.polyqueue.platform.web.ApiDescription;
@@ -33,11 +33,11 @@ public class MnsConfiguration {
 
     @Bean(ROUTES)
     Routes routes(
-            Queues queues,
+            QueueService queues,
             MessageService messages,
-            Topics topics,
+            TopicService topics,
             Publisher publisher,
-            AccountStore accounts,
+            AccountAttributesService accounts,
             ReceiptHandles receipts,
             Clocks clocks,
             @Qualifier(PUSH_SENDER) PushSender pushSender,
@@ -65,7 +65,6 @@ public class MnsConfiguration {
         return new RequestObserver("mns");
     }
 
-    /** Looks up the routes by name: a lookup by type would wait for Hibernate, which takes seconds to start. */
     @Bean
     HttpApi mns(
             BeanFactory beans,

@@ -1,7 +1,7 @@
 package dev.polyqueue.mns;
 
+import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.message.NewMessage;
-import dev.polyqueue.engine.queue.Account;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;

@@ -2,16 +2,16 @@ package dev.polyqueue.mns;
 
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import java.util.concurrent.CompletableFuture;
 
 /** Returns one or several messages without receiving them (contract section 3.7). */
 final class PeekMessage {
 
-    private final Queues queues;
+    private final QueueService queues;
     private final MessageService messages;
 
-    PeekMessage(Queues queues, MessageService messages) {
+    PeekMessage(QueueService queues, MessageService messages) {
         this.queues = queues;
         this.messages = messages;
     }

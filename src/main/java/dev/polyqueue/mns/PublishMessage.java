@@ -3,16 +3,16 @@ package dev.polyqueue.mns;
 import dev.polyqueue.engine.topic.Publication;
 import dev.polyqueue.engine.topic.Publisher;
 import dev.polyqueue.engine.topic.Topic;
-import dev.polyqueue.engine.topic.Topics;
+import dev.polyqueue.engine.topic.TopicService;
 import java.util.concurrent.CompletableFuture;
 
 /** Publishes a message to a topic as cached by this node (contract section 4.3). */
 final class PublishMessage {
 
-    private final Topics topics;
+    private final TopicService topics;
     private final Publisher publisher;
 
-    PublishMessage(Topics topics, Publisher publisher) {
+    PublishMessage(TopicService topics, Publisher publisher) {
         this.topics = topics;
         this.publisher = publisher;
     }

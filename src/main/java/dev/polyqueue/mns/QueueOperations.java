@@ -9,7 +9,7 @@ import dev.polyqueue.engine.queue.Queue.QueueDraft;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueListing;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -21,11 +21,11 @@ final class QueueOperations {
 
     private static final int MAX_ATTEMPTS = 5;
 
-    private final Queues queues;
+    private final QueueService queues;
     private final MessageService messages;
     private final boolean strictRetention;
 
-    QueueOperations(Queues queues, MessageService messages, boolean strictRetention) {
+    QueueOperations(QueueService queues, MessageService messages, boolean strictRetention) {
         this.queues = queues;
         this.messages = messages;
         this.strictRetention = strictRetention;

@@ -6,7 +6,7 @@ import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -14,11 +14,11 @@ import java.util.concurrent.TimeUnit;
 /** Receives a message or a batch. Waits for the first message if necessary (contract sections 3.5 and 3.6). */
 final class ReceiveMessage {
 
-    private final Queues queues;
+    private final QueueService queues;
     private final MessageService messages;
     private final Receipts receipts;
 
-    ReceiveMessage(Queues queues, MessageService messages, Receipts receipts) {
+    ReceiveMessage(QueueService queues, MessageService messages, Receipts receipts) {
         this.queues = queues;
         this.messages = messages;
         this.receipts = receipts;

@@ -1,13 +1,13 @@
 package dev.polyqueue.mns;
 
+import dev.polyqueue.engine.account.AccountAttributesService;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.ReceiptHandles;
-import dev.polyqueue.engine.queue.AccountStore;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.Publisher;
 import dev.polyqueue.engine.topic.PushSender;
-import dev.polyqueue.engine.topic.Topics;
+import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.web.PathTemplate;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,11 +64,11 @@ final class Routes {
     record Match(String operation, Action action, int prefix, List<String> variables) {}
 
     Routes(
-            Queues queues,
+            QueueService queues,
             MessageService messages,
-            Topics topics,
+            TopicService topics,
             Publisher publisher,
-            AccountStore accounts,
+            AccountAttributesService accounts,
             ReceiptHandles handles,
             Clocks clocks,
             PushSender pushSender,

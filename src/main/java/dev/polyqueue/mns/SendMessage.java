@@ -6,7 +6,7 @@ import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.mns.Batch.Entry;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
@@ -23,13 +23,13 @@ final class SendMessage {
     /** Name of the operation if the body contains a batch. */
     static final String BATCH = "BatchSendMessage";
 
-    private final Queues queues;
+    private final QueueService queues;
     private final MessageService messages;
     private final Receipts receipts;
     private final boolean batchSendHandles;
 
     /** @param batchSendHandles whether the answer to a batch includes the receipt handles of delayed messages */
-    SendMessage(Queues queues, MessageService messages, Receipts receipts, boolean batchSendHandles) {
+    SendMessage(QueueService queues, MessageService messages, Receipts receipts, boolean batchSendHandles) {
         this.queues = queues;
         this.messages = messages;
         this.receipts = receipts;

@@ -2,14 +2,14 @@ package dev.polyqueue.mns;
 
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.topic.PushSender;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
-import dev.polyqueue.engine.topic.TopicStore.TopicListing;
-import dev.polyqueue.engine.topic.Topics;
+import dev.polyqueue.engine.topic.TopicListing;
+import dev.polyqueue.engine.topic.TopicService;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -17,11 +17,11 @@ import java.util.concurrent.CompletableFuture;
 /** The operations on topics and their subscriptions (contract sections 2.5, 4.1 and 4.2). */
 final class TopicOperations {
 
-    private final Topics topics;
+    private final TopicService topics;
     private final PushSender pushSender;
-    private final Queues queues;
+    private final QueueService queues;
 
-    TopicOperations(Topics topics, PushSender pushSender, Queues queues) {
+    TopicOperations(TopicService topics, PushSender pushSender, QueueService queues) {
         this.topics = topics;
         this.pushSender = pushSender;
         this.queues = queues;

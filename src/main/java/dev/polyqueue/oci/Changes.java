@@ -1,12 +1,13 @@
 package dev.polyqueue.oci;
 
+import dev.polyqueue.engine.database.Transactions;
 import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.Revision;
-import dev.polyqueue.engine.queue.WorkRequest;
-import dev.polyqueue.engine.queue.WorkRequest.Retry;
+import dev.polyqueue.engine.workrequest.WorkRequest;
+import dev.polyqueue.engine.workrequest.WorkRequest.Retry;
 import dev.polyqueue.oci.Lifecycle.State;
 import dev.polyqueue.oci.WorkRequests.Work;
 import java.security.MessageDigest;
@@ -20,27 +21,29 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Creates and changes queues and consumer groups, and records a work request each time. */
+/** Creates and changes queues and consumer groups, and records a work request each time, in the same transaction. */
 public final class Changes {
 
     private static final int BAD_REQUEST = 400;
     private static final int MAX_TOKEN_LENGTH = 64;
     private static final Pattern TENANCY = Pattern.compile("keyId\\s*=\\s*\"([^\"/]*)");
 
-    private final Queues queues;
+    private final QueueService queues;
     private final WorkRequests workRequests;
+    private final Transactions transactions;
 
-    public Changes(Queues queues, WorkRequests workRequests) {
+    public Changes(QueueService queues, WorkRequests workRequests, Transactions transactions) {
         this.queues = queues;
         this.workRequests = workRequests;
+        this.transactions = transactions;
     }
 
     /** The OCID and the compartment of a resource that does not exist yet. */
     record NewResource(String ocid, String compartment) {}
 
     /**
-     * Creates a resource, only one for each retry token (contract section 5.3). The work request is stored first and
-     * contains the OCID of the future resource, so that a retry can complete a creation that was interrupted.
+     * Creates a resource, only one for each retry token (contract section 5.3). The work request is stored first, so
+     * that concurrent requests with the same token wait for each other.
      *
      * @param call the request, or null if the caller will not retry
      * @param resource not called if the request is a retry
@@ -52,6 +55,14 @@ public final class Changes {
             Supplier<NewResource> resource,
             BiConsumer<String, Work> create) {
         Retry retry = call == null ? null : retry(call, operation);
+        return transactions.call(() -> createOnce(operation, retry, resource, create));
+    }
+
+    private OciResponse createOnce(
+            WorkOperation operation,
+            @Nullable Retry retry,
+            Supplier<NewResource> resource,
+            BiConsumer<String, Work> create) {
         Optional<WorkRequest> first = retry == null ? Optional.empty() : workRequests.find(retry);
         if (retry != null && first.isPresent()) {
             return repeat(first.get(), retry, create);
@@ -59,14 +70,9 @@ public final class Changes {
         Work work = workRequests.accept(operation);
         NewResource planned = resource.get();
         if (!workRequests.add(work, planned.compartment, planned.ocid, retry)) {
-            return create(operation, call, resource, create); // a concurrent call with the same token was faster
+            return createOnce(operation, retry, resource, create); // a concurrent call with the same token was faster
         }
-        try {
-            create.accept(planned.ocid, work);
-        } catch (OciException refused) {
-            workRequests.remove(work);
-            throw refused;
-        }
+        create.accept(planned.ocid, work);
         return OciResponse.accepted(work.id());
     }
 
@@ -161,19 +167,21 @@ public final class Changes {
             Precondition precondition,
             BiFunction<OciQueue, Work, Revision> change) {
         Work work = workRequests.accept(operation);
-        Queue after = queues.revise(target.queue().key(), queue -> {
-                    OciQueue before = new OciQueue(queue);
-                    if (before.lifecycle().isDeleted(work.acceptedAt())) {
-                        return Optional.empty();
-                    }
-                    precondition.check(before, work.acceptedAt());
-                    Revision revision = change.apply(before, work);
-                    QueueDefinition changed = revision.definition();
-                    return Optional.of(
-                            revision.withDefinition(changed.withAttributes(work.markChanged(changed.attributes()))));
-                })
-                .orElseThrow(() -> OciErrors.notFound("queue " + target.id()));
-        return changed(work, new OciQueue(after), target.id());
+        return transactions.call(() -> {
+            Queue after = queues.revise(target.queue().key(), queue -> {
+                        OciQueue before = new OciQueue(queue);
+                        if (before.lifecycle().isDeleted(work.acceptedAt())) {
+                            return Optional.empty();
+                        }
+                        precondition.check(before, work.acceptedAt());
+                        Revision revision = change.apply(before, work);
+                        QueueDefinition changed = revision.definition();
+                        return Optional.of(revision.withDefinition(
+                                changed.withAttributes(work.markChanged(changed.attributes()))));
+                    })
+                    .orElseThrow(() -> OciErrors.notFound("queue " + target.id()));
+            return changed(work, new OciQueue(after), target.id());
+        });
     }
 
     /** @throws OciException if the group does not exist or the precondition does not hold */
@@ -183,22 +191,24 @@ public final class Changes {
             Precondition precondition,
             BiFunction<OciGroup, Work, GroupDefinition> change) {
         Work work = workRequests.accept(operation);
-        Queue after = queues.revise(target.engineQueue().key(), queue -> {
-                    Optional<OciGroup> group = new OciQueue(queue)
-                            .groups(work.acceptedAt()).stream()
-                                    .filter(found -> found.id().equals(target.id()))
-                                    .findFirst();
-                    return group.map(before -> {
-                        precondition.check(before, work.acceptedAt());
-                        GroupDefinition changed = change.apply(before, work);
-                        return Revision.of(queue)
-                                .withGroup(
-                                        before.group().name(),
-                                        changed.withAttributes(work.markChanged(changed.attributes())));
-                    });
-                })
-                .orElseThrow(() -> OciErrors.notFound("consumer group " + target.id()));
-        return changed(work, new OciQueue(after), target.id());
+        return transactions.call(() -> {
+            Queue after = queues.revise(target.engineQueue().key(), queue -> {
+                        Optional<OciGroup> group = new OciQueue(queue)
+                                .groups(work.acceptedAt()).stream()
+                                        .filter(found -> found.id().equals(target.id()))
+                                        .findFirst();
+                        return group.map(before -> {
+                            precondition.check(before, work.acceptedAt());
+                            GroupDefinition changed = change.apply(before, work);
+                            return Revision.of(queue)
+                                    .withGroup(
+                                            before.group().name(),
+                                            changed.withAttributes(work.markChanged(changed.attributes())));
+                        });
+                    })
+                    .orElseThrow(() -> OciErrors.notFound("consumer group " + target.id()));
+            return changed(work, new OciQueue(after), target.id());
+        });
     }
 
     private Changed changed(Work work, OciQueue after, String resource) {

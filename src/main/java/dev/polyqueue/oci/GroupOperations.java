@@ -3,7 +3,7 @@ package dev.polyqueue.oci;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.Revision;
 import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.oci.Changes.Changed;
@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
 final class GroupOperations {
 
     private final QueueDirectory directory;
-    private final Queues queues;
+    private final QueueService queues;
     private final Changes changes;
     private final Clock clock;
 
-    GroupOperations(QueueDirectory directory, Queues queues, Changes changes, Clock clock) {
+    GroupOperations(QueueDirectory directory, QueueService queues, Changes changes, Clock clock) {
         this.directory = directory;
         this.queues = queues;
         this.changes = changes;

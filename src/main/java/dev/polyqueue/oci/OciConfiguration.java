@@ -1,11 +1,12 @@
 package dev.polyqueue.oci;
 
+import dev.polyqueue.engine.database.Transactions;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.ReceiptHandles;
-import dev.polyqueue.engine.queue.Queues;
-import dev.polyqueue.engine.queue.WorkRequestStore;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.workrequest.WorkRequestService;
 import dev.polyqueue.keys.Keys;
 import dev.polyqueue.oci.filter.FilterLanguage;
 import dev.polyqueue.platform.DialectUrl;
@@ -31,15 +32,16 @@ public class OciConfiguration {
 
     @Bean(ROUTES)
     OciRoutes routes(
-            Queues queues,
+            QueueService queues,
             MessageService messages,
-            WorkRequestStore workRequests,
+            WorkRequestService workRequests,
+            Transactions transactions,
             ReceiptHandles handles,
             Clocks clocks,
             MeterRegistry meters,
             OciSettings settings) {
         Clock clock = clocks.of(Ocid.account());
-        return new OciRoutes(queues, messages, workRequests, handles, clock, meters, settings);
+        return new OciRoutes(queues, messages, workRequests, transactions, handles, clock, meters, settings);
     }
 
     @Bean
@@ -63,7 +65,6 @@ public class OciConfiguration {
         return new RequestObserver("oci");
     }
 
-    /** Looks up the routes by name: a lookup by type would wait for Hibernate, which takes seconds to start. */
     @Bean
     HttpApi oci(
             BeanFactory beans,

@@ -1,10 +1,11 @@
 package dev.polyqueue.oci;
 
+import dev.polyqueue.engine.database.Transactions;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.ReceiptHandles;
-import dev.polyqueue.engine.queue.Queues;
-import dev.polyqueue.engine.queue.WorkRequestStore;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clock;
+import dev.polyqueue.engine.workrequest.WorkRequestService;
 import dev.polyqueue.keys.Rights;
 import dev.polyqueue.platform.web.PathTemplate;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -31,15 +32,16 @@ final class OciRoutes {
             Map.of("DeleteMessages", "DeleteMessage", "UpdateMessages", "UpdateMessage");
 
     final List<Route> routes = new ArrayList<>();
-    private final Queues queues;
+    private final QueueService queues;
     private final QueueDirectory directory;
     private final QueueOperations queueOperations;
     private final GroupOperations groupOperations;
 
     OciRoutes(
-            Queues queues,
+            QueueService queues,
             MessageService messages,
-            WorkRequestStore workRequestStore,
+            WorkRequestService workRequestStore,
+            Transactions transactions,
             ReceiptHandles handles,
             Clock clock,
             MeterRegistry meters,
@@ -48,7 +50,7 @@ final class OciRoutes {
         String region = settings.region();
         directory = new QueueDirectory(queues, workRequestStore, clock, region);
         WorkRequests workRequests = new WorkRequests(workRequestStore, clock, settings.workRequestDelay(), region);
-        Changes changes = new Changes(queues, workRequests);
+        Changes changes = new Changes(queues, workRequests, transactions);
         queueOperations = new QueueOperations(directory, queues, messages, changes, clock, region);
         groupOperations = new GroupOperations(directory, queues, changes, clock);
         addManagement(queueOperations, groupOperations, new WorkRequestOperations(workRequestStore, clock));

@@ -3,9 +3,9 @@ package dev.polyqueue.oci;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueListing;
-import dev.polyqueue.engine.queue.Queues;
-import dev.polyqueue.engine.queue.WorkRequestStore;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clock;
+import dev.polyqueue.engine.workrequest.WorkRequestService;
 import dev.polyqueue.oci.Lifecycle.State;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,12 +20,12 @@ public final class QueueDirectory {
 
     private static final int PAGE_SIZE = 1000;
 
-    private final Queues queues;
-    private final WorkRequestStore workRequests;
+    private final QueueService queues;
+    private final WorkRequestService workRequests;
     private final Clock clock;
     private final String region;
 
-    public QueueDirectory(Queues queues, WorkRequestStore workRequests, Clock clock, String region) {
+    public QueueDirectory(QueueService queues, WorkRequestService workRequests, Clock clock, String region) {
         this.queues = queues;
         this.workRequests = workRequests;
         this.clock = clock;

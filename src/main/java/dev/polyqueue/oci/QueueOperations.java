@@ -6,7 +6,7 @@ import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.Revision;
 import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.oci.Changes.Changed;
@@ -31,7 +31,7 @@ final class QueueOperations {
     private static final String ALL_GROUPS = "all";
 
     private final QueueDirectory directory;
-    private final Queues queues;
+    private final QueueService queues;
     private final MessageService messages;
     private final Changes changes;
     private final Clock clock;
@@ -39,7 +39,7 @@ final class QueueOperations {
 
     QueueOperations(
             QueueDirectory directory,
-            Queues queues,
+            QueueService queues,
             MessageService messages,
             Changes changes,
             Clock clock,

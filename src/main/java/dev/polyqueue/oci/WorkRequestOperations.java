@@ -1,11 +1,11 @@
 package dev.polyqueue.oci;
 
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.engine.queue.WorkRequest;
-import dev.polyqueue.engine.queue.WorkRequestStore;
-import dev.polyqueue.engine.queue.WorkRequestStore.WorkRequestListing;
-import dev.polyqueue.engine.queue.WorkRequestStore.WorkRequestListing.Position;
 import dev.polyqueue.engine.time.Clock;
+import dev.polyqueue.engine.workrequest.WorkRequest;
+import dev.polyqueue.engine.workrequest.WorkRequestListing;
+import dev.polyqueue.engine.workrequest.WorkRequestListing.Position;
+import dev.polyqueue.engine.workrequest.WorkRequestService;
 import dev.polyqueue.oci.Listing.Page;
 import dev.polyqueue.oci.Listing.PageToken;
 import dev.polyqueue.oci.WorkRequests.Work;
@@ -21,10 +21,10 @@ final class WorkRequestOperations {
     private static final String LIST = "work requests";
     private static final long MAX_RETRY_AFTER_MILLIS = 30_000;
 
-    private final WorkRequestStore store;
+    private final WorkRequestService store;
     private final Clock clock;
 
-    WorkRequestOperations(WorkRequestStore store, Clock clock) {
+    WorkRequestOperations(WorkRequestService store, Clock clock) {
         this.store = store;
         this.clock = clock;
     }

@@ -1,10 +1,10 @@
 package dev.polyqueue.oci;
 
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.engine.queue.WorkRequest;
-import dev.polyqueue.engine.queue.WorkRequest.Retry;
-import dev.polyqueue.engine.queue.WorkRequestStore;
 import dev.polyqueue.engine.time.Clock;
+import dev.polyqueue.engine.workrequest.WorkRequest;
+import dev.polyqueue.engine.workrequest.WorkRequest.Retry;
+import dev.polyqueue.engine.workrequest.WorkRequestService;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,13 +18,13 @@ public final class WorkRequests {
 
     private static final String RESOURCE = "resource";
 
-    private final WorkRequestStore store;
+    private final WorkRequestService store;
     private final Clock clock;
     private final Duration delay;
     private final String region;
 
     /** @param delay how long operations stay in progress */
-    public WorkRequests(WorkRequestStore store, Clock clock, Duration delay, String region) {
+    public WorkRequests(WorkRequestService store, Clock clock, Duration delay, String region) {
         this.store = store;
         this.clock = clock;
         this.delay = delay;
@@ -105,10 +105,5 @@ public final class WorkRequests {
                 retry,
                 work.acceptedAt(),
                 work.finishedAt()));
-    }
-
-    /** Removes the work request of an operation that was refused. */
-    void remove(Work work) {
-        store.remove(Dialect.OCI, work.id());
     }
 }

@@ -1,12 +1,9 @@
 package dev.polyqueue.platform;
 
-import dev.polyqueue.engine.bulk.BulkTasks;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Receivers;
-import dev.polyqueue.engine.queue.QueueCache;
-import dev.polyqueue.engine.queue.Queues;
-import dev.polyqueue.engine.redrive.MoveTasks;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Alarms;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.SteadyClock;
@@ -18,7 +15,6 @@ import dev.polyqueue.engine.topic.PushObserver;
 import dev.polyqueue.engine.topic.PushSender;
 import dev.polyqueue.engine.topic.PushService;
 import dev.polyqueue.engine.topic.TopicCache;
-import dev.polyqueue.engine.topic.Topics;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import java.time.InstantSource;
 import org.springframework.beans.factory.ObjectProvider;
@@ -30,18 +26,7 @@ import org.springframework.context.annotation.Import;
 /** Wires the engine to its store and clock. The imported classes get what their constructors need. */
 @Configuration(proxyBeanMethods = false)
 @ComponentScan("dev.polyqueue.engine")
-@Import({
-    Clocks.class,
-    Alarms.class,
-    QueueCache.class,
-    Queues.class,
-    Receivers.class,
-    MoveTasks.class,
-    BulkTasks.class,
-    TopicCache.class,
-    Topics.class,
-    Publisher.class
-})
+@Import({Clocks.class, Alarms.class, Receivers.class, Publisher.class})
 public class EngineConfiguration {
 
     @Bean
@@ -63,7 +48,7 @@ public class EngineConfiguration {
     Dispatcher dispatcher(
             PushService store,
             TopicCache topics,
-            Queues queues,
+            QueueService queues,
             MessageService messages,
             ObjectProvider<PushSender> pushSenders,
             ObjectProvider<PushLimits> limits,

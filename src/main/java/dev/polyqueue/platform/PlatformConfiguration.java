@@ -45,6 +45,7 @@ import org.springframework.context.event.ContextClosedEvent;
     WebConfiguration.class,
     DatabaseConfiguration.class,
     JpaConfiguration.class,
+    SchedulingConfiguration.class,
     IdleHeap.class,
     StartupLog.class
 })

@@ -1,9 +1,10 @@
 package dev.polyqueue.queuefile;
 
-import dev.polyqueue.engine.queue.Queues;
-import dev.polyqueue.engine.queue.WorkRequestStore;
+import dev.polyqueue.engine.database.Transactions;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.engine.topic.Topics;
+import dev.polyqueue.engine.topic.TopicService;
+import dev.polyqueue.engine.workrequest.WorkRequestService;
 import java.util.List;
 import org.springframework.core.env.Environment;
 
@@ -46,5 +47,10 @@ public interface DialectPart {
     }
 
     /** What dialects need from the engine to check and apply declarations. */
-    record EngineParts(Queues queues, Topics topics, WorkRequestStore workRequests, Clocks clocks) {}
+    record EngineParts(
+            QueueService queues,
+            TopicService topics,
+            WorkRequestService workRequests,
+            Transactions transactions,
+            Clocks clocks) {}
 }

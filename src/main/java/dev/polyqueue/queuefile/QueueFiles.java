@@ -1,9 +1,10 @@
 package dev.polyqueue.queuefile;
 
-import dev.polyqueue.engine.queue.Queues;
-import dev.polyqueue.engine.queue.WorkRequestStore;
+import dev.polyqueue.engine.database.Transactions;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.engine.topic.Topics;
+import dev.polyqueue.engine.topic.TopicService;
+import dev.polyqueue.engine.workrequest.WorkRequestService;
 import dev.polyqueue.platform.web.BeforeWebServer;
 import dev.polyqueue.queuefile.DialectPart.Declarations;
 import dev.polyqueue.queuefile.DialectPart.EngineParts;
@@ -124,9 +125,10 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
     /** @throws dev.polyqueue.platform.settings.BadSetting if the declarations conflict with what exists on the server */
     private static void apply(Content content, BeanFactory beans) {
         EngineParts engine = new EngineParts(
-                beans.getBean(Queues.class),
-                beans.getBean(Topics.class),
-                beans.getBean(WorkRequestStore.class),
+                beans.getBean(QueueService.class),
+                beans.getBean(TopicService.class),
+                beans.getBean(WorkRequestService.class),
+                beans.getBean(Transactions.class),
                 beans.getBean(Clocks.class));
         Problems problems = new Problems();
         content.declared().forEach(each -> each.check(engine, problems));

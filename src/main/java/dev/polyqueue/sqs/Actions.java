@@ -5,8 +5,8 @@ import dev.polyqueue.engine.message.ReceiptHandles;
 import dev.polyqueue.engine.message.SendRequest;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
-import dev.polyqueue.engine.queue.Queues;
-import dev.polyqueue.engine.redrive.MoveTasks;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.redrive.MoveTaskService;
 import dev.polyqueue.engine.time.Alarms;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.sqs.MessageDraft.CheckedMessage;
@@ -52,10 +52,10 @@ public final class Actions {
     private final PeekMessages peek;
 
     Actions(
-            Queues queues,
+            QueueService queues,
             QueueCache cache,
             MessageService messages,
-            MoveTasks tasks,
+            MoveTaskService tasks,
             ReceiptHandles handles,
             Alarms alarms,
             Clocks clocks,

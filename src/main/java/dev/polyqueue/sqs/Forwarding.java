@@ -5,7 +5,7 @@ import dev.polyqueue.engine.message.SendRequest;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -87,10 +87,10 @@ public enum Forwarding {
         /** The maximum number of missing queues to warn about. */
         private static final int MAX_REPORTED = 1_000;
 
-        private final Queues queues;
+        private final QueueService queues;
         private final Set<QueueKey> reported = ConcurrentHashMap.newKeySet();
 
-        Routes(Queues queues) {
+        Routes(QueueService queues) {
             this.queues = queues;
         }
 

@@ -4,11 +4,11 @@ import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueListing;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.redrive.MoveTask;
 import dev.polyqueue.engine.redrive.MoveTask.Failure;
 import dev.polyqueue.engine.redrive.MoveTask.Status;
-import dev.polyqueue.engine.redrive.MoveTasks;
+import dev.polyqueue.engine.redrive.MoveTaskService;
 import dev.polyqueue.sqs.protocol.Json;
 import dev.polyqueue.sqs.protocol.Member;
 import dev.polyqueue.sqs.protocol.Parameters;
@@ -29,12 +29,12 @@ final class MoveTaskOperations {
     private static final int MAX_PER_SECOND = 500;
     private static final int MAX_RESULTS = 10;
 
-    private final Queues queues;
+    private final QueueService queues;
     private final MessageService messages;
-    private final MoveTasks tasks;
+    private final MoveTaskService tasks;
     private final QueueDirectory directory;
 
-    MoveTaskOperations(Queues queues, MessageService messages, MoveTasks tasks, QueueDirectory directory) {
+    MoveTaskOperations(QueueService queues, MessageService messages, MoveTaskService tasks, QueueDirectory directory) {
         this.queues = queues;
         this.messages = messages;
         this.tasks = tasks;

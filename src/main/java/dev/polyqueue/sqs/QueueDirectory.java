@@ -4,7 +4,7 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.sqs.protocol.Member;
 import dev.polyqueue.sqs.protocol.Protocol.Result;
 import dev.polyqueue.sqs.protocol.SqsError;
@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class QueueDirectory {
 
-    private final Queues queues;
+    private final QueueService queues;
     private final QueueCache cache;
 
-    QueueDirectory(Queues queues, QueueCache cache) {
+    QueueDirectory(QueueService queues, QueueCache cache) {
         this.queues = queues;
         this.cache = cache;
     }

@@ -11,7 +11,7 @@ import dev.polyqueue.engine.queue.Queue.QueueDraft;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueListing;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.sqs.RedrivePolicy.Target;
 import dev.polyqueue.sqs.protocol.Member;
@@ -34,14 +34,15 @@ final class QueueOperations {
 
     private static final int MAX_ATTEMPTS = 5;
 
-    private final Queues queues;
+    private final QueueService queues;
     private final MessageService messages;
     private final QueueDirectory directory;
     private final CoolDown afterDeletion;
     private final CoolDown afterPurge;
 
     /** @param strict whether to refuse, for a minute, a second purge and the re-creation of a deleted queue */
-    QueueOperations(Queues queues, MessageService messages, QueueDirectory directory, Clocks clocks, boolean strict) {
+    QueueOperations(
+            QueueService queues, MessageService messages, QueueDirectory directory, Clocks clocks, boolean strict) {
         this.queues = queues;
         this.messages = messages;
         this.directory = directory;

@@ -2,8 +2,8 @@ package dev.polyqueue.sqs;
 
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
-import dev.polyqueue.engine.queue.Queues;
 import dev.polyqueue.sqs.protocol.Json;
 import dev.polyqueue.sqs.protocol.SqsError;
 import java.util.List;
@@ -97,7 +97,7 @@ public record RedrivePolicy(QueueArn target, int maxReceiveCount) {
     public record Target(QueueKind kind, Map<String, String> attributes) {
 
         /** Finds the targets among the existing queues. */
-        public static Function<QueueKey, Optional<Target>> in(Queues queues) {
+        public static Function<QueueKey, Optional<Target>> in(QueueService queues) {
             return key -> queues.find(key)
                     .map(queue -> new Target(queue.kind(), queue.definition().attributes()));
         }

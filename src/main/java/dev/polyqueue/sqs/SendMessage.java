@@ -5,7 +5,7 @@ import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.SendRequest;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.sqs.MessageDraft.CheckedMessage;
 import dev.polyqueue.sqs.protocol.Member;
 import dev.polyqueue.sqs.protocol.Parameters;
@@ -26,7 +26,7 @@ final class SendMessage {
     private final QueueDirectory directory;
     private final Forwarding.Routes routes;
 
-    SendMessage(MessageService messages, Queues queues, QueueDirectory directory) {
+    SendMessage(MessageService messages, QueueService queues, QueueDirectory directory) {
         this.messages = messages;
         this.directory = directory;
         this.routes = new Forwarding.Routes(queues);

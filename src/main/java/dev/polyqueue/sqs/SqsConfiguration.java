@@ -1,6 +1,6 @@
 package dev.polyqueue.sqs;
 
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.keys.Keys;
 import dev.polyqueue.platform.DialectUrl;
 import dev.polyqueue.platform.web.ApiDescription;
@@ -23,12 +23,12 @@ import org.springframework.context.annotation.Import;
 @Import(Actions.class)
 public class SqsConfiguration {
 
-    /** The name that {@code @Import} gives to the bean. A lookup by type would wait seconds for Hibernate's beans to be created. */
+    /** The name that {@code @Import} gives to the bean. */
     private static final String ACTIONS = Actions.class.getName();
 
     @Bean
     UnreachableQueuesWarning unreachableQueuesWarning(
-            SqsSettings settings, Queues queues, @Qualifier(SqsKeys.BEAN) Keys<SigningSecret> keys) {
+            SqsSettings settings, QueueService queues, @Qualifier(SqsKeys.BEAN) Keys<SigningSecret> keys) {
         return new UnreachableQueuesWarning(settings, queues, keys);
     }
 

@@ -1,8 +1,8 @@
 package dev.polyqueue.sqs;
 
+import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.SendRequest;
-import dev.polyqueue.engine.queue.Account;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;

@@ -3,7 +3,7 @@ package dev.polyqueue.sqs;
 import dev.polyqueue.engine.EngineException.StoreUnavailable;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.QueueListing;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.keys.Keys;
 import dev.polyqueue.sqs.auth.SigningSecret;
 import java.util.List;
@@ -21,10 +21,10 @@ final class UnreachableQueuesWarning implements ApplicationListener<ApplicationR
     private static final Logger log = LoggerFactory.getLogger("polyqueue");
 
     private final SqsSettings settings;
-    private final Queues queues;
+    private final QueueService queues;
     private final Keys<SigningSecret> keys;
 
-    UnreachableQueuesWarning(SqsSettings settings, Queues queues, Keys<SigningSecret> keys) {
+    UnreachableQueuesWarning(SqsSettings settings, QueueService queues, Keys<SigningSecret> keys) {
         this.settings = settings;
         this.queues = queues;
         this.keys = keys;

@@ -1,7 +1,7 @@
 package dev.polyqueue.testtools;
 
 import dev.polyqueue.engine.account.AccountTime;
-import dev.polyqueue.engine.account.DueMessages.Due;
+import dev.polyqueue.engine.account.Due;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.Clocks.Times;
 import dev.polyqueue.platform.web.InvalidRequest;

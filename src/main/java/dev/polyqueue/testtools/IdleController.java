@@ -3,7 +3,7 @@ package dev.polyqueue.testtools;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.platform.web.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
 import java.time.Duration;
@@ -33,7 +33,7 @@ class IdleController {
 
     private static final int MAX_EXPLAINED = 5;
 
-    private final Queues queues;
+    private final QueueService queues;
     private final MessageService messages;
     private final History history;
     private final ApiNames apis;
@@ -41,7 +41,7 @@ class IdleController {
     private final Executor executor;
 
     IdleController(
-            Queues queues,
+            QueueService queues,
             MessageService messages,
             History history,
             ApiNames apis,

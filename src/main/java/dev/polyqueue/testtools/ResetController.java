@@ -1,6 +1,6 @@
 package dev.polyqueue.testtools;
 
-import dev.polyqueue.engine.account.Accounts;
+import dev.polyqueue.engine.account.AccountService;
 import dev.polyqueue.platform.web.ApiNames;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -14,13 +14,13 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping(TestToolsConfiguration.PATH + "/reset")
 class ResetController {
 
-    private final Accounts accounts;
+    private final AccountService accounts;
     private final ApiNames apis;
     private final List<AccountState> states;
     private final Executor executor;
 
     /** @param accountExecutor runs what blocks for the database */
-    ResetController(Accounts accounts, ApiNames apis, List<AccountState> states, Executor accountExecutor) {
+    ResetController(AccountService accounts, ApiNames apis, List<AccountState> states, Executor accountExecutor) {
         this.accounts = accounts;
         this.apis = apis;
         this.states = states;

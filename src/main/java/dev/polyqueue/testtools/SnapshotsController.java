@@ -1,7 +1,6 @@
 package dev.polyqueue.testtools;
 
-import dev.polyqueue.engine.account.AccountContents;
-import dev.polyqueue.engine.account.Accounts;
+import dev.polyqueue.engine.account.AccountService;
 import dev.polyqueue.engine.account.Snapshot;
 import dev.polyqueue.platform.web.InvalidRequest;
 import java.util.ArrayList;
@@ -33,17 +32,17 @@ class SnapshotsController implements AccountState {
 
     private record Key(String account, String name) {}
 
-    private final Accounts accounts;
-    private final AccountContents contents;
+    private final AccountService accounts;
+
     private final History history;
     private final Executor executor;
     /** The last event before each snapshot that was taken by this server. */
     private final Map<Key, Long> lastEvents = new ConcurrentHashMap<>();
 
     /** @param accountExecutor runs what blocks for the database */
-    SnapshotsController(Accounts accounts, AccountContents contents, History history, Executor accountExecutor) {
+    SnapshotsController(AccountService accounts, History history, Executor accountExecutor) {
         this.accounts = accounts;
-        this.contents = contents;
+
         this.history = history;
         this.executor = accountExecutor;
     }
@@ -59,7 +58,7 @@ class SnapshotsController implements AccountState {
     /** The snapshots of some accounts, those with the same name as one. */
     private Map<String, Snapshot> byName(Set<String> names) {
         return names.stream()
-                .flatMap(account -> contents.snapshots(account).stream())
+                .flatMap(account -> accounts.snapshots(account).stream())
                 .collect(
                         Collectors.toMap(Snapshot::name, snapshot -> snapshot, SnapshotsController::sum, TreeMap::new));
     }
@@ -118,7 +117,7 @@ class SnapshotsController implements AccountState {
     @ResponseStatus(HttpStatus.NO_CONTENT)
     CompletableFuture<Void> remove(TestAccounts owners, @PathVariable String name) {
         return CompletableFuture.runAsync(
-                () -> owners.names().forEach(account -> contents.remove(account, name)), executor);
+                () -> owners.names().forEach(account -> accounts.remove(account, name)), executor);
     }
 
     /** The snapshots themselves are removed with everything else that the accounts own, or by the store after an hour. */

@@ -1,9 +1,7 @@
 package dev.polyqueue.testtools;
 
-import dev.polyqueue.engine.account.AccountContents;
+import dev.polyqueue.engine.account.AccountService;
 import dev.polyqueue.engine.account.AccountTime;
-import dev.polyqueue.engine.account.Accounts;
-import dev.polyqueue.engine.account.DueMessages;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.Dispatcher;
@@ -27,7 +25,6 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 /** The controllers of this package. Their constructors choose an executor by its name. */
 @Configuration(proxyBeanMethods = false)
 @Import({
-    Accounts.class,
     MessageHistory.class,
     Whereabouts.class,
     EventsController.class,
@@ -78,22 +75,22 @@ public class TestToolsServlets {
     @Bean
     ClockController clockController(
             Clocks clocks,
-            DueMessages messages,
+            AccountService accounts,
             Dispatcher pushes,
             Receivers receivers,
             ExecutorService accountExecutor) {
-        return new ClockController(clocks, new AccountTime(clocks, messages, pushes, receivers, accountExecutor));
+        return new ClockController(clocks, new AccountTime(clocks, accounts, pushes, receivers, accountExecutor));
     }
 
     @Bean
     UnusedAccounts unusedAccounts(
-            AccountContents contents,
+            AccountService accounts,
             ClockController clocks,
             SnapshotsController snapshots,
             ExecutorService accountExecutor) {
         return new UnusedAccounts(
                 System::nanoTime,
-                contents::used,
+                accounts::used,
                 List.of(clocks, snapshots),
                 CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES, accountExecutor));
     }

@@ -11,7 +11,7 @@ import com.oracle.bmc.queue.requests.GetMessagesRequest;
 import com.oracle.bmc.queue.requests.ListQueuesRequest;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.mns.conformance.Mns;
 import dev.polyqueue.mns.conformance.TestQueue;
 import dev.polyqueue.oci.conformance.Clients;
@@ -172,7 +172,7 @@ class SendTest {
         client.createQueue("front");
         String back = client.createQueue("back");
         TestServer.shared()
-                .bean(Queues.class)
+                .bean(QueueService.class)
                 .change(new QueueKey(Dialect.SQS, client.account, "us-east-1", "front"), definition -> {
                     Map<String, String> attributes = new HashMap<>(definition.attributes());
                     attributes.put("moveTo", "back");

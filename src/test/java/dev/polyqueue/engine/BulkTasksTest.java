@@ -9,7 +9,7 @@ import dev.polyqueue.engine.bulk.BulkAction;
 import dev.polyqueue.engine.bulk.BulkResult;
 import dev.polyqueue.engine.bulk.BulkTask;
 import dev.polyqueue.engine.bulk.BulkTask.Status;
-import dev.polyqueue.engine.bulk.BulkTasks;
+import dev.polyqueue.engine.bulk.BulkTaskService;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.ReceiptRule;
@@ -41,7 +41,7 @@ class BulkTasksTest {
     private static final int HOUR = 3_600_000;
 
     private final EngineFixture engine = new EngineFixture(TestServer.shared());
-    private final BulkTasks tasks = TestServer.shared().bean(BulkTasks.class);
+    private final BulkTaskService tasks = TestServer.shared().bean(BulkTaskService.class);
     private final MessageSearchService search = TestServer.shared().bean(MessageSearchService.class);
 
     private List<MessagePosition> seen(Queue queue, ConsumerGroup group) {

@@ -20,11 +20,11 @@ import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueDraft;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.QueueSettings;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import dev.polyqueue.engine.queue.QueueSettings.DeduplicationScope;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
-import dev.polyqueue.engine.queue.Queues;
 import dev.polyqueue.engine.queue.Revision;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testing.AccountClock;
@@ -48,12 +48,12 @@ final class EngineFixture {
 
     private static final AtomicInteger NUMBER = new AtomicInteger();
 
-    final Queues queues;
+    final QueueService queues;
     final MessageService messages;
     final AccountClock clock;
 
     EngineFixture(TestServer server) {
-        this.queues = server.bean(Queues.class);
+        this.queues = server.bean(QueueService.class);
         this.messages = server.bean(MessageService.class);
         this.clock = new AccountClock(server.bean(Clocks.class), ACCOUNT);
     }

@@ -14,12 +14,12 @@ import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
-import dev.polyqueue.engine.queue.QueueStore;
 import dev.polyqueue.engine.redrive.MoveTask;
 import dev.polyqueue.engine.redrive.MoveTask.Failure;
 import dev.polyqueue.engine.redrive.MoveTask.Status;
-import dev.polyqueue.engine.redrive.MoveTasks;
+import dev.polyqueue.engine.redrive.MoveTaskService;
 import dev.polyqueue.testing.PlainQueue;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
@@ -46,13 +46,13 @@ class MoveTaskTest {
 
     private static TestServer server;
     private static EngineFixture engine;
-    private static MoveTasks tasks;
+    private static MoveTaskService tasks;
 
     @BeforeAll
     static void start() {
         server = TestServer.start();
         engine = new EngineFixture(server);
-        tasks = server.bean(MoveTasks.class);
+        tasks = server.bean(MoveTaskService.class);
     }
 
     @AfterAll
@@ -167,8 +167,9 @@ class MoveTaskTest {
                         IntStream.range(0, 2_500).mapToObj(i -> "direct " + i).toArray(String[]::new));
                 sendDeadLetter(before, origin, "1");
                 sendDeadLetter(before, origin, "2");
-                MoveTask task =
-                        first.bean(MoveTasks.class).start(dead, null, 1, 2_502).orElseThrow();
+                MoveTask task = first.bean(MoveTaskService.class)
+                        .start(dead, null, 1, 2_502)
+                        .orElseThrow();
                 origins.put(task, origin);
             }
             await().atMost(Duration.ofMinutes(1))
@@ -178,7 +179,7 @@ class MoveTaskTest {
         try (TestServer second = TestServer.on(database)) {
             EngineFixture after = new EngineFixture(second);
             origins.forEach((task, origin) -> {
-                assertThat(ended(second.bean(MoveTasks.class), task))
+                assertThat(ended(second.bean(MoveTaskService.class), task))
                         .returns(Status.FAILED, MoveTask::status)
                         .returns(Failure.ORIGIN_UNKNOWN, MoveTask::failure)
                         .returns(2L, MoveTask::moved);
@@ -232,7 +233,9 @@ class MoveTaskTest {
             Queue source = engine.create(Dialect.SQS, kind, UnaryOperator.identity());
             Queue target = engine.create(Dialect.SQS, kind, UnaryOperator.identity());
             send(source, "a", "b");
-            server.bean(QueueStore.class).purge(target.key(), group -> true);
+            try (TestServer other = TestServer.on(server.database())) {
+                other.bean(QueueService.class).purge(target.key());
+            }
 
             MoveTask done = ended(tasks.start(source, target, null, 2).orElseThrow());
 
@@ -307,7 +310,7 @@ class MoveTaskTest {
         return ended(tasks, task);
     }
 
-    private static MoveTask ended(MoveTasks tasks, MoveTask task) {
+    private static MoveTask ended(MoveTaskService tasks, MoveTask task) {
         return await().atMost(Duration.ofMinutes(1))
                 .ignoreException(StoreUnavailable.class) // when the machine is very busy
                 .until(

@@ -97,7 +97,7 @@ class PlansTest {
                     "ReceiveAttemptRepository.READ",
                     List.of("fifo_delivery_pkey", "group_id = message_group = sequence")),
             Map.entry("DeliveryRepository.CLAIM", List.of("delivery_pkey", "group_id = bucket = visible_at = id =")),
-            Map.entry("Transfer.REMOVE", List.of("delivery_pkey", "group_id = bucket = visible_at = id =")),
+            Map.entry("MessageTransfer.REMOVE", List.of("delivery_pkey", "group_id = bucket = visible_at = id =")),
             Map.entry(
                     "MessageSearchRepository.OLDEST_FIRST",
                     List.of("delivery_pkey", "group_id = bucket = ROW(visible_at, id) >")),
@@ -112,10 +112,7 @@ class PlansTest {
             Map.entry("PushRepository.LEASE", List.of("push_due", "topic_id = subscription_id = due_at")));
 
     private static final Map<String, Field> STATEMENTS = new ClassFileImporter()
-                    .withImportOption(new ImportOption.DoNotIncludeTests())
-                    .importPackages(
-                            "dev.polyqueue.engine", "dev.polyqueue.store.redrive", "dev.polyqueue.store.account")
-                    .stream()
+            .withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("dev.polyqueue.engine").stream()
                     .flatMap(type -> type.getFields().stream())
                     .filter(field -> field.getRawType().isEquivalentTo(String.class)
                             && field.getModifiers().contains(JavaModifier.STATIC))

@@ -8,8 +8,8 @@ import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
 import dev.polyqueue.engine.queue.ConsumerGroup.GroupDraft;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
-import dev.polyqueue.engine.queue.QueueStore;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueLoader;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.Revision;
 import dev.polyqueue.testing.TestServer;
 import java.util.List;
@@ -25,7 +25,7 @@ class RevisionTest {
 
     private final TestServer server = TestServer.shared();
     private final EngineFixture engine = new EngineFixture(server);
-    private final Queues queues = engine.queues;
+    private final QueueService queues = engine.queues;
     private final Queue queue = engine.channelled(0);
 
     @Test
@@ -102,6 +102,6 @@ class RevisionTest {
 
     /** As another node would read it. */
     private Queue stored() {
-        return new QueueCache(server.bean(QueueStore.class)).find(queue.key()).orElseThrow();
+        return new QueueCache(server.bean(QueueLoader.class)).find(queue.key()).orElseThrow();
     }
 }

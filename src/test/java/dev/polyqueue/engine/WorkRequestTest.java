@@ -3,11 +3,11 @@ package dev.polyqueue.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.engine.queue.WorkRequest;
-import dev.polyqueue.engine.queue.WorkRequest.Retry;
-import dev.polyqueue.engine.queue.WorkRequestStore;
-import dev.polyqueue.engine.queue.WorkRequestStore.WorkRequestListing;
-import dev.polyqueue.engine.queue.WorkRequestStore.WorkRequestListing.Position;
+import dev.polyqueue.engine.workrequest.WorkRequest;
+import dev.polyqueue.engine.workrequest.WorkRequest.Retry;
+import dev.polyqueue.engine.workrequest.WorkRequestListing;
+import dev.polyqueue.engine.workrequest.WorkRequestListing.Position;
+import dev.polyqueue.engine.workrequest.WorkRequestService;
 import dev.polyqueue.testing.TestServer;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ class WorkRequestTest {
 
     private static final AtomicInteger NUMBER = new AtomicInteger();
 
-    private final WorkRequestStore store = TestServer.shared().bean(WorkRequestStore.class);
+    private final WorkRequestService store = TestServer.shared().bean(WorkRequestService.class);
     private final int number = NUMBER.incrementAndGet();
     private final String owner = "owner-" + number;
 
@@ -38,9 +38,6 @@ class WorkRequestTest {
         assertThat(store.find(Dialect.OCI, request.id())).isEmpty();
         assertThat(store.findByToken(Dialect.OCI, owner, "t")).isEmpty();
         assertThat(store.findByToken(Dialect.MNS, "elsewhere", "t")).isEmpty();
-
-        store.remove(Dialect.MNS, request.id());
-        assertThat(store.find(Dialect.MNS, request.id())).isEmpty();
     }
 
     @Test
@@ -105,7 +102,7 @@ class WorkRequestTest {
     @Test
     void retryTokensAreRemovedBeforeTheirWorkRequests() {
         try (TestServer server = TestServer.start()) {
-            WorkRequestStore own = server.bean(WorkRequestStore.class);
+            WorkRequestService own = server.bean(WorkRequestService.class);
             own.add(request("old", retry("old"), 1_000));
             own.add(request("middle", retry("middle"), 2_000));
             own.add(request("new", retry("new"), 3_000));

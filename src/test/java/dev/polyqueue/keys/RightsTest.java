@@ -21,7 +21,7 @@ import com.oracle.bmc.queue.requests.CreateQueueRequest;
 import com.oracle.bmc.queue.requests.GetQueueRequest;
 import com.oracle.bmc.queue.requests.ListQueuesRequest;
 import com.oracle.bmc.queue.requests.PurgeQueueRequest;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.mns.conformance.Mns;
 import dev.polyqueue.oci.conformance.Clients;
 import dev.polyqueue.testing.TestServer;
@@ -308,7 +308,7 @@ class RightsTest {
             refusedByMns(() -> team.getQueueRef("bills").putMessage(new Message("Hello")));
             refusedByMns(() -> team.getQueueRef("team-orders").popMessage(0));
             assertThat(all.getQueueRef("team-orders").popMessage(0)).isNotNull();
-            assertThat(server.bean(Queues.class).ofAccount("42"))
+            assertThat(server.bean(QueueService.class).ofAccount("42"))
                     .extracting(queue -> queue.key().name())
                     .containsExactlyInAnyOrder("bills", "team-orders");
         } finally {

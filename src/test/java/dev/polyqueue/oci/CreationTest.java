@@ -3,9 +3,9 @@ package dev.polyqueue.oci;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.engine.queue.Queues;
-import dev.polyqueue.engine.queue.WorkRequest;
-import dev.polyqueue.engine.queue.WorkRequestStore;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.workrequest.WorkRequest;
+import dev.polyqueue.engine.workrequest.WorkRequestService;
 import dev.polyqueue.oci.conformance.Http;
 import dev.polyqueue.oci.conformance.Http.Answer;
 import dev.polyqueue.testing.Contract;
@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 class CreationTest {
 
     private final TestServer server = TestServer.shared();
-    private final WorkRequestStore works = server.bean(WorkRequestStore.class);
-    private final Queues queues = server.bean(Queues.class);
+    private final WorkRequestService works = server.bean(WorkRequestService.class);
+    private final QueueService queues = server.bean(QueueService.class);
     private final Http http = new Http(server.url());
     private final String token = UUID.randomUUID().toString();
     private final String compartment = "compartment-of-" + token;

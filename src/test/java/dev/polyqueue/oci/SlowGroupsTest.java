@@ -2,7 +2,7 @@ package dev.polyqueue.oci;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.oci.conformance.Http;
 import dev.polyqueue.oci.conformance.Http.Answer;
@@ -81,7 +81,7 @@ class SlowGroupsTest {
         finishWork();
 
         assertThat(http.get("/consumerGroups?queueId=" + queue).items()).hasSize(1);
-        assertThat(server.bean(Queues.class)
+        assertThat(server.bean(QueueService.class)
                         .find(Ocid.queue(queue).key())
                         .orElseThrow()
                         .consumerGroups())
@@ -94,11 +94,13 @@ class SlowGroupsTest {
         http.delete("/queues/" + queue).accepted();
         assertThat(http.get("/consumerGroups/" + queue).at("/lifecycleState").stringValue())
                 .isEqualTo("DELETING");
-        assertThat(server.bean(Queues.class).find(Ocid.queue(queue).key())).isPresent();
+        assertThat(server.bean(QueueService.class).find(Ocid.queue(queue).key()))
+                .isPresent();
         finishWork();
 
         assertThat(http.get("/queues?limit=1000").texts("/items", "id")).doesNotContain(queue);
-        assertThat(server.bean(Queues.class).find(Ocid.queue(queue).key())).isEmpty();
+        assertThat(server.bean(QueueService.class).find(Ocid.queue(queue).key()))
+                .isEmpty();
         http.get("/consumerGroups/" + queue).refused(404, "NotAuthorizedOrNotFound");
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.testing.TestServer;
 import java.nio.file.Path;
 import java.util.List;
@@ -193,7 +193,7 @@ class ForwardingTest {
     @Test
     void noMessageIsLostInACycleOfCopyToAndMoveTo() {
         QueueKey about = new QueueKey(Dialect.SQS, "000000000000", "us-east-1", "about");
-        server.bean(Queues.class)
+        server.bean(QueueService.class)
                 .change(about, definition -> definition.withAttributes(Map.of("copyTo", "round", "moveTo", "round")));
 
         SendMessageResponse sent = send("round", "hello");

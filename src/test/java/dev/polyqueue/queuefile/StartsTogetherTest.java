@@ -2,12 +2,13 @@ package dev.polyqueue.queuefile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.engine.database.Transactions;
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.engine.queue.Queues;
-import dev.polyqueue.engine.queue.WorkRequestStore;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.engine.topic.TopicStore.TopicListing;
-import dev.polyqueue.engine.topic.Topics;
+import dev.polyqueue.engine.topic.TopicListing;
+import dev.polyqueue.engine.topic.TopicService;
+import dev.polyqueue.engine.workrequest.WorkRequestService;
 import dev.polyqueue.mns.queuefile.MnsPart;
 import dev.polyqueue.oci.queuefile.OciPart;
 import dev.polyqueue.queuefile.DialectPart.Declarations;
@@ -58,9 +59,10 @@ class StartsTogetherTest {
         Problems problems = new Problems();
         Report report = new Report(made::add, made::add);
         EngineParts parts = new EngineParts(
-                node.bean(Queues.class),
-                node.bean(Topics.class),
-                node.bean(WorkRequestStore.class),
+                node.bean(QueueService.class),
+                node.bean(TopicService.class),
+                node.bean(WorkRequestService.class),
+                node.bean(Transactions.class),
                 node.bean(Clocks.class));
         parts.topics().list(new TopicListing(Dialect.MNS, "", "", "", null, 1)); // initializes JPA first
         for (Declarations part : declared(problems)) {

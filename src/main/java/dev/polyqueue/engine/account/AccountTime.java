@@ -1,6 +1,5 @@
 package dev.polyqueue.engine.account;
 
-import dev.polyqueue.engine.account.DueMessages.Due;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.Dispatcher;
@@ -16,7 +15,7 @@ public final class AccountTime {
     private static final CompletableFuture<?> READY = CompletableFuture.completedFuture(null);
 
     private final Clocks clocks;
-    private final DueMessages messages;
+    private final AccountService accounts;
     private final Dispatcher pushes;
     private final Receivers receivers;
     private final Executor executor;
@@ -24,9 +23,10 @@ public final class AccountTime {
     private final Map<String, CompletableFuture<Due>> latest = new ConcurrentHashMap<>();
 
     /** @param executor runs what blocks for database round trips */
-    public AccountTime(Clocks clocks, DueMessages messages, Dispatcher pushes, Receivers receivers, Executor executor) {
+    public AccountTime(
+            Clocks clocks, AccountService accounts, Dispatcher pushes, Receivers receivers, Executor executor) {
         this.clocks = clocks;
-        this.messages = messages;
+        this.accounts = accounts;
         this.pushes = pushes;
         this.receivers = receivers;
         this.executor = executor;
@@ -48,13 +48,13 @@ public final class AccountTime {
     private CompletableFuture<Due> advanceNow(String account, long millis) {
         long now = clocks.now(account);
         long until = now + millis;
-        Due due = messages.count(account, now, until);
+        Due due = accounts.due(account, now, until);
         return pushes.fastForward(account, until, executor)
                 .thenRunAsync(
                         () -> {
                             clocks.skipTo(account, until);
                             if (due.expired() > 0) {
-                                messages.removeExpired(account, until);
+                                accounts.removeExpired(account, until);
                             }
                             clocks.advanceTo(account, until); // receivers look for messages only now
                         },

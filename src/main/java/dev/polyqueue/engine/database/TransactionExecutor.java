@@ -2,7 +2,6 @@ package dev.polyqueue.engine.database;
 
 import dev.polyqueue.engine.EngineException.Overloaded;
 import dev.polyqueue.engine.EngineException.StoreUnavailable;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -10,24 +9,21 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
-import org.springframework.transaction.support.TransactionOperations;
 
 /** Runs transactions in the background, each by itself, for callers that must not block. */
 public final class TransactionExecutor implements AutoCloseable {
 
     private static final int MAX_WAITING = 10_000;
 
-    private final TransactionOperations transactions;
-    private final TransactionRetry retry;
+    private final Transactions transactions;
     private final long timeoutNanos;
     private final ThreadPoolExecutor threads;
     private volatile boolean closed;
 
     /** @param name for its threads */
-    public TransactionExecutor(
-            String name, int threadCount, TransactionOperations transactions, DatabaseTimeouts timeouts) {
+    public TransactionExecutor(String name, int threadCount, Transactions transactions, DatabaseTimeouts timeouts) {
         this.transactions = transactions;
-        this.retry = new TransactionRetry(timeouts);
+
         this.timeoutNanos = timeouts.request().toNanos();
         CustomizableThreadFactory factory = new CustomizableThreadFactory(name + "-");
         factory.setDaemon(true);
@@ -62,7 +58,7 @@ public final class TransactionExecutor implements AutoCloseable {
             if (closed) {
                 throw StoreUnavailable.stopping();
             }
-            result.complete(retry.call(() -> Objects.requireNonNull(transactions.execute(status -> statements.get()))));
+            result.complete(transactions.call(statements));
         } catch (RuntimeException failure) {
             result.completeExceptionally(failure);
         }

@@ -17,7 +17,8 @@ import org.springframework.core.retry.RetryTemplate;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Runs a transaction again if it has lost a conflict over a lock, until the request timeout is over. Between attempts it holds no
+ * Runs a transaction again if it has lost a conflict over a lock, or another one has just taken the same name, which it then finds.
+ * It does so until the request timeout is over. Between attempts it holds no
  * connection, so callers that wait for a frozen server cannot drain the pool.
  *
  * <p>Throws {@link StoreUnavailable} in place of the failures that an outage or a timeout causes.
@@ -25,13 +26,14 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 public final class TransactionRetry implements MethodInterceptor {
 
     private static final Set<String> LOCK_CONFLICTS = Set.of("55P03", "40P01"); // lock timeout, deadlock
+    private static final String UNIQUE_VIOLATION = "23505";
     private static final String STATEMENT_TIMEOUT = "57014";
 
     private final RetryTemplate retry;
 
     public TransactionRetry(DatabaseTimeouts timeouts) {
         this.retry = new RetryTemplate(RetryPolicy.builder()
-                .predicate(TransactionRetry::isLockConflict)
+                .predicate(failure -> isLockConflict(failure) || UNIQUE_VIOLATION.equals(state(failure)))
                 .maxRetries(Long.MAX_VALUE)
                 .delay(Duration.ofMillis(20))
                 .jitter(Duration.ofMillis(15))

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.scheduling.annotation.Scheduled;
 
 /**
  * All receivers that want messages now, by consumer group. A waiting receiver holds no thread and no connection. It is
@@ -167,9 +168,10 @@ public final class Receivers implements QueueListener {
 
     /**
      * Looks for deliveries that are visible, or will be within two seconds, in all groups with waiting receivers, and
-     * forgets groups that have had no receivers for a minute. Must be called at least once a second. Most calls look
+     * forgets groups that have had no receivers for a minute. Most calls look
      * only for deliveries that became visible recently, because older parts of the index may be full of dead entries.
      */
+    @Scheduled(fixedDelay = 500)
     public void poll() {
         List<ConsumerGroupReceivers> waiting = new ArrayList<>();
         all().forEach(receivers -> {

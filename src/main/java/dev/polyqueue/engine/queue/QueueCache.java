@@ -1,21 +1,23 @@
 package dev.polyqueue.engine.queue;
 
+import dev.polyqueue.engine.database.Transactions;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
+import org.springframework.stereotype.Component;
 
 /** A cache of queues that is cleared when a queue changes on any node. */
-public final class QueueCache {
+@Component
+public class QueueCache {
 
-    private final QueueStore store;
+    private final QueueLoader loader;
     private final Map<QueueKey, Queue> known = new ConcurrentHashMap<>();
     private final AtomicLong changes = new AtomicLong();
     private volatile long lastChangeNumber = Long.MIN_VALUE;
 
-    public QueueCache(QueueStore store) {
-        this.store = store;
+    QueueCache(QueueLoader loader) {
+        this.loader = loader;
     }
 
     /** Finds a queue only if that needs no database. */
@@ -30,18 +32,10 @@ public final class QueueCache {
             return Optional.of(queue);
         }
         long before = changes.get();
-        Optional<Queue> found = store.find(key);
-        remember(key, found, before);
+        Optional<Queue> found = loader.find(key);
+        Transactions.afterCommit(
+                () -> remember(key, found, before)); // a transaction also sees what it may yet roll back
         return found;
-    }
-
-    /** Creates or changes a queue, and caches the result. */
-    Optional<Queue> change(QueueKey key, Supplier<Optional<Queue>> operation) {
-        long before = changes.get();
-        Optional<Queue> result = operation.get();
-        changes.incrementAndGet(); // a concurrent find() may have read the old state of the queue
-        remember(key, result, before + 1);
-        return result;
     }
 
     private void remember(QueueKey key, Optional<Queue> result, long expectedChanges) {
@@ -64,7 +58,7 @@ public final class QueueCache {
 
     /** Clears the cache if any queue has changed since the last call; returns whether it did. */
     boolean refresh() {
-        long number = store.changeNumber();
+        long number = loader.changeNumber();
         if (number == lastChangeNumber) {
             return false;
         }

@@ -1,10 +1,15 @@
 package dev.polyqueue.engine.queue;
 
+import jakarta.persistence.Embeddable;
+import jakarta.persistence.EnumType;
+import jakarta.persistence.Enumerated;
+
 /**
  * The full name of a queue. The name is unique within its dialect, account and region and is
  * compared case-sensitively.
  */
-public record QueueKey(Dialect dialect, String account, String region, String name) {
+@Embeddable
+public record QueueKey(@Enumerated(EnumType.STRING) Dialect dialect, String account, String region, String name) {
 
     /** The key of another queue in the same dialect, account and region. */
     public QueueKey sibling(String otherName) {

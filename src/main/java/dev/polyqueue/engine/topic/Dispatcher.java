@@ -20,6 +20,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.scheduling.annotation.Scheduled;
 
 /**
  * Starts pushes: those of a new message immediately, others when they are due. One thread looks for due pushes, woken
@@ -67,6 +68,7 @@ public final class Dispatcher implements AutoCloseable {
      * Triggers a search for due pushes and returns immediately. Must be called regularly, to pick up pushes that other
      * nodes did not finish.
      */
+    @Scheduled(fixedDelay = 1_000, initialDelay = 1_000)
     public void wake() {
         signal.release();
     }

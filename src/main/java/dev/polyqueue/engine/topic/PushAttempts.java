@@ -4,7 +4,7 @@ import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.InFlightPushes.InFlightPush;
 import java.util.List;
@@ -23,7 +23,7 @@ public final class PushAttempts {
     private static final Logger log = LoggerFactory.getLogger(PushAttempts.class);
 
     private final PushService store;
-    private final Queues queues;
+    private final QueueService queues;
     private final MessageService messages;
     private final Map<Dialect, PushSender> pushSenders;
     private final PushObserver observer;
@@ -33,7 +33,7 @@ public final class PushAttempts {
     /** @param pushSenders one for each dialect that has topics */
     public PushAttempts(
             PushService store,
-            Queues queues,
+            QueueService queues,
             MessageService messages,
             List<PushSender> pushSenders,
             PushObserver observer,

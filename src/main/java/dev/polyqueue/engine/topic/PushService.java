@@ -3,13 +3,16 @@ package dev.polyqueue.engine.topic;
 import dev.polyqueue.engine.database.BatchExecutor;
 import dev.polyqueue.engine.database.DatabaseTimeouts;
 import dev.polyqueue.engine.database.Job;
+import dev.polyqueue.engine.database.Pacing;
 import dev.polyqueue.engine.database.TransactionExecutor;
 import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.engine.time.Clocks;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Service;
 
 /**
@@ -24,17 +27,20 @@ public class PushService implements MeterBinder, AutoCloseable {
     private final BatchExecutor<Job<?>> batches;
     private final TransactionExecutor shortTransactions;
     private final MemoryBudget memory;
+    private final Clocks clocks;
 
     PushService(
             PushRepository repository,
             PushBatchService service,
             TransactionExecutor shortTransactions,
             MemoryBudget memory,
+            Clocks clocks,
             DatabaseTimeouts timeouts) {
         this.repository = repository;
         this.batches = new BatchExecutor<>("push", 1, timeouts, service::execute);
         this.shortTransactions = shortTransactions;
         this.memory = memory;
+        this.clocks = clocks;
     }
 
     /** Stores a message with its pushes, leased or already due; durable when the future completes. */
@@ -88,6 +94,11 @@ public class PushService implements MeterBinder, AutoCloseable {
     /** How many messages of each topic are still to be pushed; a topic without any may be missing. */
     CompletableFuture<Map<Long, Long>> count(List<Long> topicIds) {
         return shortTransactions.submit(() -> repository.count(topicIds));
+    }
+
+    @Scheduled(fixedDelay = 10_000, initialDelay = 10_000)
+    void removeAllExpired() {
+        Pacing.inBackground(() -> removeExpired(clocks.times().earliest()).join());
     }
 
     private CompletableFuture<Boolean> submit(Job<Boolean> job) {

@@ -1,29 +1,38 @@
 package dev.polyqueue.engine.topic;
 
+import dev.polyqueue.engine.database.ChangeCounter;
+import dev.polyqueue.engine.database.Transactions;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
 
 /** A cache of topics and their subscriptions that is cleared when a topic changes on any node. */
-public final class TopicCache {
+@Component
+public class TopicCache {
 
-    private final TopicStore store;
+    private final TopicRepository repository;
+    private final ChangeCounter changeCounter;
+    private final Transactions transactions;
     private final Map<TopicKey, Topic> byKey = new ConcurrentHashMap<>();
     private final Map<Long, Topic> byId = new ConcurrentHashMap<>();
     private final AtomicLong changes = new AtomicLong();
     private volatile long lastChangeNumber = Long.MIN_VALUE;
 
-    public TopicCache(TopicStore store) {
-        this.store = store;
+    TopicCache(TopicRepository repository, ChangeCounter changeCounter, Transactions transactions) {
+        this.repository = repository;
+        this.changeCounter = changeCounter;
+        this.transactions = transactions;
     }
 
     /** The topic, from the cache if possible. */
     Optional<Topic> find(TopicKey key) {
         Topic known = byKey.get(key);
-        return known != null ? Optional.of(known) : read(() -> store.find(key));
+        return known != null ? Optional.of(known) : read(() -> repository.find(key));
     }
 
     /** The topic with the given subscription, from the cache if possible; empty if either no longer exists. */
@@ -32,29 +41,30 @@ public final class TopicCache {
         if (known != null && known.subscription(subscriptionId).isPresent()) {
             return Optional.of(known);
         }
-        return read(() -> store.find(topicId))
+        return read(() -> repository.findById(topicId))
                 .filter(topic -> topic.subscription(subscriptionId).isPresent());
     }
 
     /** Clears the cache. Must be called after every change. */
-    void forgetAll() {
+    public void forgetAll() {
         changes.incrementAndGet();
         byKey.clear();
         byId.clear();
     }
 
     /** Clears the cache if any topic has changed since the last call. Blocks for a database round trip. */
+    @Scheduled(fixedDelay = 500)
     public void refresh() {
-        long number = store.changeNumber();
+        long number = transactions.call(changeCounter::read);
         if (number != lastChangeNumber) {
             lastChangeNumber = number;
             forgetAll();
         }
     }
 
-    private Optional<Topic> read(Supplier<Optional<Topic>> lookup) {
+    private Optional<Topic> read(Supplier<Optional<TopicEntity>> lookup) {
         long before = changes.get();
-        Optional<Topic> found = lookup.get();
+        Optional<Topic> found = transactions.call(() -> lookup.get().map(TopicEntity::toTopic));
         found.ifPresent(topic -> {
             byKey.put(topic.key(), topic);
             byId.put(topic.id(), topic);

@@ -1,9 +1,9 @@
 package dev.polyqueue.mns.push;
 
 import dev.polyqueue.engine.message.NewMessage;
-import dev.polyqueue.engine.queue.ClusterSecrets;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.secret.ClusterSecretService;
 import dev.polyqueue.engine.topic.Push;
 import dev.polyqueue.engine.topic.PushSender;
 import dev.polyqueue.engine.topic.Subscription;
@@ -56,7 +56,7 @@ final class MnsPushSender implements PushSender, AutoCloseable {
     /** Created on first use, because most servers never post. */
     private final SingletonSupplier<HttpPost> post = SingletonSupplier.of(this::createPost);
 
-    MnsPushSender(ClusterSecrets secrets, PushSettings settings, InstantSource clock) {
+    MnsPushSender(ClusterSecretService secrets, PushSettings settings, InstantSource clock) {
         this.key = SingletonSupplier.of(() -> SigningKey.of(secrets));
         this.settings = settings;
         this.clock = clock;

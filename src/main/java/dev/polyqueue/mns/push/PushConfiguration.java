@@ -1,6 +1,6 @@
 package dev.polyqueue.mns.push;
 
-import dev.polyqueue.engine.queue.ClusterSecrets;
+import dev.polyqueue.engine.secret.ClusterSecretService;
 import dev.polyqueue.engine.topic.PushLimits;
 import dev.polyqueue.mns.MnsConfiguration;
 import dev.polyqueue.platform.web.HttpApi;
@@ -24,7 +24,7 @@ public class PushConfiguration {
     }
 
     @Bean(MnsConfiguration.PUSH_SENDER)
-    MnsPushSender pushSender(ClusterSecrets secrets, PushSettings settings, InstantSource wallClock) {
+    MnsPushSender pushSender(ClusterSecretService secrets, PushSettings settings, InstantSource wallClock) {
         return new MnsPushSender(secrets, settings, wallClock);
     }
 

@@ -1,6 +1,6 @@
 package dev.polyqueue.mns.push;
 
-import dev.polyqueue.engine.queue.ClusterSecrets;
+import dev.polyqueue.engine.secret.ClusterSecretService;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -48,7 +48,7 @@ final class SigningKey {
     }
 
     /** Reads the key of the cluster from the database, or generates it if there is none. Blocks. */
-    static SigningKey of(ClusterSecrets secrets) {
+    static SigningKey of(ClusterSecretService secrets) {
         byte[] stored = secrets.getOrMake(SECRET, SigningKey::generate);
         try {
             KeyStore store = KeyStore.getInstance("PKCS12");

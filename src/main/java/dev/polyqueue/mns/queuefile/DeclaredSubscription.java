@@ -4,7 +4,7 @@ import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Subscription.Endpoint;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
-import dev.polyqueue.engine.topic.Topics;
+import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.mns.MnsErrors;
 import dev.polyqueue.mns.Names;
 import dev.polyqueue.mns.SubscriptionAttributes;
@@ -95,7 +95,7 @@ record DeclaredSubscription(
     }
 
     /** Creates the subscription or changes it to match. Warns if the endpoint or format differs, which cannot be changed. */
-    void apply(Topics topics, Report report) {
+    void apply(TopicService topics, Report report) {
         Subscription present = report.provision(
                 this,
                 () -> in(topics.find(topic).orElseThrow(MnsErrors::noTopic)),

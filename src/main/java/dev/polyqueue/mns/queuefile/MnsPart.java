@@ -6,11 +6,11 @@ import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueDraft;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
-import dev.polyqueue.engine.topic.Topics;
+import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.mns.MnsErrors;
 import dev.polyqueue.mns.MnsException;
 import dev.polyqueue.mns.MnsSettings;
@@ -170,7 +170,7 @@ public final class MnsPart implements DialectPart {
             return "MNS queue " + key.name();
         }
 
-        void apply(Queues queues, Report report) {
+        void apply(QueueService queues, Report report) {
             report.provision(
                     this,
                     () -> queues.find(key),
@@ -217,7 +217,7 @@ public final class MnsPart implements DialectPart {
             return "MNS topic " + key.name();
         }
 
-        void apply(Topics topics, Report report) {
+        void apply(TopicService topics, Report report) {
             report.provision(
                     this,
                     () -> topics.find(key),

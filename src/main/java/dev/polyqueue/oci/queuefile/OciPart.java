@@ -1,7 +1,7 @@
 package dev.polyqueue.oci.queuefile;
 
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.Revision;
 import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.oci.Changes;
@@ -101,7 +101,7 @@ public final class OciPart implements DialectPart {
     /** Creates declared queues and consumer groups, and changes existing ones to match. */
     private static final class Provisioner {
 
-        private final Queues queues;
+        private final QueueService queues;
         private final Clock clock;
         private final QueueDirectory directory;
         private final WorkRequests workRequests;
@@ -113,7 +113,7 @@ public final class OciPart implements DialectPart {
             this.clock = engine.clocks().of(Ocid.account());
             this.directory = new QueueDirectory(queues, engine.workRequests(), clock, region);
             this.workRequests = new WorkRequests(engine.workRequests(), clock, Duration.ZERO, region);
-            this.changes = new Changes(queues, workRequests);
+            this.changes = new Changes(queues, workRequests, engine.transactions());
         }
 
         /** @throws dev.polyqueue.oci.OciException if the queue exists and cannot be changed to match */

@@ -7,6 +7,7 @@ import dev.polyqueue.engine.database.DatabaseTimeouts;
 import dev.polyqueue.engine.database.Outage;
 import dev.polyqueue.engine.database.TransactionExecutor;
 import dev.polyqueue.engine.database.TransactionRetry;
+import dev.polyqueue.engine.database.Transactions;
 import dev.polyqueue.engine.message.batch.MessageWriter;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -28,7 +29,7 @@ import org.springframework.context.annotation.Role;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.interceptor.TransactionAttributeSource;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -98,12 +99,6 @@ public class DatabaseConfiguration {
         return JdbcClient.create(dataSource);
     }
 
-    @Bean
-    @Primary
-    DataSourceTransactionManager jdbcTransactionManager(DataSource dataSource) {
-        return new DataSourceTransactionManager(dataSource);
-    }
-
     /** Puts {@link TransactionRetry} around every transactional method, except those that a batch executor calls. */
     @Bean
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
@@ -122,18 +117,23 @@ public class DatabaseConfiguration {
         return advisor;
     }
 
+    @Bean
+    Transactions transactions(PlatformTransactionManager manager, DatabaseTimeouts timeouts) {
+        return new Transactions(new TransactionTemplate(manager), timeouts);
+    }
+
     /** For queries that take a few milliseconds, however large the queue is. */
     @Bean
-    TransactionExecutor shortTransactions(DataSourceTransactionManager manager, DatabaseTimeouts timeouts) {
-        return new TransactionExecutor("query", 3, new TransactionTemplate(manager), timeouts);
+    TransactionExecutor shortTransactions(Transactions transactions, DatabaseTimeouts timeouts) {
+        return new TransactionExecutor("query", 3, transactions, timeouts);
     }
 
     /** For what reads or changes a whole queue, and must not delay the short queries. */
     @Bean
-    TransactionExecutor longTransactions(DataSourceTransactionManager manager, DatabaseTimeouts timeouts) {
+    TransactionExecutor longTransactions(PlatformTransactionManager manager, DatabaseTimeouts timeouts) {
         TransactionTemplate transactions = new TransactionTemplate(manager);
         transactions.setTimeout(DatabaseTimeouts.WHOLE_QUEUE_SECONDS);
-        return new TransactionExecutor("scan", 4, transactions, timeouts);
+        return new TransactionExecutor("scan", 4, new Transactions(transactions, timeouts), timeouts);
     }
 
     @Bean

@@ -1,12 +1,10 @@
 package dev.polyqueue.platform.database;
 
 import dev.polyqueue.platform.settings.PolyqueueSettings;
-import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.Environment;
-import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /**
  * Chooses the database and starts preparing it as soon as the settings are known, before Spring creates the first bean, so that
@@ -14,7 +12,7 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
  */
 public final class DatabaseInitializer implements ApplicationContextInitializer<GenericApplicationContext> {
 
-    static final String NEWEST_MIGRATION = "5";
+    static final String NEWEST_MIGRATION = "1";
     private static final Schema SCHEMA = new Schema("db/migration", NEWEST_MIGRATION);
 
     @Override
@@ -22,17 +20,6 @@ public final class DatabaseInitializer implements ApplicationContextInitializer<
         PolyqueueSettings settings = PolyqueueSettings.of(context.getEnvironment());
         DatabaseStart start = new DatabaseStart(source(settings, context.getEnvironment()), SCHEMA).start();
         context.registerBean(DatabaseStart.class, () -> start);
-        context.registerBean(JpaStart.class, () -> new JpaStart(() -> JpaConfiguration.start(lazyDataSource(context))));
-    }
-
-    /** A data source that looks up the connection pool when it is used, because the pool does not exist yet. */
-    private static DataSource lazyDataSource(GenericApplicationContext context) {
-        return new DelegatingDataSource() {
-            @Override
-            public DataSource getTargetDataSource() {
-                return context.getBean(DataSource.class);
-            }
-        };
     }
 
     private static DatabaseSource source(PolyqueueSettings settings, Environment environment) {

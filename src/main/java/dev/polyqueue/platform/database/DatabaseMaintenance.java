@@ -4,11 +4,12 @@ import dev.polyqueue.engine.database.DatabaseTimeouts;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 
 /** Keeps the database usable when other servers freeze, and finds out whether it is. */
-public class DatabaseMaintenance {
+class DatabaseMaintenance {
 
     private static final Logger log = LoggerFactory.getLogger(DatabaseMaintenance.class);
 
@@ -37,10 +38,11 @@ public class DatabaseMaintenance {
 
     /**
      * Ends the transactions of other servers that have been silent for longer than the idle transaction timeout. PostgreSQL does that
-     * itself between statements, but not while a server sends a statement or reads a result. Must be called about once a second.
+     * itself between statements, but not while a server sends a statement or reads a result.
      */
     @Transactional
-    public void endFrozenTransactions() {
+    @Scheduled(fixedDelay = 1_000, initialDelay = 1_000)
+    void endFrozenTransactions() {
         int ended = jdbc.sql(END_FROZEN)
                 .param("millis", timeouts.idleTransaction().toMillis())
                 .query(Boolean.class)

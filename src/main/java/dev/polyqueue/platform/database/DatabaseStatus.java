@@ -9,6 +9,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.scheduling.annotation.Scheduled;
 
 /**
  * Tracks outages of the database. The connection pool reports that an outage has begun. A trial message shows that it is
@@ -72,9 +73,10 @@ public final class DatabaseStatus {
     }
 
     /**
-     * During an outage, finds out whether it is over. Must be called about once a second. Before the first call,
+     * During an outage, finds out whether it is over. Before the first call,
      * nothing is logged: an outage then prevents the start, which is reported separately.
      */
+    @Scheduled(fixedDelay = 1_000, initialDelay = 1_000)
     public void check() {
         started = true;
         Outage current = outage;

@@ -29,12 +29,18 @@ final class SupervisedConnection implements InvocationHandler {
     private final Connection target;
     private final TransactionSettings settings;
     private final Consumer<SupervisedConnection> onClose;
+    private final boolean transactionRequired;
     private boolean settingsSent;
 
     /** When the running call must be over, on the scale of {@link System#nanoTime}; null between calls. */
     private volatile @Nullable Long deadline;
 
-    SupervisedConnection(Connection target, TransactionSettings settings, Consumer<SupervisedConnection> onClose) {
+    SupervisedConnection(
+            Connection target,
+            TransactionSettings settings,
+            boolean transactionRequired,
+            Consumer<SupervisedConnection> onClose) {
+        this.transactionRequired = transactionRequired;
         this.target = target;
         this.settings = settings;
         this.onClose = onClose;
@@ -89,14 +95,15 @@ final class SupervisedConnection implements InvocationHandler {
     }
 
     private Object statement(Method method, Object[] arguments) throws Throwable {
-        if (target.getAutoCommit()) {
+        boolean inTransaction = !target.getAutoCommit();
+        if (!inTransaction && transactionRequired) {
             throw new IllegalTransactionStateException("Statements must run in a transaction");
         }
-        if (!settingsSent && method.getName().equals("prepareStatement") && arguments.length == 1) {
+        if (inTransaction && !settingsSent && method.getName().equals("prepareStatement") && arguments.length == 1) {
             Statement both = target.prepareStatement(settings.sql() + ";\n" + arguments[0]);
             return proxy(PreparedStatement.class, new SupervisedStatement(both, true));
         }
-        if (!settingsSent) {
+        if (inTransaction && !settingsSent) {
             try (PreparedStatement alone = target.prepareStatement(settings.sql())) {
                 executeWithSettings(alone, settings.statementTimeout());
             }

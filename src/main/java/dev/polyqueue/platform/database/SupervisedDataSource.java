@@ -10,6 +10,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 import org.springframework.scheduling.support.TaskUtils;
@@ -21,7 +22,7 @@ import org.springframework.scheduling.support.TaskUtils;
  * database does not answer in time is aborted by a watchdog. The driver's socket timeout cannot do that, because it does not apply
  * to writes.
  */
-final class SupervisedDataSource extends DelegatingDataSource implements AutoCloseable {
+final class SupervisedDataSource extends DelegatingDataSource implements SmartInitializingSingleton, AutoCloseable {
 
     private static final long CHECK_MILLIS = 200;
 
@@ -29,6 +30,7 @@ final class SupervisedDataSource extends DelegatingDataSource implements AutoClo
     private final Consumer<SQLException> onSilence;
     private final Set<SupervisedConnection> inUse = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService watchdog;
+    private volatile boolean started;
 
     /** @param onSilence called before a silent connection is aborted */
     SupervisedDataSource(DataSource pool, DatabaseTimeouts timeouts, Consumer<SQLException> onSilence) {
@@ -47,9 +49,16 @@ final class SupervisedDataSource extends DelegatingDataSource implements AutoClo
 
     @Override
     public Connection getConnection() throws SQLException {
-        SupervisedConnection connection = new SupervisedConnection(super.getConnection(), settings, inUse::remove);
+        SupervisedConnection connection =
+                new SupervisedConnection(super.getConnection(), settings, started, inUse::remove);
         inUse.add(connection);
         return connection.proxy();
+    }
+
+    /** Until now, Hibernate had to read the catalog outside transactions, to validate the schema. */
+    @Override
+    public void afterSingletonsInstantiated() {
+        started = true;
     }
 
     /** One silent connection suggests that the others are too, so calls that may take longer get no more time either. */

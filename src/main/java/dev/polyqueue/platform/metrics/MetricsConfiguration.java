@@ -4,7 +4,7 @@ import dev.polyqueue.engine.EngineException.StoreUnavailable;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.time.Clock;
-import dev.polyqueue.engine.topic.Topics;
+import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.database.DatabaseStatistics;
 import dev.polyqueue.platform.database.DatabaseStatus;
 import io.micrometer.core.instrument.Gauge;
@@ -62,9 +62,9 @@ public class MetricsConfiguration {
         return collector;
     }
 
-    /** Looks up {@code Topics} only when metrics are collected, so that pushes do not wait for it to be created. */
+    /** Looks up {@code TopicService} only when metrics are collected, so that pushes do not wait for it to be created. */
     @Bean
-    PushMetrics pushMetrics(Settings settings, ObjectProvider<Topics> topics, PrometheusRegistry registry) {
+    PushMetrics pushMetrics(Settings settings, ObjectProvider<TopicService> topics, PrometheusRegistry registry) {
         PushMetrics pushes =
                 new PushMetrics(settings.queues(), key -> topics.getObject().known(key));
         registry.register(pushes);

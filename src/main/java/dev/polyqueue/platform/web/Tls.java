@@ -30,9 +30,10 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.scheduling.annotation.Scheduled;
 
 /** The encryption of connections, if it is on. Reads the certificate again when its file has changed. */
-public final class Tls implements MeterBinder {
+final class Tls implements MeterBinder {
 
     private static final Logger log = LoggerFactory.getLogger("polyqueue");
 
@@ -71,7 +72,8 @@ public final class Tls implements MeterBinder {
                 .register(meters);
     }
 
-    /** Uses a new certificate for new connections. To be called about once a second. */
+    /** Uses a new certificate for new connections. */
+    @Scheduled(fixedDelay = 1_000)
     public void refresh() {
         if (isOn() && files.haveChanged()) {
             try {

@@ -1,7 +1,7 @@
 package dev.polyqueue.sqs.queuefile;
 
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.queuefile.Place;
 import dev.polyqueue.queuefile.Problems;
 import dev.polyqueue.sqs.Forwarding;
@@ -40,7 +40,7 @@ record References(Map<QueueKey, DeclaredQueue> queues) {
     }
 
     /** Checks with the queues that exist on the server. */
-    void check(Queues server, Problems problems) {
+    void check(QueueService server, Problems problems) {
         for (DeclaredQueue queue : queues.values()) {
             checkDeadLetterQueue(
                     queue, key -> declared(key).or(() -> Target.in(server).apply(key)), problems);

@@ -3,7 +3,7 @@ package dev.polyqueue.sqs.queuefile;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.queuefile.DialectPart;
 import dev.polyqueue.queuefile.Problems;
 import dev.polyqueue.queuefile.Report;
@@ -83,7 +83,7 @@ public final class SqsPart implements DialectPart {
             }
         }
 
-        private static void apply(DeclaredQueue queue, Queues queues, Report report) {
+        private static void apply(DeclaredQueue queue, QueueService queues, Report report) {
             report.provision(
                     queue,
                     () -> queues.find(queue.key()),
@@ -96,7 +96,7 @@ public final class SqsPart implements DialectPart {
         }
 
         /** Differences are described like {@code VisibilityTimeout 30 -> 60}. */
-        private static Change<Queue> change(DeclaredQueue queue, Queue present, Queues queues) {
+        private static Change<Queue> change(DeclaredQueue queue, Queue present, QueueService queues) {
             List<String> differences = new ArrayList<>();
             Map<QueueAttribute, String> values = QueueAttributes.of(present);
             Map<QueueAttribute, String> attributes = new EnumMap<>(QueueAttribute.class);

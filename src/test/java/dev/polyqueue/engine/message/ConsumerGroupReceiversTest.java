@@ -15,9 +15,9 @@ import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueLoader;
 import dev.polyqueue.engine.queue.QueueSettings;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
-import dev.polyqueue.engine.queue.QueueStore;
 import dev.polyqueue.engine.queue.Wakeups;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testing.InMemoryMessageStore;
@@ -50,7 +50,7 @@ class ConsumerGroupReceiversTest {
     private final TestClock clock = new TestClock();
     private final Clocks clocks = new Clocks(clock);
     private final InMemoryMessageStore store = new InMemoryMessageStore(clock);
-    private final QueueStore queueStore = mock(QueueStore.class);
+    private final QueueLoader queueStore = mock(QueueLoader.class);
     private final QueueCache queues = new QueueCache(queueStore);
     private final Receivers receivers =
             new Receivers(store, queues, Wakeups.NONE, clock.alarms(), clocks, new MessageObserver() {});

@@ -10,7 +10,7 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueDraft;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
-import dev.polyqueue.engine.queue.Queues;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.Subscription.Endpoint;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
@@ -41,12 +41,12 @@ final class TopicFixture {
     static final TopicDefinition DEFINITION = new TopicDefinition(65_536, Duration.ofDays(1), Map.of("x", "1"));
 
     final TestServer server;
-    final Topics topics;
+    final TopicService topics;
     final AccountClock clock;
 
     TopicFixture(TestServer server) {
         this.server = server;
-        this.topics = server.bean(Topics.class);
+        this.topics = server.bean(TopicService.class);
         this.clock = new AccountClock(server.bean(Clocks.class), ACCOUNT);
     }
 
@@ -70,7 +70,7 @@ final class TopicFixture {
     }
 
     Queue queue(Topic topic, String name) {
-        return server.bean(Queues.class)
+        return server.bean(QueueService.class)
                 .create(new QueueDraft(
                         topic.key().queue(name),
                         QueueKind.STANDARD,

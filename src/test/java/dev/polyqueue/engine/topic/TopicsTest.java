@@ -7,7 +7,6 @@ import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.topic.Subscription.Endpoint;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
-import dev.polyqueue.engine.topic.TopicStore.TopicListing;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +23,7 @@ class TopicsTest {
     private static final Subscription.Definition ALWAYS = new Subscription.Definition(RetrySchedule.BACKOFF, null);
 
     private final TopicFixture engine = new TopicFixture(TestServer.shared());
-    private final Topics topics = engine.topics;
+    private final TopicService topics = engine.topics;
 
     @Test
     void aTopicIsStoredWithAllItsSettings() {

@@ -73,6 +73,18 @@ class SchemaTest {
     }
 
     @Test
+    void aDatabaseFromBeforeTheBaselineIsRefusedAndLeftUntouched() throws SQLException {
+        new Schema("db/schema-test", "2").bringUpToDate(target);
+        List<Map<String, Object>> history = database.jdbc().queryForList("TABLE flyway_schema_history");
+
+        assertThatThrownBy(() -> TestServer.on(database))
+                .hasStackTraceContaining("Start that version again, or use an empty database.");
+
+        assertThat(tables(database)).containsExactly("first", "flyway_schema_history", "second");
+        assertThat(database.jdbc().queryForList("TABLE flyway_schema_history")).isEqualTo(history);
+    }
+
+    @Test
     void missingDatabasePermissionsAreReportedWithTheGrantToRun() throws SQLException {
         Database guest = guest("schema_guest_1");
         assertThatThrownBy(() -> new Schema("db/schema-test", "2").bringUpToDate(guest))
@@ -130,18 +142,7 @@ class SchemaTest {
                 checksums.put(script.getFileName().toString(), "%08x".formatted(checksum.getValue()));
             }
         }
-        assertThat(checksums)
-                .containsExactlyInAnyOrderEntriesOf(Map.of(
-                        "V1__messages.sql",
-                        "a43dadf4",
-                        "V2__management.sql",
-                        "92d2e2a0",
-                        "V3__bulk_tasks.sql",
-                        "1e3ec535",
-                        "V4__rows_of_no_queue.sql",
-                        "1d46b067",
-                        "V5__durable_claims.sql",
-                        "0cfbb4af"));
+        assertThat(checksums).containsExactlyInAnyOrderEntriesOf(Map.of("V1__baseline.sql", "46ed67e8"));
     }
 
     private void execute(String sql) throws SQLException {

@@ -1,0 +1,14 @@
+package dev.polyqueue.engine.account;
+
+import dev.polyqueue.engine.queue.Dialect;
+import jakarta.persistence.Column;
+import jakarta.persistence.Embeddable;
+import jakarta.persistence.EnumType;
+import jakarta.persistence.Enumerated;
+
+/** An owner of queues. Accounts need not be created: every account that a request names exists. */
+@Embeddable
+public record Account(
+        @Enumerated(EnumType.STRING) Dialect dialect,
+        @Column(name = "account") String id,
+        String region) {}

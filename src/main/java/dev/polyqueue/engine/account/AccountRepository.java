@@ -1,0 +1,362 @@
+package dev.polyqueue.engine.account;
+
+import static dev.polyqueue.engine.database.SqlArrays.ints;
+import static dev.polyqueue.engine.database.SqlArrays.longs;
+import static dev.polyqueue.engine.database.SqlArrays.texts;
+
+import dev.polyqueue.engine.time.Clocks;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
+import org.springframework.stereotype.Repository;
+
+/**
+ * Deletes, keeps and restores everything that an account owns. In SQL, because it copies whole tables of rows. A snapshot consists of the definitions of queues and topics in {@code snapshot}, and of
+ * copies of the messages in consumer groups of their own.
+ */
+@Repository
+class AccountRepository {
+
+    private static final String MOVE_TASKS = "DELETE FROM move_task WHERE account = :account";
+
+    /** Locks queues in the same order as everywhere else to avoid deadlocks. */
+    private static final String LOCK_QUEUES = "SELECT id FROM queue WHERE account = :account ORDER BY id FOR UPDATE";
+
+    /** Maintenance then removes the messages in small steps. */
+    private static final String EMPTY = """
+            INSERT INTO discarded_group (group_id, queue_id, since)
+            SELECT consumer_group.group_id, consumer_group.queue_id, :since
+            FROM queue JOIN consumer_group ON consumer_group.queue_id = queue.id WHERE queue.account = :account;
+            DELETE FROM consumer_group WHERE queue_id IN (SELECT id FROM queue WHERE account = :account);
+            DELETE FROM topic WHERE account = :account
+            """;
+
+    private static final String DELETE_REST = """
+            DELETE FROM queue WHERE account = :account;
+            DELETE FROM work_request WHERE account = :account;
+            DELETE FROM account_attributes WHERE account = :account
+            """;
+
+    /** The copy of each consumer group gets a new ID. */
+    private static final String KEEP = """
+            INSERT INTO snapshot (account, name, taken_at, used_at, queues, topics, messages)
+            SELECT :account, :name, :now, :usedAt,
+              (SELECT coalesce(jsonb_agg(to_jsonb(queue) || jsonb_build_object('groups', (
+                 SELECT jsonb_agg(to_jsonb(consumer_group)
+                                  || jsonb_build_object('source', group_id, 'group_id', nextval('group_number')))
+                 FROM consumer_group WHERE queue_id = queue.id))), '[]')
+               FROM queue WHERE account = :account),
+              (SELECT coalesce(jsonb_agg(to_jsonb(topic) || jsonb_build_object('subscriptions', (
+                 SELECT coalesce(jsonb_agg(to_jsonb(subscription)), '[]')
+                 FROM subscription WHERE topic_id = topic.id))), '[]')
+               FROM topic WHERE account = :account), 0
+            """;
+
+    private static final String COPIES = """
+            SELECT copy.queue_id, copy.source, copy.group_id FROM snapshot
+            CROSS JOIN LATERAL jsonb_array_elements(snapshot.queues) AS kept(queue)
+            CROSS JOIN LATERAL jsonb_to_recordset(kept.queue -> 'groups')
+                       AS copy(queue_id int8, source int4, group_id int4)
+            WHERE snapshot.account = :account AND snapshot.name = :name
+            """;
+
+    private static final String SET_MESSAGES = """
+            UPDATE snapshot SET messages = :messages WHERE account = :account AND name = :name
+            RETURNING name, jsonb_array_length(queues), messages
+            """;
+
+    /** Locks a snapshot against its removal. */
+    private static final String LOCK = """
+            SELECT name, jsonb_array_length(queues), messages, taken_at FROM snapshot
+            WHERE account = :account AND name = :name FOR UPDATE
+            """;
+
+    private static final String LIST = """
+            SELECT name, jsonb_array_length(queues), messages FROM snapshot WHERE account = :account ORDER BY name
+            """;
+
+    private static final String DELETE_OTHER_QUEUES = """
+            DELETE FROM queue WHERE account = :account AND (dialect, region, name) NOT IN (
+              SELECT kept.dialect, kept.region, kept.name FROM snapshot
+              CROSS JOIN LATERAL jsonb_populate_recordset(NULL::queue, snapshot.queues) AS kept
+              WHERE snapshot.account = :account AND snapshot.name = :name)
+            """;
+
+    /** A queue that exists keeps its ID, so that receivers on other nodes recognize it. */
+    private static final String RESTORE_QUEUES = """
+            INSERT INTO queue (id, dialect, account, region, name, kind, delay_ms, visibility_timeout_ms, retention_ms,
+              receive_wait_ms, maximum_message_size, dead_letter_queue, max_receive_count, deduplication_scope,
+              bucketing, attributes, tags, created_at, modified_at, version)
+            SELECT nextval('queue_number'), kept.dialect, kept.account, kept.region, kept.name, kept.kind, kept.delay_ms,
+              kept.visibility_timeout_ms, kept.retention_ms, kept.receive_wait_ms, kept.maximum_message_size,
+              kept.dead_letter_queue, kept.max_receive_count, kept.deduplication_scope, kept.bucketing, kept.attributes,
+              kept.tags, kept.created_at, kept.modified_at, 0
+            FROM snapshot CROSS JOIN LATERAL jsonb_populate_recordset(NULL::queue, snapshot.queues) AS kept
+            WHERE snapshot.account = :account AND snapshot.name = :name
+            ON CONFLICT (dialect, account, region, name) DO UPDATE
+            SET kind = EXCLUDED.kind, delay_ms = EXCLUDED.delay_ms,
+              visibility_timeout_ms = EXCLUDED.visibility_timeout_ms, retention_ms = EXCLUDED.retention_ms,
+              receive_wait_ms = EXCLUDED.receive_wait_ms, maximum_message_size = EXCLUDED.maximum_message_size,
+              dead_letter_queue = EXCLUDED.dead_letter_queue, max_receive_count = EXCLUDED.max_receive_count,
+              deduplication_scope = EXCLUDED.deduplication_scope, bucketing = EXCLUDED.bucketing,
+              attributes = EXCLUDED.attributes, tags = EXCLUDED.tags, created_at = EXCLUDED.created_at,
+              modified_at = EXCLUDED.modified_at, version = queue.version + 1
+            """;
+
+    private static final String RESTORE_GROUPS = """
+            WITH kept AS MATERIALIZED (
+              SELECT consumer.*, queue.id AS current_queue_id, nextval('group_number') AS new_id FROM snapshot
+              CROSS JOIN LATERAL jsonb_array_elements(snapshot.queues) AS definition(queue)
+              CROSS JOIN LATERAL jsonb_populate_record(NULL::queue, definition.queue) AS kept_queue
+              JOIN queue ON queue.dialect = kept_queue.dialect AND queue.account = kept_queue.account
+                AND queue.region = kept_queue.region AND queue.name = kept_queue.name
+              CROSS JOIN LATERAL jsonb_populate_recordset(NULL::consumer_group, definition.queue -> 'groups') AS consumer
+              WHERE snapshot.account = :account AND snapshot.name = :name),
+            restored AS (
+              INSERT INTO consumer_group (queue_id, name, group_id, dead_letters_of, enabled, filter,
+                max_receive_count, attributes, tags, created_at, modified_at)
+              SELECT current_queue_id, name, new_id, dead_letters_of, enabled, filter, max_receive_count,
+                attributes, tags, created_at, modified_at
+              FROM kept)
+            SELECT current_queue_id, group_id, new_id FROM kept
+            """;
+
+    private static final String RESTORE_TOPICS = """
+            INSERT INTO topic (id, dialect, account, region, name, maximum_message_size, retention_ms, attributes,
+              created_at, modified_at)
+            SELECT nextval('topic_number'), kept.dialect, kept.account, kept.region, kept.name, kept.maximum_message_size,
+              kept.retention_ms, kept.attributes, kept.created_at, kept.modified_at
+            FROM snapshot CROSS JOIN LATERAL jsonb_populate_recordset(NULL::topic, snapshot.topics) AS kept
+            WHERE snapshot.account = :account AND snapshot.name = :name
+            """;
+
+    private static final String RESTORE_SUBSCRIPTIONS = """
+            INSERT INTO subscription (topic_id, id, name, endpoint, queue, format, retry, tag, created_at, modified_at)
+            SELECT topic.id, nextval('subscription_number'), kept.name, kept.endpoint, kept.queue, kept.format, kept.retry,
+              kept.tag, kept.created_at, kept.modified_at
+            FROM snapshot
+            CROSS JOIN LATERAL jsonb_array_elements(snapshot.topics) AS definition(topic)
+            CROSS JOIN LATERAL jsonb_populate_record(NULL::topic, definition.topic) AS kept_topic
+            JOIN topic ON topic.dialect = kept_topic.dialect AND topic.account = kept_topic.account
+              AND topic.region = kept_topic.region AND topic.name = kept_topic.name
+            CROSS JOIN LATERAL jsonb_populate_recordset(NULL::subscription, definition.topic -> 'subscriptions') AS kept
+            WHERE snapshot.account = :account AND snapshot.name = :name
+            """;
+
+    private static final String USED = "UPDATE snapshot SET used_at = :usedAt WHERE account = ANY (:account::text[])";
+
+    /** Maintenance then removes the copies of the messages in small steps. */
+    private static final String REMOVE = """
+            WITH removed AS (
+              DELETE FROM snapshot
+              WHERE account = coalesce(:account, account) AND name = coalesce(:name, name) AND used_at <= :usedUntil
+              RETURNING queues),
+            discarded AS (
+              INSERT INTO discarded_group (group_id, queue_id, since)
+              SELECT copy.group_id, 0, :since FROM removed
+              CROSS JOIN LATERAL jsonb_array_elements(removed.queues) AS kept(queue)
+              CROSS JOIN LATERAL jsonb_to_recordset(kept.queue -> 'groups') AS copy(group_id int4))
+            SELECT count(*) FROM removed
+            """;
+
+    /**
+     * Added to the times at which the deduplication IDs of a snapshot expire, because maintenance removes all that have expired,
+     * whatever their group.
+     */
+    private static final long NEVER = 9_000_000_000_000_000_000L;
+
+    // One statement, so that it sees everything at the same moment. The copies contain their bodies, even if the
+    // originals share them with other consumer groups.
+    private static final String COPY = """
+            WITH copy AS MATERIALIZED (
+              SELECT * FROM unnest(:queueId::int8[], :source::int4[], :target::int4[]) AS copy(queue_id, source, target)),
+            standard AS (
+              INSERT INTO delivery (visible_at, id, sent_at, first_received_at, group_id, bucket, receive_count,
+                                    previous_receives, source, channel, attributes, body)
+              SELECT delivery.visible_at + :shift, delivery.id, delivery.sent_at + :shift,
+                     delivery.first_received_at + :shift, copy.target, delivery.bucket, delivery.receive_count,
+                     delivery.previous_receives, delivery.source, delivery.channel,
+                     coalesce(delivery.attributes, payload.attributes), coalesce(delivery.body, payload.body)
+              FROM copy JOIN delivery ON delivery.group_id = copy.source
+              LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = copy.queue_id AND payload.id = delivery.id
+              RETURNING 1),
+            fifo AS (
+              INSERT INTO fifo_delivery (sequence, visible_at, id, sent_at, first_received_at, group_id, receive_count,
+                                         previous_receives, message_group, source, attributes, body)
+              SELECT message.sequence, message.visible_at + :shift, message.id, message.sent_at + :shift,
+                     message.first_received_at + :shift, copy.target, message.receive_count, message.previous_receives,
+                     message.message_group, message.source, message.attributes, message.body
+              FROM copy JOIN fifo_delivery AS message ON message.group_id = copy.source
+              RETURNING 1),
+            message_groups AS (
+              INSERT INTO fifo_group (version, ready_at, first_sequence, group_id, message_group)
+              SELECT fifo_group.version, fifo_group.ready_at + :shift, fifo_group.first_sequence, copy.target,
+                     fifo_group.message_group
+              FROM copy JOIN fifo_group ON fifo_group.group_id = copy.source
+              WHERE fifo_group.ready_at < 9000000000000000000),
+            deduplication AS (
+              INSERT INTO fifo_deduplication (expires_at, id, sequence, group_id, scope, deduplication)
+              SELECT used.expires_at + :expiryShift, used.id, used.sequence, copy.target, used.scope, used.deduplication
+              FROM copy JOIN fifo_deduplication AS used ON used.group_id = copy.source)
+            SELECT (SELECT count(*) FROM standard) + (SELECT count(*) FROM fifo)
+            """;
+
+    /** Identifies a snapshot. */
+    private record Key(String account, String name) {
+
+        private StatementSpec on(JdbcClient jdbc, String statement) {
+            return jdbc.sql(statement).param("account", account).param("name", name);
+        }
+    }
+
+    /** A snapshot and when it was taken, by the clock of the account. */
+    private record Taken(Snapshot snapshot, long at) {}
+
+    /**
+     * A consumer group and the group that gets copies of its messages.
+     *
+     * @param queueId the queue of the source
+     */
+    private record Copy(long queueId, int source, int target) {
+
+        private static Copy of(ResultSet row) throws SQLException {
+            return new Copy(row.getLong(1), row.getInt(2), row.getInt(3));
+        }
+    }
+
+    private final JdbcClient jdbc;
+    private final Clocks clocks;
+
+    AccountRepository(JdbcClient jdbc, Clocks clocks) {
+        this.jdbc = jdbc;
+        this.clocks = clocks;
+    }
+
+    /** Deletes all queues, topics, tasks and snapshots of an account, and what else is known about it. */
+    void delete(String account) {
+        long since = clocks.service().now();
+        empty(account, since);
+        jdbc.sql(DELETE_REST).param("account", account).update();
+        remove(account, null, Long.MAX_VALUE, since);
+    }
+
+    /** Deletes all messages, consumer groups, topics and move tasks. The queues remain, locked until the end of the transaction. */
+    private void empty(String account, long since) {
+        jdbc.sql(MOVE_TASKS).param("account", account).update(); // first, like each step of a task
+        jdbc.sql(LOCK_QUEUES).param("account", account).query((row, n) -> true).list();
+        jdbc.sql(EMPTY).param("account", account).param("since", since).update();
+    }
+
+    /**
+     * Keeps the queues with their messages, and the topics with their subscriptions. Replaces a snapshot with the same name.
+     *
+     * @param now the time of the account, in epoch milliseconds
+     */
+    Snapshot keep(String account, String name, long now) {
+
+        Key key = new Key(account, name);
+        long realNow = clocks.service().now();
+        remove(account, name, Long.MAX_VALUE, realNow);
+        key.on(jdbc, KEEP).param("now", now).param("usedAt", realNow).update();
+        List<Copy> copies = key.on(jdbc, COPIES).query((row, n) -> Copy.of(row)).list();
+        return key.on(jdbc, SET_MESSAGES)
+                .param("messages", copy(copies, 0, NEVER))
+                .query((row, n) -> AccountRepository.snapshot(row))
+                .list()
+                .get(0);
+    }
+
+    /**
+     * Gives an account exactly the queues and topics of a snapshot. The messages have as much time left as they had then. Empty, and
+     * nothing is changed, if there is no such snapshot.
+     *
+     * @param now the time of the account, in epoch milliseconds
+     */
+    Optional<Snapshot> restore(String account, String name, long now) {
+        Key key = new Key(account, name);
+        Optional<Taken> taken = key.on(jdbc, LOCK)
+                .query((row, n) -> new Taken(snapshot(row), row.getLong(4)))
+                .optional();
+        if (taken.isPresent()) {
+            empty(account, clocks.service().now());
+            key.on(jdbc, DELETE_OTHER_QUEUES).update();
+            key.on(jdbc, RESTORE_QUEUES).update();
+            key.on(jdbc, RESTORE_TOPICS).update();
+            key.on(jdbc, RESTORE_SUBSCRIPTIONS).update();
+            List<Copy> copies =
+                    key.on(jdbc, RESTORE_GROUPS).query((row, n) -> Copy.of(row)).list();
+            long shift = now - taken.get().at();
+            copy(copies, shift, shift - NEVER);
+        }
+        return taken.map(Taken::snapshot);
+    }
+
+    /** Copies messages to other groups, which are empty; returns how many. */
+    private long copy(List<Copy> copies, long shift, long expiryShift) {
+        return jdbc.sql(COPY)
+                .param("queueId", longs(copies, Copy::queueId))
+                .param("source", ints(copies, Copy::source))
+                .param("target", ints(copies, Copy::target))
+                .param("shift", shift)
+                .param("expiryShift", expiryShift)
+                .query((row, n) -> row.getLong(1))
+                .list()
+                .get(0);
+    }
+
+    /** The snapshots of an account by name. */
+    List<Snapshot> snapshots(String account) {
+        return jdbc.sql(LIST)
+                .param("account", account)
+                .query((row, n) -> AccountRepository.snapshot(row))
+                .list();
+    }
+
+    /** Removes a snapshot; false if it did not exist. */
+    void used(Collection<String> accounts) {
+        jdbc.sql(USED)
+                .param("account", texts(List.copyOf(accounts), account -> account))
+                .param("usedAt", clocks.service().now())
+                .update();
+    }
+
+    /** Reports that accounts were used a moment ago, so that their snapshots are kept. */
+    boolean remove(String account, String name) {
+        long since = clocks.service().now();
+        return remove(account, name, Long.MAX_VALUE, since) > 0;
+    }
+
+    /** Removes the snapshots of accounts that were not used for {@link Snapshot#KEPT}; returns how many. */
+    int removeUnused() {
+        long now = clocks.service().now();
+        return remove(null, null, now - Snapshot.KEPT.toMillis(), now);
+    }
+
+    /**
+     * Removes snapshots; returns how many.
+     *
+     * @param account null for all accounts
+     * @param name null for all names
+     * @param usedUntil only those of accounts that were not used after this time
+     * @param since the time of the service, in epoch milliseconds
+     */
+    private int remove(@Nullable String account, @Nullable String name, long usedUntil, long since) {
+        return jdbc.sql(REMOVE)
+                .param("account", account)
+                .param("name", name)
+                .param("usedUntil", usedUntil)
+                .param("since", since)
+                .query((row, n) -> row.getInt(1))
+                .list()
+                .get(0);
+    }
+
+    private static Snapshot snapshot(ResultSet row) throws SQLException {
+        return new Snapshot(row.getString(1), row.getInt(2), row.getLong(3));
+    }
+}

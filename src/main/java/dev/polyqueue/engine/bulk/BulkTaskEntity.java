@@ -1,0 +1,103 @@
+package dev.polyqueue.engine.bulk;
+
+import dev.polyqueue.engine.bulk.BulkTask.Status;
+import dev.polyqueue.engine.queue.QueueKey;
+import jakarta.persistence.AttributeOverride;
+import jakarta.persistence.Column;
+import jakarta.persistence.Embedded;
+import jakarta.persistence.Entity;
+import jakarta.persistence.EnumType;
+import jakarta.persistence.Enumerated;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.NullUnmarked;
+
+/** A stored {@link BulkTask}. Its times are those of the service. */
+@Entity
+@Table(name = "bulk_task")
+@NullUnmarked
+class BulkTaskEntity {
+
+    @Id
+    private String id;
+
+    private long queueId;
+
+    @Embedded
+    @AttributeOverride(name = "name", column = @Column(name = "queue_name"))
+    private QueueKey queueKey;
+
+    private String consumerGroup;
+
+    @Enumerated(EnumType.STRING)
+    private BulkAction action;
+
+    private Integer perSecond;
+
+    @Enumerated(EnumType.STRING)
+    private Status status;
+
+    private Instant createdAt;
+    private Instant progressedAt;
+    private long selected;
+    private long done;
+    private long changed;
+    private long withoutSource;
+
+    protected BulkTaskEntity() {}
+
+    /** A task whose messages are selected next. */
+    BulkTaskEntity(Selection selection, Integer perSecond, Instant now) {
+        this.id = UUID.randomUUID().toString();
+        this.queueId = selection.queue().id();
+        this.queueKey = selection.queue().key();
+        this.consumerGroup = selection.group().name();
+        this.action = selection.action();
+        this.perSecond = perSecond;
+        this.status = Status.SELECTING;
+        this.createdAt = now;
+        this.progressedAt = now;
+    }
+
+    /** Counts more selected messages, and returns how many there were before. */
+    long select(int messages, Instant now) {
+        progressedAt = now;
+        selected += messages;
+        return selected - messages;
+    }
+
+    void enter(Status next, Instant now) {
+        status = next;
+        progressedAt = now;
+    }
+
+    /** @param rate messages per second, or null for what the task was created with */
+    void start(Integer rate, Instant now) {
+        perSecond = rate == null ? perSecond : rate;
+        enter(Status.RUNNING, now);
+    }
+
+    /** Adds the result of a step. Ends the task after the last message. */
+    void advance(BulkResult step, Instant now) {
+        done += step.done();
+        changed += step.changed();
+        withoutSource += step.withoutSource();
+        enter(done + changed + withoutSource >= selected ? Status.COMPLETED : status, now);
+    }
+
+    BulkTask toBulkTask() {
+        return new BulkTask(
+                id,
+                queueKey,
+                consumerGroup,
+                action,
+                perSecond,
+                status,
+                createdAt.toEpochMilli(),
+                progressedAt.toEpochMilli(),
+                selected,
+                new BulkResult(done, changed, withoutSource));
+    }
+}

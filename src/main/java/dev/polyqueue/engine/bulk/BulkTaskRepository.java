@@ -1,0 +1,41 @@
+package dev.polyqueue.engine.bulk;
+
+import dev.polyqueue.engine.bulk.BulkTask.Status;
+import jakarta.persistence.LockModeType;
+import jakarta.persistence.QueryHint;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.hibernate.Timeouts;
+import org.hibernate.jpa.SpecHints;
+import org.springframework.data.domain.Limit;
+import org.springframework.data.jpa.repository.JpaRepository;
+import org.springframework.data.jpa.repository.Lock;
+import org.springframework.data.jpa.repository.Modifying;
+import org.springframework.data.jpa.repository.Query;
+import org.springframework.data.jpa.repository.QueryHints;
+
+interface BulkTaskRepository extends JpaRepository<BulkTaskEntity, String> {
+
+    List<BulkTaskEntity> findByQueueIdOrderByCreatedAtDescIdAsc(long queueId, Limit limit);
+
+    List<BulkTaskEntity> findByStatusOrderByCreatedAtAscIdAsc(Status status);
+
+    @Lock(LockModeType.PESSIMISTIC_WRITE)
+    Optional<BulkTaskEntity> findForUpdateByIdAndStatusIn(String id, Set<Status> states);
+
+    /** Empty also if another server is working on the task. */
+    @Lock(LockModeType.PESSIMISTIC_WRITE)
+    @QueryHints(@QueryHint(name = SpecHints.HINT_SPEC_LOCK_TIMEOUT, value = "" + Timeouts.SKIP_LOCKED_MILLI))
+    Optional<BulkTaskEntity> findUnlessLockedByIdAndStatus(String id, Status status);
+
+    /** Fails the tasks whose selection has not gone on since the given time. */
+    @Modifying
+    @Query("update BulkTaskEntity set status = FAILED where status = SELECTING and progressedAt < :before")
+    void failInterrupted(Instant before);
+
+    @Modifying
+    @Query("delete from BulkTaskEntity where createdAt < :before and status <> RUNNING")
+    int deleteUnlessRunning(Instant before);
+}

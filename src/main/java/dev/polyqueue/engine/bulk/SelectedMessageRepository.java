@@ -1,0 +1,197 @@
+package dev.polyqueue.engine.bulk;
+
+import static dev.polyqueue.engine.database.SqlArrays.ints;
+import static dev.polyqueue.engine.database.SqlArrays.longs;
+import static dev.polyqueue.engine.database.SqlArrays.texts;
+
+import dev.polyqueue.engine.message.fifo.MessageGroupKey;
+import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
+import org.springframework.stereotype.Repository;
+
+/**
+ * Remembers the messages of tasks, and changes messages that are still where somebody has seen them, in a transaction of the caller. Others have been received, hidden or
+ * deleted since, and are left alone. So are those of standard queues that somebody is receiving.
+ */
+@Repository
+class SelectedMessageRepository {
+
+    private static final String DELETE = """
+            DELETE FROM delivery WHERE ctid = ANY (ARRAY(
+              SELECT delivery.ctid
+              FROM unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
+                   AS seen(group_id, bucket, visible_at, id)
+              JOIN delivery ON delivery.group_id = seen.group_id AND delivery.bucket = seen.bucket
+                AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
+              FOR UPDATE OF delivery SKIP LOCKED))
+            RETURNING id
+            """;
+
+    private static final String RELEASE = """
+            WITH released AS (
+              UPDATE delivery SET visible_at = CASE WHEN :toOriginalPosition::boolean THEN sent_at ELSE :now END
+              WHERE ctid = ANY (ARRAY(
+                SELECT delivery.ctid
+                FROM unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
+                     AS seen(group_id, bucket, visible_at, id)
+                JOIN delivery ON delivery.group_id = seen.group_id AND delivery.bucket = seen.bucket
+                  AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
+                FOR UPDATE OF delivery SKIP LOCKED))
+              RETURNING group_id, id, bucket, visible_at),
+            moved AS (
+              INSERT INTO moved_delivery (group_id, id, bucket, visible_at)
+              SELECT group_id, id, bucket, visible_at FROM released
+              ON CONFLICT (group_id, id) DO UPDATE SET bucket = EXCLUDED.bucket, visible_at = EXCLUDED.visible_at)
+            SELECT id FROM released
+            """;
+
+    // Locks the row of the group that they return to, because messages moved there during a purge would be lost.
+    private static final String RETURN_TO_GROUP = """
+            WITH target AS (SELECT group_id FROM consumer_group WHERE group_id = :targetGroupId FOR SHARE),
+            removed AS (
+              DELETE FROM delivery WHERE visible_at <= :now AND EXISTS (SELECT 1 FROM target) AND ctid = ANY (ARRAY(
+                SELECT delivery.ctid
+                FROM unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
+                     AS seen(group_id, bucket, visible_at, id)
+                JOIN delivery ON delivery.group_id = seen.group_id AND delivery.bucket = seen.bucket
+                  AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
+                FOR UPDATE OF delivery SKIP LOCKED))
+              RETURNING delivery.*)
+            INSERT INTO delivery (group_id, bucket, visible_at, id, sent_at, channel, attributes, body)
+            SELECT target.group_id, removed.bucket, :now, removed.id, :now, removed.channel, removed.attributes, removed.body
+            FROM removed, target
+            RETURNING id
+            """;
+
+    private static final String FIFO_DELETE = """
+            DELETE FROM fifo_delivery AS message
+            USING unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[], :visibleAt::int8[])
+                  AS seen(group_id, message_group, sequence, visible_at)
+            WHERE message.group_id = seen.group_id AND message.message_group = seen.message_group
+              AND message.sequence = seen.sequence AND message.visible_at = seen.visible_at
+            RETURNING message.id
+            """;
+
+    private static final String FIFO_RELEASE = """
+            UPDATE fifo_delivery AS message SET visible_at = :now
+            FROM unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[], :visibleAt::int8[])
+                 AS seen(group_id, message_group, sequence, visible_at)
+            WHERE message.group_id = seen.group_id AND message.message_group = seen.message_group
+              AND message.sequence = seen.sequence AND message.visible_at = seen.visible_at
+            RETURNING message.id
+            """;
+
+    private static final String SELECT = """
+            INSERT INTO bulk_message (task_id, before, buckets, visible_at, ids, sequences, message_groups)
+            VALUES (:taskId, :before, :bucket::int4[], :visibleAt::int8[], :messageId::int8[], :sequence::int8[], :messageGroup::text[])
+            """;
+
+    private static final String NEXT = """
+            SELECT message.bucket, message.visible_at, message.id, message.sequence, message.message_group
+            FROM (SELECT * FROM bulk_message WHERE task_id = :id AND before <= :passed ORDER BY before DESC LIMIT 1) AS part,
+                 unnest(part.buckets, part.visible_at, part.ids, part.sequences, part.message_groups)
+                 WITH ORDINALITY AS message(bucket, visible_at, id, sequence, message_group, number)
+            WHERE message.number > :passed - part.before ORDER BY message.number LIMIT :limit
+            """;
+
+    private static final String FORGET_MESSAGES = """
+            DELETE FROM bulk_message WHERE task_id IN (
+              SELECT id FROM bulk_task WHERE status IN ('CANCELLED', 'COMPLETED', 'FAILED'))
+            """;
+
+    private final JdbcClient jdbc;
+    private final MessageGroupRepository groups;
+
+    SelectedMessageRepository(JdbcClient jdbc, MessageGroupRepository groups) {
+        this.jdbc = jdbc;
+        this.groups = groups;
+    }
+
+    /** Adds messages to those of a task, of which there are so many before. */
+    void add(String taskId, long before, List<MessagePosition> messages) {
+        jdbc.sql(SELECT)
+                .param("taskId", taskId)
+                .param("before", before)
+                .param("bucket", ints(messages, MessagePosition::bucket))
+                .param("visibleAt", longs(messages, MessagePosition::visibleAt))
+                .param("messageId", longs(messages, MessagePosition::id))
+                .param("sequence", longs(messages, MessagePosition::sequence))
+                .param("messageGroup", texts(messages, MessagePosition::messageGroup))
+                .update();
+    }
+
+    /** The next messages of a task, after so many that it has passed. */
+    List<MessagePosition> next(String taskId, long passed, int limit) {
+        return jdbc.sql(NEXT)
+                .param("id", taskId)
+                .param("passed", passed)
+                .param("limit", limit)
+                .query((row, n) -> new MessagePosition(
+                        row.getInt(1), row.getLong(2), row.getLong(3), row.getLong(4), row.getString(5)))
+                .list();
+    }
+
+    /** Forgets which messages were selected for the tasks that have ended. */
+    void forgetEnded() {
+        jdbc.sql(FORGET_MESSAGES).update();
+    }
+
+    /** Deletes messages and returns the ids of those that were there. */
+    Set<Long> delete(Queue queue, int groupId, List<MessagePosition> seen, long now) {
+        return queue.isFifo()
+                ? changeFifo(jdbc.sql(FIFO_DELETE), groupId, seen, now)
+                : ids(standard(jdbc.sql(DELETE), groupId, seen));
+    }
+
+    /** Makes messages visible and returns the ids of those that were there. */
+    Set<Long> release(Queue queue, int groupId, List<MessagePosition> seen, long now) {
+        if (queue.isFifo()) {
+            return changeFifo(jdbc.sql(FIFO_RELEASE).param("now", now), groupId, seen, now);
+        }
+        // As after a change of visibility, messages of OCI queues return to their original position.
+        boolean toOriginalPosition = queue.settings().bucketing() == Bucketing.CHANNEL;
+        return ids(standard(
+                jdbc.sql(RELEASE)
+                        .param("toOriginalPosition", toOriginalPosition)
+                        .param("now", now),
+                groupId,
+                seen));
+    }
+
+    /** Moves visible dead letters back to the group that they come from, as new messages. Returns the ids of those that were there. */
+    Set<Long> returnToGroup(int groupId, int targetGroupId, List<MessagePosition> seen, long now) {
+        return ids(standard(
+                jdbc.sql(RETURN_TO_GROUP).param("targetGroupId", targetGroupId).param("now", now), groupId, seen));
+    }
+
+    private static StatementSpec standard(StatementSpec change, int groupId, List<MessagePosition> seen) {
+        return change.param("groupId", ints(seen, message -> groupId))
+                .param("bucket", ints(seen, MessagePosition::bucket))
+                .param("visibleAt", longs(seen, MessagePosition::visibleAt))
+                .param("id", longs(seen, MessagePosition::id));
+    }
+
+    private Set<Long> changeFifo(StatementSpec change, int groupId, List<MessagePosition> seen, long now) {
+        List<MessageGroupKey> keys = seen.stream()
+                .map(message -> new MessageGroupKey(groupId, message.messageGroup()))
+                .toList();
+        groups.lock(keys);
+        Set<Long> changed = ids(change.param("groupId", ints(seen, message -> groupId))
+                .param("messageGroup", texts(seen, MessagePosition::messageGroup))
+                .param("sequence", longs(seen, MessagePosition::sequence))
+                .param("visibleAt", longs(seen, MessagePosition::visibleAt)));
+        groups.updateHeads(keys, now);
+        return changed;
+    }
+
+    private static Set<Long> ids(StatementSpec change) {
+        return new HashSet<>(change.query((row, n) -> row.getLong(1)).list());
+    }
+}

@@ -1,0 +1,42 @@
+package dev.polyqueue.engine.message.maintenance;
+
+import dev.polyqueue.engine.database.Pacing;
+import java.util.concurrent.TimeUnit;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+/** When the steps of {@link MessageMaintenanceService} run. */
+@Component
+class MessageMaintenanceJobs {
+
+    private final MessageMaintenanceService service;
+
+    MessageMaintenanceJobs(MessageMaintenanceService service) {
+        this.service = service;
+    }
+
+    @Scheduled(fixedDelay = 5, initialDelay = 5, timeUnit = TimeUnit.SECONDS)
+    void removeExpired() {
+        Pacing.inBackground(service::removeExpired);
+    }
+
+    @Scheduled(fixedDelay = 5, initialDelay = 5, timeUnit = TimeUnit.SECONDS)
+    void removeDiscarded() {
+        Pacing.inBackground(service::removeDiscarded);
+    }
+
+    @Scheduled(fixedDelay = 10, initialDelay = 10, timeUnit = TimeUnit.SECONDS)
+    void removeOldWindows() {
+        Pacing.inBackground(service::removeOldWindows);
+    }
+
+    @Scheduled(fixedDelay = 60, initialDelay = 60, timeUnit = TimeUnit.SECONDS)
+    void removeOldMoves() {
+        Pacing.inBackground(service::removeOldMoves);
+    }
+
+    @Scheduled(fixedDelay = 30, initialDelay = 30, timeUnit = TimeUnit.SECONDS)
+    void removeSettledPayloads() {
+        Pacing.inBackground(service::removeSettledPayloads);
+    }
+}

@@ -1,0 +1,92 @@
+package dev.polyqueue.engine.queue;
+
+import dev.polyqueue.engine.database.JsonMapConverter;
+import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
+import jakarta.persistence.Column;
+import jakarta.persistence.Convert;
+import jakarta.persistence.Entity;
+import jakarta.persistence.FetchType;
+import jakarta.persistence.GeneratedValue;
+import jakarta.persistence.Id;
+import jakarta.persistence.ManyToOne;
+import jakarta.persistence.SequenceGenerator;
+import jakarta.persistence.Table;
+import java.time.Instant;
+import java.util.Map;
+import org.hibernate.annotations.ColumnTransformer;
+import org.jspecify.annotations.NullUnmarked;
+
+/** A consumer group or a dead-letter group of a {@link QueueEntity}. */
+@Entity
+@Table(name = "consumer_group")
+@NullUnmarked
+class ConsumerGroupEntity {
+
+    @Id
+    @GeneratedValue(generator = "group_number")
+    @SequenceGenerator(name = "group_number", sequenceName = "group_number", allocationSize = 1)
+    private Integer groupId;
+
+    @ManyToOne(fetch = FetchType.LAZY, optional = false)
+    private QueueEntity queue;
+
+    private String name;
+    private String deadLettersOf;
+    private boolean enabled;
+    private String filter;
+    private Integer maxReceiveCount;
+
+    @Convert(converter = JsonMapConverter.class)
+    @ColumnTransformer(write = "?::jsonb")
+    @Column(columnDefinition = "jsonb")
+    private Map<String, String> attributes;
+
+    @Convert(converter = JsonMapConverter.class)
+    @ColumnTransformer(write = "?::jsonb")
+    @Column(columnDefinition = "jsonb")
+    private Map<String, String> tags;
+
+    private Instant createdAt;
+    private Instant modifiedAt;
+
+    protected ConsumerGroupEntity() {}
+
+    /** @param deadLettersOf the name of the consumer group whose dead-letter group this is, or null */
+    ConsumerGroupEntity(
+            QueueEntity queue,
+            String name,
+            String deadLettersOf,
+            GroupDefinition definition,
+            Instant createdAt,
+            Instant modifiedAt) {
+        this.queue = queue;
+        this.name = name;
+        this.deadLettersOf = deadLettersOf;
+        this.createdAt = createdAt;
+        define(definition, modifiedAt);
+    }
+
+    String name() {
+        return name;
+    }
+
+    final void define(GroupDefinition definition, Instant now) {
+        enabled = definition.enabled();
+        filter = definition.filter();
+        maxReceiveCount = definition.maxReceiveCount();
+        attributes = definition.attributes();
+        tags = definition.tags();
+        modifiedAt = now;
+    }
+
+    ConsumerGroup toConsumerGroup() {
+        return new ConsumerGroup(
+                groupId,
+                name,
+                name.equals(ConsumerGroup.PRIMARY),
+                deadLettersOf,
+                new GroupDefinition(enabled, filter, maxReceiveCount, attributes, tags),
+                createdAt.toEpochMilli(),
+                modifiedAt.toEpochMilli());
+    }
+}

@@ -1,0 +1,173 @@
+package dev.polyqueue.engine.queue;
+
+import dev.polyqueue.engine.database.JsonMapConverter;
+import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
+import dev.polyqueue.engine.queue.ConsumerGroup.GroupDraft;
+import dev.polyqueue.engine.queue.Queue.QueueDefinition;
+import dev.polyqueue.engine.queue.Queue.QueueDraft;
+import dev.polyqueue.engine.queue.Queue.QueueKind;
+import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
+import dev.polyqueue.engine.queue.QueueSettings.DeduplicationScope;
+import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import jakarta.persistence.CascadeType;
+import jakarta.persistence.Column;
+import jakarta.persistence.Convert;
+import jakarta.persistence.Embedded;
+import jakarta.persistence.Entity;
+import jakarta.persistence.EnumType;
+import jakarta.persistence.Enumerated;
+import jakarta.persistence.GeneratedValue;
+import jakarta.persistence.Id;
+import jakarta.persistence.OneToMany;
+import jakarta.persistence.SequenceGenerator;
+import jakarta.persistence.Table;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.hibernate.annotations.ColumnTransformer;
+import org.jspecify.annotations.NullUnmarked;
+
+/** A queue with its consumer groups. Everything outside its transaction uses the immutable {@link Queue}. */
+@Entity
+@Table(name = "queue")
+@NullUnmarked
+class QueueEntity {
+
+    private static final Comparator<ConsumerGroup> PRIMARY_FIRST =
+            Comparator.comparing((ConsumerGroup group) -> !group.primary()).thenComparing(ConsumerGroup::name);
+
+    @Id
+    @GeneratedValue(generator = "queue_number")
+    @SequenceGenerator(name = "queue_number", sequenceName = "queue_number", allocationSize = 1)
+    private Long id;
+
+    @Embedded
+    private QueueKey queueKey;
+
+    @Enumerated(EnumType.STRING)
+    private QueueKind kind;
+
+    private long delayMs;
+    private long visibilityTimeoutMs;
+    private long retentionMs;
+    private long receiveWaitMs;
+    private int maximumMessageSize;
+    private String deadLetterQueue;
+    private Integer maxReceiveCount;
+
+    @Enumerated(EnumType.STRING)
+    private DeduplicationScope deduplicationScope;
+
+    @Enumerated(EnumType.STRING)
+    private Bucketing bucketing;
+
+    @Convert(converter = JsonMapConverter.class)
+    @ColumnTransformer(write = "?::jsonb")
+    @Column(columnDefinition = "jsonb")
+    private Map<String, String> attributes;
+
+    @Convert(converter = JsonMapConverter.class)
+    @ColumnTransformer(write = "?::jsonb")
+    @Column(columnDefinition = "jsonb")
+    private Map<String, String> tags;
+
+    @OneToMany(mappedBy = "queue", cascade = CascadeType.ALL, orphanRemoval = true)
+    private Set<ConsumerGroupEntity> consumerGroups = new HashSet<>();
+
+    private Instant createdAt;
+    private Instant modifiedAt;
+
+    /** Sends compare it with that of their server's copy. Not {@code @Version}, because changes of consumer groups raise it too. */
+    private long version;
+
+    protected QueueEntity() {}
+
+    QueueEntity(QueueDraft draft, Instant now) {
+        this.queueKey = draft.key();
+        this.kind = draft.kind();
+        this.createdAt = now;
+        define(draft.definition(), now);
+        add(draft.primary(), now);
+    }
+
+    final void define(QueueDefinition definition, Instant now) {
+        QueueSettings settings = definition.settings();
+        Redrive redrive = settings.redrive();
+        delayMs = settings.delay().toMillis();
+        visibilityTimeoutMs = settings.visibilityTimeout().toMillis();
+        retentionMs = settings.retention().toMillis();
+        receiveWaitMs = settings.receiveWait().toMillis();
+        maximumMessageSize = settings.maximumMessageSize();
+        deadLetterQueue = redrive == null ? null : redrive.deadLetterQueue();
+        maxReceiveCount = redrive == null ? null : redrive.maxReceiveCount();
+        deduplicationScope = settings.deduplicationScope();
+        bucketing = settings.bucketing();
+        attributes = definition.attributes();
+        tags = definition.tags();
+        modifiedAt = now;
+    }
+
+    /** Adds a consumer group, and its dead-letter group if it has one. */
+    final void add(GroupDraft draft, Instant now) {
+        consumerGroups.add(new ConsumerGroupEntity(this, draft.name(), null, draft.definition(), now, now));
+        if (draft.deadLetters()) {
+            String name = ConsumerGroup.deadLetterGroup(draft.name());
+            consumerGroups.add(new ConsumerGroupEntity(this, name, draft.name(), GroupDefinition.DISABLED, now, now));
+        }
+    }
+
+    /** Adds a consumer group again that was removed. It gets a new ID, under which it has no messages. */
+    void addEmpty(ConsumerGroup removed) {
+        consumerGroups.add(new ConsumerGroupEntity(
+                this,
+                removed.name(),
+                removed.deadLettersOf(),
+                removed.definition(),
+                Instant.ofEpochMilli(removed.createdAt()),
+                Instant.ofEpochMilli(removed.modifiedAt())));
+    }
+
+    void remove(ConsumerGroup group) {
+        consumerGroups.remove(consumerGroup(group.name()));
+    }
+
+    /** @throws IllegalArgumentException if there is none with that name */
+    ConsumerGroupEntity consumerGroup(String name) {
+        return consumerGroups.stream()
+                .filter(group -> group.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("no consumer group " + name));
+    }
+
+    /** Makes the copies of this queue outdated on all servers. */
+    void raiseVersion() {
+        version++;
+    }
+
+    Queue toQueue() {
+        QueueSettings settings = new QueueSettings(
+                Duration.ofMillis(delayMs),
+                Duration.ofMillis(visibilityTimeoutMs),
+                Duration.ofMillis(retentionMs),
+                Duration.ofMillis(receiveWaitMs),
+                maximumMessageSize,
+                maxReceiveCount == null ? null : new Redrive(deadLetterQueue, maxReceiveCount),
+                deduplicationScope,
+                bucketing);
+        return new Queue(
+                id,
+                queueKey,
+                kind,
+                new QueueDefinition(settings, attributes, tags),
+                consumerGroups.stream()
+                        .map(ConsumerGroupEntity::toConsumerGroup)
+                        .sorted(PRIMARY_FIRST)
+                        .toList(),
+                createdAt.toEpochMilli(),
+                modifiedAt.toEpochMilli(),
+                version);
+    }
+}

@@ -1,0 +1,40 @@
+package dev.polyqueue.engine.queue;
+
+import dev.polyqueue.engine.database.ChangeCounter;
+import jakarta.persistence.EntityManager;
+import java.util.Optional;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Reads what {@link QueueCache} does not have. */
+@Service
+public class QueueLoader {
+
+    private final QueueRepository repository;
+    private final EntityManager entities;
+    private final ChangeCounter changes;
+
+    QueueLoader(QueueRepository repository, EntityManager entities, ChangeCounter changes) {
+        this.repository = repository;
+        this.entities = entities;
+        this.changes = changes;
+    }
+
+    @Transactional(readOnly = true)
+    public Optional<Queue> find(QueueKey key) {
+        return repository.findByQueueKey(key).map(this::detach);
+    }
+
+    /** A number that changes whenever a queue changes on any server. */
+    @Transactional(readOnly = true)
+    public long changeNumber() {
+        return changes.read();
+    }
+
+    /** Otherwise a later read or lock in the same transaction would get this state of the queue instead of the current one. */
+    Queue detach(QueueEntity entity) {
+        Queue queue = entity.toQueue();
+        entities.detach(entity);
+        return queue;
+    }
+}

@@ -1,0 +1,73 @@
+package dev.polyqueue.engine.queue;
+
+import static dev.polyqueue.engine.database.SqlArrays.ints;
+
+import java.time.Duration;
+import java.util.List;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/** What a change of a queue does to its messages. In SQL, because messages are no entities. */
+@Repository
+class QueueMessageRepository {
+
+    private static final String DISCARD = """
+            INSERT INTO discarded_group (group_id, queue_id, since) SELECT unnest(:groupIds::int4[]), :queueId, :since
+            """;
+
+    /** Locks in the same order as everywhere else to avoid deadlocks. */
+    private static final String LOCK_MESSAGE_GROUPS = """
+            SELECT message_group FROM fifo_group
+            WHERE group_id = :groupId
+            ORDER BY group_id, message_group
+            FOR UPDATE
+            """;
+
+    private static final String DELAY_WAITING = """
+            UPDATE fifo_delivery SET visible_at = sent_at + :delay
+            WHERE group_id = :groupId AND receive_count = 0
+            """;
+
+    private static final String READY_WAITING = """
+            UPDATE fifo_group
+            SET version = version + 1, ready_at = coalesce((
+              SELECT fifo_delivery.visible_at FROM fifo_delivery
+              WHERE fifo_delivery.group_id = fifo_group.group_id
+                AND fifo_delivery.message_group = fifo_group.message_group
+              ORDER BY fifo_delivery.sequence
+              LIMIT 1), fifo_group.ready_at)
+            WHERE fifo_group.group_id = :groupId
+            """;
+
+    private final JdbcClient jdbc;
+
+    QueueMessageRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /**
+     * Marks consumer groups as discarded. Maintenance then removes their messages in small steps.
+     *
+     * @param since the time of the service, in epoch milliseconds
+     */
+    void discard(Queue queue, List<ConsumerGroup> groups, long since) {
+        jdbc.sql(DISCARD)
+                .param("groupIds", ints(groups, ConsumerGroup::id))
+                .param("queueId", queue.id())
+                .param("since", since)
+                .update();
+    }
+
+    /** Applies a new delay, counted from sending, to the messages of a FIFO queue that were never received. */
+    void delayWaiting(int groupId, Duration delay) {
+        jdbc.sql(LOCK_MESSAGE_GROUPS)
+                .param("groupId", groupId)
+                .query(String.class)
+                .list();
+        jdbc.sql(DELAY_WAITING)
+                .param("groupId", groupId)
+                .param("delay", delay.toMillis())
+                .update();
+        jdbc.sql(READY_WAITING).param("groupId", groupId).update();
+    }
+}

@@ -1,0 +1,54 @@
+package dev.polyqueue.engine.queue;
+
+import jakarta.persistence.LockModeType;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.data.domain.Limit;
+import org.springframework.data.jpa.repository.EntityGraph;
+import org.springframework.data.jpa.repository.JpaRepository;
+import org.springframework.data.jpa.repository.Lock;
+import org.springframework.data.jpa.repository.Query;
+
+/** Reads without a lock fetch a queue and its consumer groups in one statement, so that these belong to the same version. */
+interface QueueRepository extends JpaRepository<QueueEntity, Long> {
+
+    @EntityGraph(attributePaths = "consumerGroups")
+    Optional<QueueEntity> findByQueueKey(QueueKey key);
+
+    /** Locks a queue against changes, purges and deletion until the transaction ends. */
+    @Lock(LockModeType.PESSIMISTIC_WRITE)
+    Optional<QueueEntity> findForUpdateByQueueKey(QueueKey key);
+
+    boolean existsByQueueKey(QueueKey key);
+
+    @EntityGraph(attributePaths = "consumerGroups")
+    List<QueueEntity> findByIdInOrderByQueueKeyName(List<Long> ids);
+
+    @EntityGraph(attributePaths = "consumerGroups")
+    List<QueueEntity> findByQueueKeyAccountOrderById(String account);
+
+    @EntityGraph(attributePaths = "consumerGroups")
+    List<QueueEntity> findAllByOrderById();
+
+    /** @param deadLetterQueue the dead-letter queue that they must have, or null for any */
+    @Query("""
+            select q.id from QueueEntity q
+            where q.queueKey.dialect = :dialect and q.queueKey.account = :account and q.queueKey.region = :region
+              and q.queueKey.name > :after and q.queueKey.name >= :prefix and locate(:prefix, q.queueKey.name) = 1
+              and (:deadLetterQueue is null or q.deadLetterQueue = :deadLetterQueue)
+            order by q.queueKey.name
+            """)
+    List<Long> findPageOfIds(
+            Dialect dialect,
+            String account,
+            String region,
+            String after,
+            String prefix,
+            @Nullable String deadLetterQueue,
+            Limit limit);
+
+    @Query(
+            "select distinct q.queueKey.region from QueueEntity q where q.queueKey.dialect = :dialect order by q.queueKey.region")
+    List<String> findRegions(Dialect dialect);
+}

@@ -1,0 +1,295 @@
+package dev.polyqueue.engine.queue;
+
+import dev.polyqueue.engine.database.ChangeCounter;
+import dev.polyqueue.engine.database.DatabaseTimeouts;
+import dev.polyqueue.engine.database.Transactions;
+import dev.polyqueue.engine.queue.Queue.QueueDefinition;
+import dev.polyqueue.engine.queue.Queue.QueueDraft;
+import dev.polyqueue.engine.time.Clocks;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.data.domain.Limit;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * Creates, changes, lists and deletes queues and their consumer groups. Every change locks the queue's row first, so that changes of the
+ * same queue run one after another, and shows on this server as soon as its transaction has committed. Changes by other servers are
+ * noticed when they are announced, at the next {@link #refresh()}, or when a message is sent to the queue.
+ */
+@Service
+public class QueueService {
+
+    private final QueueRepository repository;
+    private final QueueMessageRepository messages;
+    private final QueueLoader loader;
+    private final QueueCache cache;
+    private final ChangeCounter changes;
+    private final Clocks clocks;
+    private final List<QueueListener> listeners;
+    private final Wakeups wakeups;
+
+    QueueService(
+            QueueRepository repository,
+            QueueMessageRepository messages,
+            QueueLoader loader,
+            QueueCache cache,
+            ChangeCounter changes,
+            Clocks clocks,
+            List<QueueListener> listeners,
+            Wakeups wakeups) {
+        this.repository = repository;
+        this.messages = messages;
+        this.loader = loader;
+        this.cache = cache;
+        this.changes = changes;
+        this.clocks = clocks;
+        this.listeners = List.copyOf(listeners);
+        this.wakeups = wakeups;
+        wakeups.onQueuesAnnounced(this::refresh);
+    }
+
+    /** Needs no database if the queue is cached. */
+    public Optional<Queue> find(QueueKey key) {
+        return cache.find(key);
+    }
+
+    /** Returns the current state of a queue after the given copy has turned out to be outdated. */
+    public Optional<Queue> findAgain(Queue queue) {
+        cache.invalidate(queue);
+        return cache.find(queue.key());
+    }
+
+    /** Creates the queue; empty if the key is taken (the caller then compares with {@link #find}). */
+    @Transactional
+    public Optional<Queue> create(QueueDraft draft) {
+        if (repository.existsByQueueKey(draft.key())) {
+            return Optional.empty();
+        }
+        Queue created = repository
+                .saveAndFlush(new QueueEntity(draft, now(draft.key())))
+                .toQueue();
+        changes.raise();
+        Transactions.afterCommit(() -> cache.forget(draft.key())); // another server may have deleted one with this key
+        return Optional.of(created);
+    }
+
+    /**
+     * Changes the definition of a queue; empty if it does not exist. The operator may be called more than once; if it throws, nothing is
+     * stored.
+     */
+    @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
+    public Optional<Queue> change(QueueKey key, UnaryOperator<QueueDefinition> change) {
+        return revise(key, queue -> Optional.of(Revision.of(queue).withDefinition(change.apply(queue.definition()))));
+    }
+
+    /**
+     * Changes a queue and its consumer groups in one step. The function gets the current state of the queue and may be called more than
+     * once; if it throws, nothing is stored. A new delay applies to all messages of a FIFO queue (SQS contract 5.4).
+     *
+     * @return empty if the queue does not exist or the function returns empty
+     */
+    @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
+    public Optional<Queue> revise(QueueKey key, Function<Queue, Optional<Revision>> revision) {
+        return lock(key).flatMap(entity -> {
+            Queue before = entity.toQueue();
+            return revision.apply(before).map(change -> apply(entity, before, change));
+        });
+    }
+
+    private Queue apply(QueueEntity entity, Queue before, Revision change) {
+        Instant now = now(before.key());
+        entity.define(change.definition(), now);
+        change.changed()
+                .forEach((name, definition) -> entity.consumerGroup(name).define(definition, now));
+        change.added().forEach(group -> entity.add(group, now));
+        Duration delay = change.definition().settings().delay();
+        if (before.isFifo() && !delay.equals(before.settings().delay())) {
+            messages.delayWaiting(before.primary().id(), delay);
+        }
+        Queue after = save(entity);
+        afterCommit(listener -> listener.changed(after));
+        return after;
+    }
+
+    /** Deletes the queue with its messages and fails its waiting receives; false if it did not exist. */
+    @Transactional
+    public boolean delete(QueueKey key) {
+        Optional<QueueEntity> found = lock(key);
+        found.ifPresent(entity -> {
+            Queue queue = entity.toQueue();
+            messages.discard(queue, queue.groups(), clocks.service().now());
+            repository.delete(entity);
+            repository.flush();
+            changes.raise();
+            afterCommit(listener -> listener.deleted(queue));
+        });
+        return found.isPresent();
+    }
+
+    /** Deletes all messages of the queue (visible, delayed and in flight) and its deduplication history. */
+    @Transactional
+    public Optional<Queue> purge(QueueKey key) {
+        return purge(key, group -> true);
+    }
+
+    /** Purges only the chosen consumer groups and dead-letter groups; empty if the queue does not exist. */
+    @Transactional
+    public Optional<Queue> purge(QueueKey key, Predicate<ConsumerGroup> chosen) {
+        return lock(key).map(entity -> {
+            Queue before = entity.toQueue();
+            List<ConsumerGroup> groups = before.groups().stream().filter(chosen).toList();
+            if (groups.isEmpty()) {
+                return before;
+            }
+            remove(entity, before, groups);
+            repository.flush(); // Hibernate would insert first, while the names are still taken
+            groups.forEach(entity::addEmpty);
+            return saveWithNewGroups(entity, before);
+        });
+    }
+
+    /** Removes a consumer group with its messages and its dead-letter group; empty if there is none or it is the primary one. */
+    @Transactional
+    public Optional<Queue> removeGroup(QueueKey key, String name) {
+        return lock(key).flatMap(entity -> {
+            Queue before = entity.toQueue();
+            return before.group(name).filter(group -> !group.primary()).map(group -> {
+                remove(
+                        entity,
+                        before,
+                        Stream.concat(Stream.of(group), before.deadLetterGroup(group).stream())
+                                .toList());
+                entity.define(before.definition(), now(key));
+                return saveWithNewGroups(entity, before);
+            });
+        });
+    }
+
+    private void remove(QueueEntity entity, Queue queue, List<ConsumerGroup> groups) {
+        messages.discard(queue, groups, clocks.service().now());
+        groups.forEach(entity::remove);
+    }
+
+    private Queue saveWithNewGroups(QueueEntity entity, Queue before) {
+        Queue after = save(entity);
+        afterCommit(listener -> listener.groupsReplaced(before, after));
+        return after;
+    }
+
+    /** Whatever the transaction finds or does, the cached copy may be outdated afterwards. */
+    private Optional<QueueEntity> lock(QueueKey key) {
+        Transactions.afterCommit(() -> {
+            cache.forget(key);
+            wakeups.announceQueues();
+        });
+        return repository.findForUpdateByQueueKey(key);
+    }
+
+    private Queue save(QueueEntity entity) {
+        entity.raiseVersion();
+        repository.flush();
+        changes.raise();
+        return entity.toQueue();
+    }
+
+    private void afterCommit(Consumer<QueueListener> event) {
+        Transactions.afterCommit(() -> listeners.forEach(event));
+    }
+
+    private Instant now(QueueKey key) {
+        return Instant.ofEpochMilli(clocks.now(key.account()));
+    }
+
+    /**
+     * Takes over a change that was made to several queues at once, and has been committed.
+     *
+     * @param before all of them before the change
+     * @param after those that exist now
+     */
+    public void replaced(List<Queue> before, List<Queue> after) {
+        Map<QueueKey, Queue> current = after.stream().collect(Collectors.toMap(Queue::key, queue -> queue));
+        before.forEach(queue -> cache.forget(queue.key()));
+        wakeups.announceQueues();
+        for (Queue queue : before) {
+            Queue now = current.get(queue.key());
+            listeners.forEach(listener -> {
+                if (now == null) {
+                    listener.deleted(queue);
+                } else {
+                    listener.groupsReplaced(queue, now);
+                }
+            });
+        }
+    }
+
+    @Transactional(readOnly = true)
+    public List<Queue> list(QueueListing listing) {
+        return page(listing, null);
+    }
+
+    /** Lists only queues that use the given dead-letter queue. */
+    @Transactional(readOnly = true)
+    public List<Queue> listSources(QueueListing listing, String deadLetterQueue) {
+        return page(listing, deadLetterQueue);
+    }
+
+    private List<Queue> page(QueueListing listing, @Nullable String deadLetterQueue) {
+        List<Long> ids = repository.findPageOfIds(
+                listing.dialect(),
+                listing.account(),
+                listing.region(),
+                Objects.requireNonNullElse(listing.after(), ""),
+                listing.prefix(),
+                deadLetterQueue,
+                Limit.of(listing.limit()));
+        return ids.isEmpty() ? List.of() : detach(repository.findByIdInOrderByQueueKeyName(ids));
+    }
+
+    /** All queues of an account, in any API and region. */
+    @Transactional(readOnly = true)
+    public List<Queue> ofAccount(String account) {
+        return detach(repository.findByQueueKeyAccountOrderById(account));
+    }
+
+    /** All queues of all accounts. */
+    @Transactional(readOnly = true)
+    public List<Queue> all() {
+        return detach(repository.findAllByOrderById());
+    }
+
+    private List<Queue> detach(List<QueueEntity> entities) {
+        return entities.stream().map(loader::detach).toList();
+    }
+
+    /** The regions that have queues of an API, in alphabetical order. */
+    @Transactional(readOnly = true)
+    public List<String> regions(Dialect dialect) {
+        return repository.findRegions(dialect);
+    }
+
+    /** A number that changes whenever a queue changes on any server. */
+    public long changeNumber() {
+        return loader.changeNumber();
+    }
+
+    /** Picks up changes made by other servers. */
+    @Scheduled(fixedDelay = 500)
+    public synchronized void refresh() {
+        if (cache.refresh()) {
+            listeners.forEach(QueueListener::someChanged);
+        }
+    }
+}

@@ -1,0 +1,207 @@
+package dev.polyqueue.engine.redrive;
+
+import static dev.polyqueue.engine.database.SqlArrays.ints;
+import static dev.polyqueue.engine.database.SqlArrays.longs;
+import static dev.polyqueue.engine.database.SqlArrays.texts;
+
+import dev.polyqueue.engine.EngineException.QueueChanged;
+import dev.polyqueue.engine.message.Channel;
+import dev.polyqueue.engine.message.MessageObserver.Moved;
+import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository;
+import dev.polyqueue.engine.message.fifo.FifoKey;
+import dev.polyqueue.engine.message.fifo.FifoRow;
+import dev.polyqueue.engine.message.fifo.MessageGroupKey;
+import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
+import dev.polyqueue.engine.message.fifo.NewFifoDelivery;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.standard.DeliveryRepository;
+import dev.polyqueue.engine.message.standard.DeliveryRow;
+import dev.polyqueue.engine.message.standard.NewDelivery;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.time.UniqueIds;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Removes messages from a queue and adds them to others as new messages, in a transaction of the caller. */
+@Component
+public class MessageTransfer {
+
+    /**
+     * Keeps queues from being purged or deleted until the end of the transaction, because messages moved there in the meantime would be
+     * lost.
+     */
+    private static final String LOCK_QUEUES = """
+            SELECT queue.id FROM unnest(:queueIds::int8[], :queueVersions::int8[]) AS known(id, version)
+            JOIN queue ON queue.id = known.id AND queue.version = known.version
+            ORDER BY queue.id FOR SHARE OF queue
+            """;
+
+    private static final String SEEN = """
+            SELECT '', delivery.visible_at, delivery.id, delivery.sent_at, delivery.source,
+                   coalesce(octet_length(delivery.attributes), 0) + coalesce(octet_length(delivery.body), 0), delivery.bucket
+            FROM unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
+                 AS seen(group_id, bucket, visible_at, id)
+            JOIN delivery ON delivery.group_id = seen.group_id AND delivery.bucket = seen.bucket
+              AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
+            """;
+
+    // Of a message group, only the messages before the first hidden one can be moved, as in a receive.
+    private static final String SEEN_FIFO = """
+            SELECT message.message_group, message.visible_at, message.sequence, message.sent_at, message.source,
+                   coalesce(octet_length(message.attributes), 0) + octet_length(message.body), 0
+            FROM unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[]) AS seen(group_id, message_group, sequence)
+            JOIN fifo_delivery AS message ON message.group_id = seen.group_id AND message.message_group = seen.message_group
+              AND message.sequence = seen.sequence
+            WHERE NOT EXISTS (
+              SELECT 1 FROM fifo_delivery AS earlier
+              WHERE earlier.group_id = seen.group_id AND earlier.message_group = seen.message_group
+                AND earlier.sequence <= seen.sequence AND earlier.visible_at > :now)
+            """;
+
+    private static final String REMOVE = """
+            DELETE FROM delivery WHERE ctid = ANY (ARRAY(
+              SELECT delivery.ctid
+              FROM unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
+                   AS wanted(group_id, bucket, visible_at, id)
+              JOIN delivery ON delivery.group_id = wanted.group_id AND delivery.bucket = wanted.bucket
+                AND delivery.visible_at = wanted.visible_at AND delivery.id = wanted.id
+              FOR UPDATE OF delivery SKIP LOCKED))
+            RETURNING bucket, visible_at, id, receive_count, coalesce(first_received_at, 0), sent_at, source,
+                      channel, attributes, body
+            """;
+
+    private final JdbcClient jdbc;
+    private final DeliveryRepository standard;
+    private final FifoDeliveryRepository fifo;
+    private final MessageGroupRepository messageGroups;
+    private final UniqueIds ids;
+
+    MessageTransfer(
+            JdbcClient jdbc,
+            DeliveryRepository standard,
+            FifoDeliveryRepository fifo,
+            MessageGroupRepository messageGroups,
+            UniqueIds ids) {
+        this.jdbc = jdbc;
+        this.standard = standard;
+        this.fifo = fifo;
+        this.messageGroups = messageGroups;
+        this.ids = ids;
+    }
+
+    /** The messages that are still where somebody has seen them and can be moved. */
+    public List<MoveCandidate> seen(Queue source, List<MessagePosition> messages, long now) {
+        int groupId = source.primary().id();
+        if (source.isFifo()) {
+            return jdbc.sql(SEEN_FIFO)
+                    .param("groupId", ints(messages, message -> groupId))
+                    .param("messageGroup", texts(messages, MessagePosition::messageGroup))
+                    .param("sequence", longs(messages, MessagePosition::sequence))
+                    .param("now", now)
+                    .query((row, n) -> MoveCandidate.of(row))
+                    .list();
+        }
+        List<MessagePosition> visible =
+                messages.stream().filter(message -> message.visibleAt() <= now).toList();
+        return jdbc.sql(SEEN)
+                .param("groupId", ints(visible, message -> groupId))
+                .param("bucket", ints(visible, MessagePosition::bucket))
+                .param("visibleAt", longs(visible, MessagePosition::visibleAt))
+                .param("id", longs(visible, MessagePosition::id))
+                .query((row, n) -> MoveCandidate.of(row))
+                .list();
+    }
+
+    /**
+     * Moves messages that all have a destination. The message groups of a FIFO queue must be locked. Leaves out messages of a standard
+     * queue that others are receiving.
+     *
+     * @throws QueueChanged if one of the queues is outdated
+     */
+    public List<Moved> move(Queue source, List<MoveCandidate> messages, Destinations destinations, long now) {
+        List<Moved> moved = messages.isEmpty()
+                ? List.of()
+                : source.isFifo()
+                        ? moveFifo(source, messages, destinations, now)
+                        : moveStandard(source, messages, destinations, now);
+        Set<Queue> queues = new HashSet<>(List.of(source));
+        moved.forEach(message -> queues.add(message.destination()));
+        List<Long> current = jdbc.sql(LOCK_QUEUES)
+                .param("queueIds", longs(queues, Queue::id))
+                .param("queueVersions", longs(queues, Queue::version))
+                .query((row, n) -> row.getLong(1))
+                .list();
+        if (current.size() < queues.size()) {
+            throw new QueueChanged();
+        }
+        return moved;
+    }
+
+    private List<Moved> moveStandard(Queue source, List<MoveCandidate> messages, Destinations destinations, long now) {
+        List<NewDelivery> rows = new ArrayList<>();
+        List<Moved> moved = new ArrayList<>();
+        for (DeliveryRow row : remove(source, messages)) {
+            Moved message = new Moved(
+                    row.id(), ids.next(), destinations.find(row.source()).orElseThrow());
+            moved.add(message);
+            rows.add(new NewDelivery(
+                    message.destination().primary().id(),
+                    Channel.NO_BUCKET,
+                    now,
+                    message.newId(),
+                    now,
+                    row.channel(),
+                    row.attributes(),
+                    row.body()));
+        }
+        if (!rows.isEmpty()) {
+            standard.insert(List.of(), rows);
+        }
+        return moved;
+    }
+
+    /**
+     * Removes messages of a standard queue, except those that a consumer has received or is receiving. Returns them in
+     * the order of their key.
+     */
+    private List<DeliveryRow> remove(Queue source, List<MoveCandidate> messages) {
+        int groupId = source.primary().id();
+        List<DeliveryRow> removed = jdbc.sql(REMOVE)
+                .param("groupId", ints(messages, message -> groupId))
+                .param("bucket", ints(messages, MoveCandidate::bucket))
+                .param("visibleAt", longs(messages, message -> message.key().visibleAt()))
+                .param("id", longs(messages, message -> message.key().id()))
+                .query(DeliveryRow::read)
+                .list();
+        removed.sort(Comparator.comparingLong(DeliveryRow::visibleAt).thenComparingLong(DeliveryRow::id));
+        return removed;
+    }
+
+    private List<Moved> moveFifo(Queue source, List<MoveCandidate> messages, Destinations destinations, long now) {
+        int groupId = source.primary().id();
+        List<FifoKey> keys = messages.stream()
+                .map(message -> new FifoKey(
+                        groupId, message.key().messageGroup(), message.key().id()))
+                .toList();
+        List<NewFifoDelivery> rows = new ArrayList<>();
+        List<Moved> moved = new ArrayList<>();
+        List<MessageGroupKey> left = new ArrayList<>();
+        for (FifoRow row : fifo.remove(keys)) {
+            left.add(new MessageGroupKey(groupId, row.messageGroup()));
+            Moved message = new Moved(
+                    row.id(), ids.next(), destinations.find(row.source()).orElseThrow());
+            moved.add(message);
+            rows.add(NewFifoDelivery.redriven(
+                    row, message.destination().primary().id(), message.newId(), now));
+        }
+        messageGroups.updateHeads(left, now);
+        messageGroups.lock(rows.stream().map(NewFifoDelivery::group).toList());
+        fifo.append(List.of(), rows);
+        return moved;
+    }
+}

@@ -1,0 +1,34 @@
+package dev.polyqueue.engine.redrive;
+
+import dev.polyqueue.engine.redrive.MoveTask.Status;
+import jakarta.persistence.LockModeType;
+import jakarta.persistence.QueryHint;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.hibernate.Timeouts;
+import org.hibernate.jpa.SpecHints;
+import org.springframework.data.domain.Limit;
+import org.springframework.data.jpa.repository.JpaRepository;
+import org.springframework.data.jpa.repository.Lock;
+import org.springframework.data.jpa.repository.QueryHints;
+
+interface MoveTaskRepository extends JpaRepository<MoveTaskEntity, String> {
+
+    /** The states of tasks that have not ended. */
+    Set<Status> ACTIVE = Set.of(Status.RUNNING, Status.CANCELLING);
+
+    List<MoveTaskEntity> findByStatusIn(Set<Status> states);
+
+    boolean existsByQueueIdAndStatusIn(long queueId, Set<Status> states);
+
+    List<MoveTaskEntity> findByQueueIdOrderByStartedAtDesc(long queueId, Limit limit);
+
+    @Lock(LockModeType.PESSIMISTIC_WRITE)
+    Optional<MoveTaskEntity> findForUpdateById(String id);
+
+    /** Empty also if another server is working on the task. */
+    @Lock(LockModeType.PESSIMISTIC_WRITE)
+    @QueryHints(@QueryHint(name = SpecHints.HINT_SPEC_LOCK_TIMEOUT, value = "" + Timeouts.SKIP_LOCKED_MILLI))
+    Optional<MoveTaskEntity> findUnlessLockedByIdAndStatusIn(String id, Set<Status> states);
+}

@@ -1,0 +1,18 @@
+package dev.polyqueue.engine.topic;
+
+import dev.polyqueue.engine.queue.Dialect;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which topics to list, in code point order of their names.
+ *
+ * @param prefix beginning of the names; empty for all topics
+ * @param after last name of the previous page, or null for the first page
+ */
+public record TopicListing(
+        Dialect dialect,
+        String account,
+        String region,
+        String prefix,
+        @Nullable String after,
+        int limit) {}

@@ -1,0 +1,41 @@
+package dev.polyqueue.engine.topic;
+
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.topic.Topic.TopicKey;
+import jakarta.persistence.LockModeType;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.data.domain.Limit;
+import org.springframework.data.jpa.repository.JpaRepository;
+import org.springframework.data.jpa.repository.Lock;
+import org.springframework.data.jpa.repository.Query;
+
+interface TopicRepository extends JpaRepository<TopicEntity, Long> {
+
+    Optional<TopicEntity> findByDialectAndAccountAndRegionAndName(
+            Dialect dialect, String account, String region, String name);
+
+    @Lock(LockModeType.PESSIMISTIC_WRITE)
+    Optional<TopicEntity> findForUpdateByDialectAndAccountAndRegionAndName(
+            Dialect dialect, String account, String region, String name);
+
+    default Optional<TopicEntity> find(TopicKey key) {
+        return findByDialectAndAccountAndRegionAndName(key.dialect(), key.account(), key.region(), key.name());
+    }
+
+    /** Locks a topic and its subscriptions against changes until the transaction ends. */
+    default Optional<TopicEntity> lock(TopicKey key) {
+        return findForUpdateByDialectAndAccountAndRegionAndName(key.dialect(), key.account(), key.region(), key.name());
+    }
+
+    @Query("""
+            select t from TopicEntity t
+            where t.dialect = :dialect and t.account = :account and t.region = :region
+              and t.name > :after and t.name >= :prefix and locate(:prefix, t.name) = 1
+            order by t.name
+            """)
+    List<TopicEntity> findPage(
+            Dialect dialect, String account, String region, String after, String prefix, Limit limit);
+
+    List<TopicEntity> findByNameContainingIgnoreCaseOrderByNameAscAccountAscRegionAsc(String part, Limit limit);
+}

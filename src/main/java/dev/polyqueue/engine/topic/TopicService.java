@@ -1,0 +1,169 @@
+package dev.polyqueue.engine.topic;
+
+import dev.polyqueue.engine.database.ChangeCounter;
+import dev.polyqueue.engine.database.Transactions;
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.topic.Topic.TopicDefinition;
+import dev.polyqueue.engine.topic.Topic.TopicKey;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import org.springframework.data.domain.Limit;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * Creates, changes, lists and deletes topics and their subscriptions. A change shows on this server as soon as its transaction has
+ * committed, and applies to publications on other servers within a second.
+ */
+@Service
+public class TopicService {
+
+    private final TopicRepository repository;
+    private final TopicCache cache;
+    private final PushService pushes;
+    private final ChangeCounter changes;
+    private final Clocks clocks;
+
+    TopicService(
+            TopicRepository repository, TopicCache cache, PushService pushes, ChangeCounter changes, Clocks clocks) {
+        this.repository = repository;
+        this.cache = cache;
+        this.pushes = pushes;
+        this.changes = changes;
+        this.clocks = clocks;
+    }
+
+    /** Reads the topic from the database. */
+    @Transactional(readOnly = true)
+    public Optional<Topic> find(TopicKey key) {
+        return repository.find(key).map(TopicEntity::toTopic);
+    }
+
+    /** The topic, from the cache if possible. */
+    public Optional<Topic> known(TopicKey key) {
+        return cache.find(key);
+    }
+
+    /** Creates the topic; empty if the key is taken (the caller then compares with {@link #find}). */
+    @Transactional
+    public Optional<Topic> create(TopicKey key, TopicDefinition definition) {
+        return repository.find(key).isPresent()
+                ? Optional.empty()
+                : Optional.of(save(repository.save(new TopicEntity(key, definition, now(key)))));
+    }
+
+    /**
+     * Changes the definition of a topic; empty if it does not exist. The operator may be called more than once; if it throws, nothing is
+     * stored.
+     */
+    @Transactional
+    public Optional<Topic> change(TopicKey key, UnaryOperator<TopicDefinition> change) {
+        return lock(key).map(topic -> {
+            topic.define(change.apply(topic.definition()), now(key));
+            return save(topic);
+        });
+    }
+
+    /** Deletes the topic with its subscriptions and their pending pushes; false if it did not exist. */
+    @Transactional
+    public boolean delete(TopicKey key) {
+        Optional<TopicEntity> found = lock(key);
+        found.ifPresent(topic -> {
+            repository.delete(topic);
+            repository.flush();
+            changes.raise();
+        });
+        return found.isPresent();
+    }
+
+    @Transactional(readOnly = true)
+    public List<Topic> list(TopicListing listing) {
+        return toTopics(repository.findPage(
+                listing.dialect(),
+                listing.account(),
+                listing.region(),
+                Objects.requireNonNullElse(listing.after(), ""),
+                listing.prefix(),
+                Limit.of(listing.limit())));
+    }
+
+    /** Topics of all accounts whose name contains a text in any case, by name. */
+    @Transactional(readOnly = true)
+    public List<Topic> search(String part, int limit) {
+        return toTopics(
+                repository.findByNameContainingIgnoreCaseOrderByNameAscAccountAscRegionAsc(part, Limit.of(limit)));
+    }
+
+    /** Adds a subscription to messages published from now on; empty if the topic does not exist or the name is taken. */
+    @Transactional
+    public Optional<Topic> subscribe(TopicKey key, Subscription.Draft draft) {
+        return lock(key)
+                .filter(topic -> !topic.subscriptions().containsKey(draft.name()))
+                .map(topic -> {
+                    topic.subscriptions().put(draft.name(), new SubscriptionEntity(topic, draft, now(key)));
+                    return save(topic);
+                });
+    }
+
+    /** Changes a subscription; empty if it does not exist. The operator is called as in {@link #change}. */
+    @Transactional
+    public Optional<Topic> changeSubscription(
+            TopicKey key, String name, UnaryOperator<Subscription.Definition> change) {
+        return lock(key)
+                .flatMap(topic -> Optional.ofNullable(topic.subscriptions().get(name))
+                        .map(subscription -> {
+                            subscription.define(change.apply(subscription.definition()), now(key));
+                            return save(topic);
+                        }));
+    }
+
+    /** Removes a subscription and its pending pushes; empty if the topic does not exist. */
+    @Transactional
+    public Optional<Topic> unsubscribe(TopicKey key, String name) {
+        return lock(key).map(topic -> {
+            topic.subscriptions().remove(name);
+            return save(topic);
+        });
+    }
+
+    /** How many messages of each topic are still to be pushed. */
+    public CompletableFuture<Map<Long, Long>> messageCounts(List<Topic> topics) {
+        return topics.isEmpty()
+                ? CompletableFuture.completedFuture(Map.of())
+                : pushes.count(topics.stream().map(Topic::id).toList());
+    }
+
+    /** What the subscriptions of a topic still have to get. Those that have got everything are missing. */
+    public CompletableFuture<List<WaitingPushes>> waiting(Topic topic) {
+        return topic.subscriptions().isEmpty()
+                ? CompletableFuture.completedFuture(List.of())
+                : pushes.waiting(
+                        topic.id(),
+                        topic.subscriptions().stream().map(Subscription::id).toList());
+    }
+
+    /** Whatever the transaction finds or does, the cached copy may be outdated afterwards. */
+    private Optional<TopicEntity> lock(TopicKey key) {
+        Transactions.afterCommit(cache::forgetAll);
+        return repository.lock(key);
+    }
+
+    private Topic save(TopicEntity topic) {
+        repository.flush();
+        changes.raise();
+        return topic.toTopic();
+    }
+
+    private Instant now(TopicKey key) {
+        return Instant.ofEpochMilli(clocks.now(key.account()));
+    }
+
+    private static List<Topic> toTopics(List<TopicEntity> entities) {
+        return entities.stream().map(TopicEntity::toTopic).toList();
+    }
+}

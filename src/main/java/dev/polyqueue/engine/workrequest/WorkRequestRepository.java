@@ -1,0 +1,44 @@
+package dev.polyqueue.engine.workrequest;
+
+import dev.polyqueue.engine.queue.Dialect;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.data.domain.Limit;
+import org.springframework.data.jpa.repository.JpaRepository;
+import org.springframework.data.jpa.repository.Modifying;
+import org.springframework.data.jpa.repository.Query;
+
+interface WorkRequestRepository extends JpaRepository<WorkRequestEntity, String> {
+
+    Optional<WorkRequestEntity> findByDialectAndId(Dialect dialect, String id);
+
+    Optional<WorkRequestEntity> findByDialectAndRetryScopeAndRetryToken(Dialect dialect, String scope, String token);
+
+    /** The newest first, beginning after the one with the given time and ID. */
+    @Query("""
+            select w from WorkRequestEntity w
+            where w.dialect = :dialect and (:owner is null or w.owner = :owner)
+              and w.acceptedAt <= :acceptedAt and (w.acceptedAt < :acceptedAt or w.id < :id)
+            order by w.acceptedAt desc, w.id desc
+            """)
+    List<WorkRequestEntity> findPage(
+            Dialect dialect, @Nullable String owner, Instant acceptedAt, String id, Limit limit);
+
+    @Modifying
+    @Query(
+            "update WorkRequestEntity set fingerprint = :fingerprint where dialect = :dialect and id = :id and retryToken is not null")
+    void replaceFingerprint(Dialect dialect, String id, String fingerprint);
+
+    @Modifying
+    @Query("""
+            update WorkRequestEntity set retryScope = null, retryToken = null, fingerprint = null
+            where acceptedAt < :before and retryToken is not null
+            """)
+    int clearTokensAcceptedBefore(Instant before);
+
+    @Modifying
+    @Query("delete from WorkRequestEntity where acceptedAt < :before")
+    int deleteAcceptedBefore(Instant before);
+}

@@ -1,0 +1,84 @@
+package dev.polyqueue.engine.workrequest;
+
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.workrequest.WorkRequest.Retry;
+import dev.polyqueue.engine.workrequest.WorkRequestListing.Position;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.springframework.data.domain.Limit;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Records and finds work requests. */
+@Service
+@Transactional
+public class WorkRequestService {
+
+    /** Comes before all work requests, whatever a test has done to the clock. */
+    private static final Position START =
+            new Position(Instant.parse("9999-01-01T00:00:00Z").toEpochMilli(), "");
+
+    private final WorkRequestRepository repository;
+    private final Clocks clocks;
+
+    WorkRequestService(WorkRequestRepository repository, Clocks clocks) {
+        this.repository = repository;
+        this.clocks = clocks;
+    }
+
+    /** Adds a request; false if there is already one with the same retry token. */
+    public boolean add(WorkRequest request) {
+        Retry retry = request.retry();
+        if (retry != null
+                && findByToken(request.dialect(), retry.scope(), retry.token()).isPresent()) {
+            return false;
+        }
+        repository.saveAndFlush(new WorkRequestEntity(request));
+        return true;
+    }
+
+    public Optional<WorkRequest> find(Dialect dialect, String id) {
+        return repository.findByDialectAndId(dialect, id).map(WorkRequestEntity::toWorkRequest);
+    }
+
+    public Optional<WorkRequest> findByToken(Dialect dialect, String scope, String token) {
+        return repository
+                .findByDialectAndRetryScopeAndRetryToken(dialect, scope, token)
+                .map(WorkRequestEntity::toWorkRequest);
+    }
+
+    /** Invalidates the retry token of a request, if it has one, because what the request created is removed. */
+    public void spendToken(Dialect dialect, String id) {
+        repository.replaceFingerprint(dialect, id, Retry.SPENT);
+    }
+
+    public List<WorkRequest> list(WorkRequestListing listing) {
+        Position after = Objects.requireNonNullElse(listing.after(), START);
+        return repository
+                .findPage(
+                        listing.dialect(),
+                        listing.owner(),
+                        Instant.ofEpochMilli(after.acceptedAt()),
+                        after.id(),
+                        Limit.of(listing.limit()))
+                .stream()
+                .map(WorkRequestEntity::toWorkRequest)
+                .toList();
+    }
+
+    /** Removes the retry tokens and the requests that were accepted before the given times, in epoch milliseconds; returns how many. */
+    public int forget(long tokensBefore, long requestsBefore) {
+        return repository.clearTokensAcceptedBefore(Instant.ofEpochMilli(tokensBefore))
+                + repository.deleteAcceptedBefore(Instant.ofEpochMilli(requestsBefore));
+    }
+
+    @Scheduled(fixedDelay = 60_000, initialDelay = 60_000)
+    void forgetOld() {
+        long now = clocks.times().earliest();
+        forget(now - WorkRequest.TOKEN_KEPT.toMillis(), now - WorkRequest.KEPT.toMillis());
+    }
+}

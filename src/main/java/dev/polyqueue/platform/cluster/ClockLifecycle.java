@@ -1,0 +1,56 @@
+package dev.polyqueue.platform.cluster;
+
+import dev.polyqueue.engine.time.SteadyClock;
+import dev.polyqueue.engine.time.SteadyClock.ReferenceTime;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.scheduling.annotation.Scheduled;
+
+/** Sets the clock before anything uses it, keeps it in step with that of the database, and records the time at shutdown. */
+final class ClockLifecycle implements SmartLifecycle {
+
+    private static final Logger log = LoggerFactory.getLogger(ClockLifecycle.class);
+
+    private final SteadyClock clock;
+    private final ReferenceTime reference;
+    private volatile boolean running;
+
+    ClockLifecycle(SteadyClock clock, ReferenceTime reference) {
+        this.clock = clock;
+        this.reference = reference;
+    }
+
+    @Override
+    public void start() {
+        reference.read(); // the first call is slow, which would make the clock inexact
+        clock.follow(reference);
+        running = true;
+    }
+
+    @Scheduled(fixedDelay = 1_000, initialDelay = 1_000)
+    void follow() {
+        clock.follow(reference);
+    }
+
+    @Override
+    public void stop() {
+        running = false;
+        try {
+            clock.stopFollowing(reference);
+        } catch (RuntimeException e) {
+            log.debug("Cannot record the time at shutdown: {}", e.getMessage());
+        }
+    }
+
+    @Override
+    public boolean isRunning() {
+        return running;
+    }
+
+    /** The lowest phase, which Spring starts first and stops last. */
+    @Override
+    public int getPhase() {
+        return Integer.MIN_VALUE;
+    }
+}

@@ -1,0 +1,189 @@
+package dev.polyqueue.platform.cluster;
+
+import dev.polyqueue.engine.EngineException;
+import dev.polyqueue.engine.queue.Wakeups;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.postgresql.PGConnection;
+import org.postgresql.PGNotification;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.TransactionException;
+import org.springframework.transaction.support.TransactionOperations;
+
+/**
+ * Wake-ups through LISTEN and NOTIFY. A notifying transaction holds a lock on the whole database server while it
+ * commits. There is therefore at most one NOTIFY every 10 ms, for all groups announced since the last one.
+ *
+ * <p>The listener is the only part of the server that keeps a connection, and the only one that needs a session of its own.
+ */
+final class NotifiedWakeups implements Wakeups, AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger(NotifiedWakeups.class);
+    static final String CHANNEL = "polyqueue";
+    private static final int GROUPS_PER_NOTICE = 500;
+    /** Announces a change of queues. Other numbers are group ids. */
+    private static final int QUEUES = 0;
+
+    private static final int LISTEN_MILLIS = 1_000;
+    private static final long THROTTLE_MILLIS = 10;
+    private static final long RETRY_MILLIS = 1_000;
+
+    /** Opens the listener's connection, on which no answer is awaited for ever. */
+    @FunctionalInterface
+    interface Connector {
+        Connection connect() throws SQLException;
+    }
+
+    @FunctionalInterface
+    private interface Loop {
+        void run() throws SQLException, InterruptedException;
+    }
+
+    private final Connector connector;
+    private final JdbcClient jdbc;
+    private final TransactionOperations transactions;
+    private final String node;
+    private final Set<Integer> announced = ConcurrentHashMap.newKeySet();
+    private final Semaphore pending = new Semaphore(0);
+    private final List<IntConsumer> listeners = new CopyOnWriteArrayList<>();
+    private final List<Runnable> queueListeners = new CopyOnWriteArrayList<>();
+    private final List<Thread> threads = new ArrayList<>();
+    private volatile boolean closed;
+
+    /** @param node number of this node, whose own notifications are ignored */
+    NotifiedWakeups(Connector connector, JdbcClient jdbc, TransactionOperations transactions, int node) {
+        this.connector = connector;
+        this.jdbc = jdbc;
+        this.transactions = transactions;
+        this.node = Integer.toString(node);
+        start("notify", this::sendNotifications);
+        start("listen", this::receiveNotifications);
+    }
+
+    @Override
+    public void announce(int groupId) {
+        if (announced.add(groupId)) {
+            pending.release();
+        }
+    }
+
+    @Override
+    public void onAnnounced(IntConsumer listener) {
+        listeners.add(listener);
+    }
+
+    @Override
+    public void announceQueues() {
+        announce(QUEUES);
+    }
+
+    @Override
+    public void onQueuesAnnounced(Runnable listener) {
+        queueListeners.add(listener);
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        threads.forEach(Thread::interrupt);
+    }
+
+    private void start(String name, Loop loop) {
+        Thread thread = new Thread(() -> keepRunning(loop), name);
+        thread.setDaemon(true);
+        threads.add(thread);
+        thread.start();
+    }
+
+    private void keepRunning(Loop loop) {
+        try {
+            while (!closed) {
+                try {
+                    loop.run();
+                } catch (SQLException | DataAccessException | TransactionException | EngineException outage) {
+                    log.debug(
+                            "Notifications between servers (LISTEN, NOTIFY) failed, trying again: {}",
+                            outage.getMessage());
+                } catch (RuntimeException bug) {
+                    log.error("Unexpected error while handling notifications between servers, trying again", bug);
+                }
+                TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
+            }
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void sendNotifications() throws InterruptedException {
+        while (!closed) {
+            pending.acquire();
+            pending.drainPermits();
+            List<Integer> groups = take();
+            if (!groups.isEmpty()) {
+                String notice = groups.stream().map(String::valueOf).collect(Collectors.joining(",", node + ":", ""));
+                transactions.executeWithoutResult(status -> jdbc.sql("SELECT pg_notify(?, ?)")
+                        .params(CHANNEL, notice)
+                        .query(row -> {}));
+            }
+            TimeUnit.MILLISECONDS.sleep(THROTTLE_MILLIS);
+        }
+    }
+
+    private List<Integer> take() {
+        List<Integer> groups = new ArrayList<>();
+        for (Iterator<Integer> each = announced.iterator(); each.hasNext() && groups.size() < GROUPS_PER_NOTICE; ) {
+            groups.add(each.next());
+            each.remove();
+        }
+        if (!announced.isEmpty()) {
+            pending.release();
+        }
+        return groups;
+    }
+
+    private void receiveNotifications() throws SQLException {
+        try (Connection connection = connector.connect();
+                Statement statement = connection.createStatement()) {
+            statement.execute("LISTEN " + CHANNEL);
+            PGConnection notifications = connection.unwrap(PGConnection.class);
+            while (!closed) {
+                PGNotification[] received = notifications.getNotifications(LISTEN_MILLIS);
+                if (received == null || received.length == 0) {
+                    statement.execute(""); // fails if it is the connection that is silent, and not the other servers
+                } else {
+                    Stream.of(received).forEach(notice -> handle(notice.getParameter()));
+                }
+            }
+        }
+    }
+
+    private void handle(String notice) {
+        int colon = notice.indexOf(':');
+        if (colon < 0 || notice.substring(0, colon).equals(node)) {
+            return;
+        }
+        for (String group : notice.substring(colon + 1).split(",")) {
+            int id = Integer.parseInt(group);
+            if (id == QUEUES) {
+                queueListeners.forEach(Runnable::run);
+            } else {
+                listeners.forEach(listener -> listener.accept(id));
+            }
+        }
+    }
+}

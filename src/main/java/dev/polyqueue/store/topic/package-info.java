@@ -1,7 +1,0 @@
-/**
- * Stores topics and subscriptions through JPA.
- */
-@NullMarked
-package dev.polyqueue.store.topic;
-
-import org.jspecify.annotations.NullMarked;

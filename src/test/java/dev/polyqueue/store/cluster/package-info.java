@@ -1,4 +1,0 @@
-@NullMarked
-package dev.polyqueue.store.cluster;
-
-import org.jspecify.annotations.NullMarked;
