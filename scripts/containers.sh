@@ -125,11 +125,11 @@ check "the tests are compiled" mvn -q -B test-compile
 if [[ -n $own_engine ]]; then
   export TESTCONTAINERS_RYUK_DISABLED=true TESTCONTAINERS_HOST_OVERRIDE=localhost
 fi
-check "PolyqueueContainer is ready for the SDKs of Amazon, Oracle and Alibaba" tests PolyqueueContainerTest
-check "the recipes for JUnit in docs/testing.md" tests PagesTest#javaDoesWhatThePageSays
+check "PolyqueueContainer is ready for the SDKs of Amazon, Oracle and Alibaba" tests PolyqueueContainerIT
+check "the recipes for JUnit in docs/testing.md" tests PagesIT#javaDoesWhatThePageSays
 check "both compose files: all SDKs, kill -9 of all containers, nothing lost, no delete undone, a clean stop" \
-  tests KillContainersTest
+  tests KillContainersIT
 check "all dialects, the store and a restart on a PostgreSQL of Testcontainers" \
-  tests PostgresContainerTest,SendTest,LifecycleTest,SettleTest,StandardQueueTest,FifoQueueTest \
+  tests PostgresContainerIT,SendIT,LifecycleIT,SettleIT,StandardQueueIT,FifoQueueIT \
   -Dpolyqueue.test.postgres=testcontainers
 echo "containers: all checks passed in $((SECONDS - started)) s"

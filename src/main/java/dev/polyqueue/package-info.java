@@ -1,5 +1,5 @@
 /**
- * The server. {@link dev.polyqueue.Polyqueue} is its main class and lists its parts.
+ * The server. {@link dev.polyqueue.PolyqueueApplication} is its main class and lists its parts.
  *
  * <p>The dialects ({@code sqs}, {@code oci}, {@code mns}) translate wire formats, {@code engine} holds the rules of queues,
  * {@code store} keeps the data in PostgreSQL, and {@code platform} holds the common wiring. {@code queuefile} reads queue

@@ -68,16 +68,16 @@ class ArchitectureTest {
             .allowEmptyShould(true);
 
     @ArchTest
-    static final ArchRule DIALECTS_DO_NOT_KNOW_EACH_OTHER = slices().matching("dev.polyqueue.(sqs|oci|mns)..")
+    static final ArchRule DIALECTS_DO_NOT_KNOW_EACH_OTHER = slices().matching("dev.polyqueue.api.(*)..")
             .should()
             .notDependOnEachOther()
             .allowEmptyShould(true);
 
     @ArchTest
-    static final ArchRule OCI_USES_THE_ENGINE_AND_THE_WEB_ONLY = usesTheEngineAndTheWebOnly("dev.polyqueue.oci..");
+    static final ArchRule OCI_USES_THE_ENGINE_AND_THE_WEB_ONLY = usesTheEngineAndTheWebOnly("dev.polyqueue.api.oci..");
 
     @ArchTest
-    static final ArchRule MNS_USES_THE_ENGINE_AND_THE_WEB_ONLY = usesTheEngineAndTheWebOnly("dev.polyqueue.mns..");
+    static final ArchRule MNS_USES_THE_ENGINE_AND_THE_WEB_ONLY = usesTheEngineAndTheWebOnly("dev.polyqueue.api.mns..");
 
     private static ArchRule usesTheEngineAndTheWebOnly(String dialect) {
         return noClasses()
@@ -88,8 +88,8 @@ class ArchitectureTest {
                         .and(resideOutsideOfPackages(
                                 dialect,
                                 "dev.polyqueue.engine..",
-                                "dev.polyqueue.keys..",
-                                "dev.polyqueue.queuefile..",
+                                "dev.polyqueue.security.keys..",
+                                "dev.polyqueue.provisioning..",
                                 "dev.polyqueue.platform.web..",
                                 "dev.polyqueue.platform.settings.."))
                         .and(not(type(DialectUrl.class))));
@@ -98,11 +98,11 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule QUEUE_FILES_DO_NOT_DEPEND_ON_DIALECTS = noClasses()
             .that()
-            .resideInAPackage("dev.polyqueue.queuefile..")
+            .resideInAPackage("dev.polyqueue.provisioning..")
             .should()
             .dependOnClassesThat(resideInAPackage("dev.polyqueue..")
                     .and(resideOutsideOfPackages(
-                            "dev.polyqueue.queuefile..",
+                            "dev.polyqueue.provisioning..",
                             "dev.polyqueue.engine..",
                             "dev.polyqueue.platform.settings..",
                             "dev.polyqueue.platform.web..")));
@@ -110,19 +110,19 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule KEYS_DO_NOT_DEPEND_ON_DIALECTS = noClasses()
             .that()
-            .resideInAPackage("dev.polyqueue.keys..")
+            .resideInAPackage("dev.polyqueue.security.keys..")
             .should()
             .dependOnClassesThat(resideInAPackage("dev.polyqueue..")
                     .and(resideOutsideOfPackages(
-                            "dev.polyqueue.keys..",
-                            "dev.polyqueue.queuefile..",
+                            "dev.polyqueue.security.keys..",
+                            "dev.polyqueue.provisioning..",
                             "dev.polyqueue.engine..",
                             "dev.polyqueue.platform..")));
 
     @ArchTest
     static final ArchRule ONLY_QUEUE_FILES_USE_THE_PARSERS_OF_YAML_AND_HOCON = noClasses()
             .that()
-            .resideOutsideOfPackages("dev.polyqueue", "dev.polyqueue.queuefile..")
+            .resideOutsideOfPackages("dev.polyqueue", "dev.polyqueue.provisioning..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.snakeyaml..", "com.typesafe.config..")
@@ -139,9 +139,11 @@ class ArchitectureTest {
             .arePublic()
             .and()
             .areTopLevelClasses()
-            .and(not(type(Polyqueue.class)))
-            .and(not(nameMatching(
-                    ".*\\.(Actions|ApiDocument|FilterVisitor|LingeringSocketFactory|MessageContent|MessageMaintenanceService|QueueLoader|StartArchive)")))
+            .and(not(type(PolyqueueApplication.class)))
+            .and(
+                    not(
+                            nameMatching(
+                                    ".*\\.(Actions|ApiDocument|FilterVisitor|LingeringSocketFactory|MessageContent|MessageMaintenanceService|QueueLoader|StartArchive)")))
             .should(new ArchCondition<JavaClass>("be used by another package") {
                 @Override
                 public void check(JavaClass type, ConditionEvents events) {
@@ -157,7 +159,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule ONLY_THE_FILTERS_OF_OCI_USE_ANTLR = noClasses()
             .that()
-            .resideOutsideOfPackage("dev.polyqueue.oci.filter..")
+            .resideOutsideOfPackage("dev.polyqueue.api.oci.filter..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.antlr..");

@@ -1,6 +1,6 @@
 package dev.polyqueue.admin;
 
-import dev.polyqueue.console.ConsoleAccess;
+import dev.polyqueue.admin.console.ConsoleAccess;
 import dev.polyqueue.platform.openapi.OpenApiConfiguration;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.polyqueue.classarchive;
 
-import dev.polyqueue.Polyqueue;
+import dev.polyqueue.PolyqueueApplication;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -40,8 +40,8 @@ record TrainingRun(URI server) {
 
     /** @param args settings of the server */
     public static void main(String[] args) throws IOException {
-        Polyqueue.prepareJava();
-        try (ConfigurableApplicationContext server = Polyqueue.application(args).run(args)) {
+        PolyqueueApplication.prepareJava();
+        try (ConfigurableApplicationContext server = PolyqueueApplication.application(args).run(args)) {
             int port = server.getEnvironment().getRequiredProperty("local.server.port", Integer.class);
             TrainingRun run = new TrainingRun(URI.create("http://localhost:" + port));
             run.callSqs();

@@ -1,7 +1,7 @@
 package dev.polyqueue.resilience;
 
-import dev.polyqueue.mns.conformance.Mns;
-import dev.polyqueue.oci.conformance.Oci;
+import dev.polyqueue.api.mns.conformance.Mns;
+import dev.polyqueue.api.oci.conformance.Oci;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestServer;
 import software.amazon.awssdk.services.sqs.SqsClient;

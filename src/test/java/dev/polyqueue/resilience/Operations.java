@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
 import com.oracle.bmc.queue.model.GetMessage;
-import dev.polyqueue.mns.conformance.Mns;
-import dev.polyqueue.mns.conformance.TestTopic;
-import dev.polyqueue.oci.conformance.Oci;
+import dev.polyqueue.api.mns.conformance.Mns;
+import dev.polyqueue.api.mns.conformance.TestTopic;
+import dev.polyqueue.api.oci.conformance.Oci;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

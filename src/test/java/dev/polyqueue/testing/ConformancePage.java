@@ -67,7 +67,7 @@ public final class ConformancePage {
     public static ConformancePage of(String dialect, String title, String legend, String tests) {
         List<Class<?>> types = new ClassFileImporter()
                 .importPath(Path.of("target", "test-classes", tests.replace('.', '/'))).stream()
-                        .filter(type -> type.getSimpleName().endsWith("Test"))
+                        .filter(type -> type.getSimpleName().matches(".*(Test|IT)"))
                         .<Class<?>>map(JavaClass::reflect)
                         .toList();
         Path file = Path.of("docs", "conformance", dialect + ".md");

@@ -106,7 +106,7 @@ public final class ServerProcess implements AutoCloseable {
     private static List<String> program() {
         String jar = System.getProperty("server.jar");
         return jar == null
-                ? List.of("-cp", classPath(), "dev.polyqueue.Polyqueue")
+                ? List.of("-cp", classPath(), "dev.polyqueue.PolyqueueApplication")
                 : List.of("-XX:SharedArchiveFile=" + jar.replaceFirst("jar$", "jsa"), "-jar", jar);
     }
 

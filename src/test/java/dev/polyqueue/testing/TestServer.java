@@ -1,6 +1,6 @@
 package dev.polyqueue.testing;
 
-import dev.polyqueue.Polyqueue;
+import dev.polyqueue.PolyqueueApplication;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -22,7 +22,7 @@ public final class TestServer implements AutoCloseable {
 
     private TestServer(TestDatabase database, Consumer<SpringApplication> more, String... properties) {
         this.database = database;
-        SpringApplication application = Polyqueue.application();
+        SpringApplication application = PolyqueueApplication.application();
         more.accept(application);
         Map<String, String> arguments = new LinkedHashMap<>();
         Stream.concat(

@@ -16,7 +16,7 @@ public class QueueCache {
     private final AtomicLong changes = new AtomicLong();
     private volatile long lastChangeNumber = Long.MIN_VALUE;
 
-    QueueCache(QueueLoader loader) {
+    public QueueCache(QueueLoader loader) {
         this.loader = loader;
     }
 

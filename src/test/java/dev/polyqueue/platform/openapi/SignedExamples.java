@@ -7,7 +7,7 @@ import com.aliyun.mns.common.auth.RequestSigner;
 import com.aliyun.mns.common.http.RequestMessage;
 import com.aliyun.mns.common.utils.DateUtil;
 import com.oracle.bmc.http.signing.DefaultRequestSigner;
-import dev.polyqueue.oci.conformance.Clients;
+import dev.polyqueue.api.oci.conformance.Clients;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;

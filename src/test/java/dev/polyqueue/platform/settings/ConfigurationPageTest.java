@@ -2,14 +2,14 @@ package dev.polyqueue.platform.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.Polyqueue;
+import dev.polyqueue.PolyqueueApplication;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 /** Checks that {@code docs/configuration.md} is current. Run with {@code -Dconfiguration.write=true} to update it. */
 class ConfigurationPageTest {
 
-    private final ConfigurationPage page = new ConfigurationPage(Polyqueue.class);
+    private final ConfigurationPage page = new ConfigurationPage(PolyqueueApplication.class);
 
     @Test
     void theConfigurationPageIsCurrent() throws IOException {

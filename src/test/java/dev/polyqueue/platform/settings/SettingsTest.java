@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.polyqueue.Polyqueue;
+import dev.polyqueue.PolyqueueApplication;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ class SettingsTest {
 
     private static final String UNKNOWN = "polyqueue.unknown-on-purpose";
 
-    private final Settings settings = new Settings(Polyqueue.class);
+    private final Settings settings = new Settings(PolyqueueApplication.class);
 
     @ParameterizedTest
     @CsvSource({
@@ -221,7 +221,7 @@ class SettingsTest {
 
     @Test
     void theUsageTextListsAllSettings() {
-        String text = Usage.text(Polyqueue.class);
+        String text = Usage.text(PolyqueueApplication.class);
         assertThat(text).contains("POLYQUEUE_SQS_IN_FLIGHT_LIMIT            120000", "POLYQUEUE_OCI_KEYS_0_ID");
         assertThat(all()).allSatisfy(known -> assertThat(known.variables()).anyMatch(text::contains));
         assertThat(text.lines().map(String::strip).filter(line -> line.startsWith("--polyqueue")))
@@ -230,7 +230,7 @@ class SettingsTest {
     }
 
     private static List<KnownSetting> all() {
-        return SettingsRecord.of(Polyqueue.class).stream()
+        return SettingsRecord.of(PolyqueueApplication.class).stream()
                 .flatMap(SettingsRecord::settings)
                 .toList();
     }

@@ -1,0 +1,93 @@
+package dev.polyqueue.admin.console;
+
+import dev.polyqueue.platform.settings.PolyqueueSettings;
+import dev.polyqueue.platform.web.ApiDescription;
+import dev.polyqueue.platform.web.ApiNames;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Tells what there is on this server to choose from. */
+@RestController
+@RequestMapping("/_polyqueue")
+class AboutController {
+
+    private static final int MAX_ACCOUNTS = 1_000;
+
+    private final ConsoleAccess access;
+    private final PolyqueueSettings settings;
+    private final ApiNames apis;
+    private final QueueCatalog catalog;
+
+    AboutController(ConsoleAccess access, PolyqueueSettings settings, ApiNames apis, QueueCatalog catalog) {
+        this.access = access;
+        this.settings = settings;
+        this.apis = apis;
+        this.catalog = catalog;
+    }
+
+    /**
+     * What the console can offer.
+     *
+     * @param readOnly whether its requests may change nothing
+     * @param testTools whether the test tools are on
+     */
+    record About(boolean readOnly, boolean testTools) {}
+
+    @GetMapping("/console")
+    About console() {
+        return new About(access.isReadOnly(), settings.hasTestTools());
+    }
+
+    /**
+     * An API.
+     *
+     * @param account the account of clients that name none
+     * @param region the region of clients that name none
+     * @param errors the codes of its errors
+     */
+    record Api(String api, String account, String region, SortedSet<String> actions, SortedSet<String> errors) {
+
+        static Api of(ApiDescription api) {
+            return new Api(
+                    api.dialect().name(),
+                    api.defaultAccount(),
+                    api.defaultRegion(),
+                    new TreeSet<>(api.actions()),
+                    new TreeSet<>(api.errors()));
+        }
+    }
+
+    record Apis(List<Api> apis) {}
+
+    @GetMapping("/apis")
+    Apis apis() {
+        return new Apis(apis.all().stream()
+                .sorted(Comparator.comparing(ApiDescription::dialect))
+                .map(Api::of)
+                .toList());
+    }
+
+    /** @param queues how many it has in all APIs and regions */
+    record OwnerView(String account, long queues) {}
+
+    record Accounts(List<OwnerView> accounts) {}
+
+    /** Lists the accounts that have queues. */
+    @GetMapping("/accounts")
+    Accounts accounts() {
+        Map<String, Long> queues = catalog.all().stream()
+                .collect(Collectors.groupingBy(entry -> entry.queue().account(), TreeMap::new, Collectors.counting()));
+        return new Accounts(queues.entrySet().stream()
+                .limit(MAX_ACCOUNTS)
+                .map(owner -> new OwnerView(owner.getKey(), owner.getValue()))
+                .toList());
+    }
+}

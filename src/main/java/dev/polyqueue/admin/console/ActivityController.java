@@ -1,0 +1,70 @@
+package dev.polyqueue.admin.console;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.polyqueue.admin.console.LastHour.Minutes;
+import dev.polyqueue.engine.message.Receive;
+import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.queue.Queue;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Shows what happens in a queue. */
+@RestController
+class ActivityController {
+
+    private static final int MAX_WAITING = 100;
+
+    private final QueueCatalog catalog;
+    private final LastHour lastHour;
+    private final Receivers receivers;
+
+    ActivityController(QueueCatalog catalog, LastHour lastHour, Receivers receivers) {
+        this.catalog = catalog;
+        this.lastHour = lastHour;
+        this.receivers = receivers;
+    }
+
+    /**
+     * The activity on this server.
+     *
+     * @param waiting the clients that wait for messages, at most 100
+     * @param waitingCount how many there are
+     */
+    record Activity(@JsonUnwrapped Minutes minutes, List<WaitingClient> waiting, int waitingCount) {}
+
+    /**
+     * A client that waits for messages.
+     *
+     * @param client its address
+     * @param group its consumer group
+     * @param seconds how long it waits at most
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record WaitingClient(
+            String client, String group, @Nullable String channel, long seconds, int limit) {
+
+        static WaitingClient of(Receive request) {
+            return new WaitingClient(
+                    request.caller().address(),
+                    request.group().name(),
+                    request.channel() == null ? null : request.channel().name(),
+                    request.waitMillis() / 1000,
+                    request.limit());
+        }
+    }
+
+    @GetMapping(QueuesController.PATH + "/{queue}/activity")
+    Activity show(QueueReference reference) {
+        Queue queue = catalog.find(reference);
+        List<Receive> waiting = receivers.waiting(queue).stream()
+                .filter(request -> request.caller().isConnected())
+                .toList();
+        return new Activity(
+                lastHour.of(queue.id()),
+                waiting.stream().limit(MAX_WAITING).map(WaitingClient::of).toList(),
+                waiting.size());
+    }
+}

@@ -1,0 +1,149 @@
+package dev.polyqueue.admin.console;
+
+import dev.polyqueue.engine.bulk.BulkAction;
+import dev.polyqueue.engine.bulk.BulkResult;
+import dev.polyqueue.engine.bulk.BulkTask;
+import dev.polyqueue.engine.bulk.BulkTaskService;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.platform.web.ApiNames;
+import dev.polyqueue.platform.web.InvalidRequest;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Deletes, releases and redrives selected messages, or all that match a search. */
+@RestController
+@RequestMapping(QueuesController.PATH + "/{queue}")
+class BulkController {
+
+    private static final int MAX_MESSAGES = 1_000;
+    private static final int MAX_PER_SECOND = 1_000_000;
+
+    private final QueueCatalog catalog;
+    private final BulkTaskService tasks;
+    private final TaskSelection selection;
+    private final Clocks clocks;
+    private final ApiNames apis;
+
+    BulkController(QueueCatalog catalog, BulkTaskService tasks, TaskSelection selection, Clocks clocks, ApiNames apis) {
+        this.catalog = catalog;
+        this.tasks = tasks;
+        this.selection = selection;
+        this.clocks = clocks;
+        this.apis = apis;
+    }
+
+    /** @param messages the keys of the messages */
+    record ActionRequest(@Nullable String action, @Nullable List<String> messages) {}
+
+    /** Changes some messages at once. Those that have changed since the response with their keys are left alone. */
+    @PostMapping("/actions")
+    BulkResult act(
+            QueueReference reference,
+            @RequestParam(required = false) @Nullable String group,
+            @RequestBody ActionRequest request) {
+        BulkAction action = action(request.action);
+        if (request.messages == null || request.messages.isEmpty() || request.messages.size() > MAX_MESSAGES) {
+            throw new InvalidRequest("messages must contain the keys of 1 to " + MAX_MESSAGES + " messages");
+        }
+        List<MessagePosition> positions = request.messages.stream()
+                .map(key -> MessageView.position("The key of a message", key))
+                .distinct()
+                .toList();
+        Queue queue = catalog.findToChange(reference);
+        return tasks.apply(queue, QueuesController.group(queue, group), action, positions);
+    }
+
+    private static BulkAction action(@Nullable String name) {
+        return Arrays.stream(BulkAction.values())
+                .filter(action -> action.name().equalsIgnoreCase(name))
+                .findFirst()
+                .orElseThrow(() -> new InvalidRequest("action must be delete, release or redrive, not " + name));
+    }
+
+    /**
+     * @param perSecond the maximum number of messages per second; null for no limit
+     * @param start whether to start when all messages are selected; by default, yes
+     */
+    record TaskRequest(
+            @Nullable String action,
+            @Nullable Integer perSecond,
+            @Nullable Boolean start) {}
+
+    /** Selects all messages that match the parameters, to do something with them in the background. */
+    @PostMapping("/tasks")
+    @ResponseStatus(HttpStatus.CREATED)
+    TaskView create(
+            QueueReference reference,
+            @RequestParam Map<String, String> parameters,
+            @RequestParam(required = false) @Nullable String group,
+            @RequestBody TaskRequest request) {
+        BulkAction action = action(request.action);
+        checkRate(request.perSecond);
+        Queue queue = catalog.findToChange(reference);
+        MessageFilter filter = MessageFilter.of(parameters, apis.of(queue));
+        ConsumerGroup chosen = QueuesController.group(queue, group);
+        BulkTask task = tasks.create(queue, chosen, action, request.perSecond);
+        selection.begin(task, queue, chosen, filter, !Boolean.FALSE.equals(request.start));
+        return view(task);
+    }
+
+    @GetMapping("/tasks/{task}")
+    TaskView show(QueueReference reference, @PathVariable("task") String id) {
+        return view(find(reference, id));
+    }
+
+    private static void checkRate(@Nullable Integer perSecond) {
+        if (perSecond != null && (perSecond < 1 || perSecond > MAX_PER_SECOND)) {
+            throw new InvalidRequest("perSecond must be from 1 to " + MAX_PER_SECOND + ", not " + perSecond);
+        }
+    }
+
+    /** Starts a task that was created with {@code start: false}, perhaps with another rate. */
+    @PostMapping("/tasks/{task}/start")
+    TaskView start(
+            QueueReference reference,
+            @PathVariable("task") String id,
+            @RequestParam(required = false) @Nullable Integer perSecond) {
+        checkRate(perSecond);
+        BulkTask task = find(reference, id);
+        if (!tasks.start(id, perSecond)) {
+            throw InvalidRequest.conflict("The task cannot be started, because it is "
+                    + task.status().name().toLowerCase(Locale.ROOT));
+        }
+        return view(find(reference, id));
+    }
+
+    /** Ends a task. What was done remains done. */
+    @DeleteMapping("/tasks/{task}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void cancel(QueueReference reference, @PathVariable("task") String id) {
+        tasks.cancel(find(reference, id).id());
+    }
+
+    private BulkTask find(QueueReference reference, String id) {
+        Queue queue = catalog.find(reference);
+        return tasks.find(id)
+                .filter(task -> task.queue().equals(queue.key()))
+                .orElseThrow(() -> InvalidRequest.notFound("The queue has no task " + id));
+    }
+
+    private TaskView view(BulkTask task) {
+        return TaskView.of(task, clocks.service().now());
+    }
+}

@@ -1,0 +1,137 @@
+package dev.polyqueue.admin.console;
+
+import dev.polyqueue.engine.message.search.QueueDepths.Depth;
+import dev.polyqueue.platform.metrics.MessageEventCounts.Event;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.function.ToLongBiFunction;
+import java.util.stream.Collectors;
+
+/**
+ * What happened in each queue in each of the last 60 minutes. Takes a kilobyte for a queue that was ever used, and 10 MB at most.
+ * Messages are counted for all servers, everything else on this one.
+ */
+final class LastHour implements AutoCloseable {
+
+    static final int MINUTES = 60;
+
+    private static final int MAX_QUEUES = 10_000;
+    private static final double MINUTE_NANOS = 60e9;
+    private static final Event[] EVENTS = {Event.SENT, Event.RECEIVED, Event.DELETED};
+
+    private final Supplier<Optional<List<Depth>>> depths;
+    private final ToLongBiFunction<Event, Long> events;
+    private final LongSupplier nanoTime;
+    private final Executor aMinuteLater;
+    private final Map<Long, Track> byQueue = new HashMap<>();
+    private int minutes;
+    private long endedAt;
+    private volatile boolean closed;
+
+    /**
+     * @param depths counts the messages of all queues; empty if the database is unavailable
+     * @param events how often something has happened to messages of a queue
+     * @param nanoTime like {@link System#nanoTime}
+     * @param aMinuteLater runs tasks with a delay of one minute
+     */
+    LastHour(
+            Supplier<Optional<List<Depth>>> depths,
+            ToLongBiFunction<Event, Long> events,
+            LongSupplier nanoTime,
+            Executor aMinuteLater) {
+        this.depths = depths;
+        this.events = events;
+        this.nanoTime = nanoTime;
+        this.aMinuteLater = aMinuteLater;
+    }
+
+    /**
+     * One value for each minute, the oldest first. The last one is for the 60 seconds until now, estimated from the minutes in which
+     * they are.
+     *
+     * @param messages how many were in the queue at the end of each full minute
+     */
+    record Minutes(List<Integer> sent, List<Integer> received, List<Integer> deleted, List<Integer> messages) {}
+
+    /** The values of a queue, each at the number of its minute modulo 60. */
+    private static final class Track {
+        private final int[][] counts = new int[EVENTS.length][MINUTES];
+        private final int[] messages = new int[MINUTES];
+        /** The events until the end of the last minute. */
+        private final long[] before = new long[EVENTS.length];
+    }
+
+    void start() {
+        aMinuteLater.execute(this::endMinute);
+    }
+
+    private void endMinute() {
+        if (!closed) {
+            start();
+            depths.get().ifPresent(this::add);
+        }
+    }
+
+    /** Without the database, the minute becomes a longer one. */
+    private synchronized void add(List<Depth> counted) {
+        int place = minutes % MINUTES;
+        for (Depth depth : counted) {
+            Track track = byQueue.get(depth.queueId());
+            if (track == null && byQueue.size() < MAX_QUEUES && isUsed(depth)) {
+                track = new Track();
+                byQueue.put(depth.queueId(), track);
+            }
+            if (track != null) {
+                for (int i = 0; i < EVENTS.length; i++) {
+                    long total = events.applyAsLong(EVENTS[i], depth.queueId());
+                    track.counts[i][place] = (int) (total - track.before[i]);
+                    track.before[i] = total;
+                }
+                track.messages[place] = (int) Math.min(Integer.MAX_VALUE, depth.total() - depth.deadLetters());
+            }
+        }
+        Set<Long> existing = counted.stream().map(Depth::queueId).collect(Collectors.toSet());
+        byQueue.keySet().retainAll(existing);
+        minutes++;
+        endedAt = nanoTime.getAsLong();
+    }
+
+    private boolean isUsed(Depth depth) {
+        return depth.total() > 0
+                || events.applyAsLong(Event.SENT, depth.queueId()) + events.applyAsLong(Event.RECEIVED, depth.queueId())
+                        > 0;
+    }
+
+    synchronized Minutes of(long queueId) {
+        Track track = byQueue.getOrDefault(queueId, new Track());
+        List<List<Integer>> counts = new ArrayList<>();
+        for (int i = 0; i < EVENTS.length; i++) {
+            List<Integer> values = inOrder(track.counts[i]);
+            double rest = minutes == 0 ? 0 : Math.max(0, 1 - (nanoTime.getAsLong() - endedAt) / MINUTE_NANOS);
+            int last = values.isEmpty() ? 0 : values.get(values.size() - 1);
+            values.add((int) (events.applyAsLong(EVENTS[i], queueId) - track.before[i] + Math.round(rest * last)));
+            counts.add(values);
+        }
+        return new Minutes(counts.get(0), counts.get(1), counts.get(2), inOrder(track.messages));
+    }
+
+    private List<Integer> inOrder(int[] values) {
+        List<Integer> ordered = new ArrayList<>();
+        for (int minute = Math.max(0, minutes - MINUTES); minute < minutes; minute++) {
+            ordered.add(values[minute % MINUTES]);
+        }
+        return ordered;
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+    }
+}

@@ -1,0 +1,155 @@
+package dev.polyqueue.admin.console;
+
+import dev.polyqueue.engine.message.Attributes.Attribute;
+import dev.polyqueue.engine.message.Message;
+import dev.polyqueue.engine.message.search.MessageState;
+import dev.polyqueue.engine.message.search.SearchCriteria;
+import dev.polyqueue.engine.message.search.SearchOrder;
+import dev.polyqueue.platform.web.ApiDescription;
+import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.web.JsonBody;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Map;
+import java.util.Map.Entry;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which messages a request selects. The database finds those that may fit by their text, which is much faster than to read all of
+ * them here.
+ *
+ * @param exact decides about those that the database has found
+ * @param needsBody whether it reads the whole body
+ */
+record MessageFilter(SearchCriteria criteria, Predicate<Message> exact, boolean needsBody) {
+
+    private static final Set<String> OPTIONS = Set.of(
+            "api",
+            "account",
+            "region",
+            "group",
+            "state",
+            "order",
+            "after",
+            "limit",
+            "search",
+            "bodyContains",
+            "messageGroup",
+            "source",
+            "sentAfter",
+            "sentBefore");
+
+    private static final String FIELD = "body.";
+    private static final String ATTRIBUTE = "attribute.";
+    private static final String WITHOUT = "withoutAttribute";
+    private static final String WITHOUT_SOURCE = "withoutSource";
+
+    /** Texts that look the same in JSON, whoever wrote it. */
+    private static final Pattern NEVER_ESCAPED = Pattern.compile("[A-Za-z0-9 _.:@-]+");
+
+    /** Enough for a preview in any language. */
+    private static final int PREVIEW_BYTES = 4 * MessageView.PREVIEW;
+
+    private static final int ALL_BYTES = 1 << 28;
+
+    /** @param api that of the queue */
+    static MessageFilter of(Map<String, String> parameters, ApiDescription api) {
+        String inBody = parameters.getOrDefault("bodyContains", "");
+        String inAttributes = "";
+        boolean needsBody = false;
+        Predicate<Message> exact = message -> true;
+        for (Entry<String, String> parameter : parameters.entrySet()) {
+            String name = parameter.getKey();
+            String value = parameter.getValue();
+            if (name.startsWith(FIELD)) {
+                String path = name.substring(FIELD.length());
+                exact = exact.and(message -> value.equals(JsonBody.field(message.body(), path)));
+                inBody = inBody.isEmpty() && NEVER_ESCAPED.matcher(value).matches() ? value : inBody;
+                needsBody = true;
+            } else if (name.startsWith(ATTRIBUTE)) {
+                String attribute = name.substring(ATTRIBUTE.length());
+                exact = exact.and(message -> value.equals(attribute(message, attribute)));
+                inAttributes = value.isEmpty() ? attribute : value;
+            } else if (name.equals(WITHOUT)) {
+                exact = exact.and(message -> attribute(message, value) == null);
+            } else if (name.equals(WITHOUT_SOURCE)) {
+                exact = exact.and(message -> !value.equals("true") || message.deadLetterSource() == null);
+            } else if (!OPTIONS.contains(name)) {
+                throw new InvalidRequest("There is no parameter " + name
+                        + ". Messages are selected by search, state, sentAfter, sentBefore, messageGroup, source, bodyContains,"
+                        + " body.<field>, attribute.<name>, withoutAttribute and withoutSource");
+            }
+        }
+        String search = parameters.getOrDefault("search", "").strip();
+        SearchCriteria criteria = new SearchCriteria(
+                state(parameters.get("state")),
+                order(parameters.get("order")),
+                search,
+                search.isEmpty() ? List.of() : api.idsOf(search),
+                inBody,
+                inAttributes,
+                parameters.getOrDefault("messageGroup", ""),
+                parameters.getOrDefault("source", ""),
+                time("sentAfter", parameters.get("sentAfter"), 0),
+                time("sentBefore", parameters.get("sentBefore"), Long.MAX_VALUE),
+                needsBody ? ALL_BYTES : PREVIEW_BYTES);
+        return new MessageFilter(criteria, exact, needsBody);
+    }
+
+    /** The same messages in another order and with their whole bodies, or with no more of them than this filter needs. */
+    MessageFilter reading(SearchOrder order, boolean bodies) {
+        SearchCriteria other = new SearchCriteria(
+                criteria.state(),
+                order,
+                criteria.text(),
+                criteria.ids(),
+                criteria.inBody(),
+                criteria.inAttributes(),
+                criteria.messageGroup(),
+                criteria.source(),
+                criteria.sentFrom(),
+                criteria.sentUntil(),
+                bodies || needsBody ? ALL_BYTES : 0);
+        return new MessageFilter(other, exact, needsBody);
+    }
+
+    /** The text of an attribute; null if there is none. */
+    static @Nullable String attribute(Message message, String name) {
+        Attribute attribute = message.attributes().find(name);
+        return attribute == null ? null : attribute.textOrBase64();
+    }
+
+    private static MessageState state(@Nullable String name) {
+        return switch (name == null ? "" : name) {
+            case "" -> MessageState.ANY;
+            case "visible" -> MessageState.VISIBLE;
+            case "inFlight" -> MessageState.IN_FLIGHT;
+            case "delayed" -> MessageState.DELAYED;
+            default -> throw new InvalidRequest("state must be visible, inFlight or delayed, not " + name);
+        };
+    }
+
+    private static SearchOrder order(@Nullable String order) {
+        return switch (order == null ? "" : order) {
+            case "", "newest" -> SearchOrder.NEWEST_FIRST;
+            case "oldest" -> SearchOrder.OLDEST_FIRST;
+            default -> throw new InvalidRequest("order must be newest or oldest, not " + order);
+        };
+    }
+
+    private static long time(String name, @Nullable String text, long otherwise) {
+        if (text == null || text.isEmpty()) {
+            return otherwise;
+        }
+        try {
+            return OffsetDateTime.parse(text).toInstant().toEpochMilli();
+        } catch (DateTimeParseException notATime) {
+            throw new InvalidRequest(name + " must be a time such as " + Instant.EPOCH + ", not " + text);
+        }
+    }
+}

@@ -1,0 +1,157 @@
+package dev.polyqueue.admin.console;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.polyqueue.engine.EngineException.QueueMissing;
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.SendRequest;
+import dev.polyqueue.engine.message.SentMessage;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.platform.web.ApiDescription;
+import dev.polyqueue.platform.web.ApiNames;
+import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.web.InvalidRequestAdvice;
+import dev.polyqueue.platform.web.JsonBody;
+import dev.polyqueue.platform.web.OutgoingMessage;
+import dev.polyqueue.platform.web.OutgoingMessage.Attribute;
+import dev.polyqueue.platform.web.OutgoingMessage.Field;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.exc.UnrecognizedPropertyException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Sends messages by the rules of the queue's API, as its clients do. */
+final class MessageSender {
+
+    /** Unlike that of Spring, it refuses unknown fields: a message with a typo would lack something. */
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .build();
+
+    private final QueueService queues;
+    private final MessageService messages;
+    private final ApiNames apis;
+
+    MessageSender(QueueService queues, MessageService messages, ApiNames apis) {
+        this.queues = queues;
+        this.messages = messages;
+        this.apis = apis;
+    }
+
+    /**
+     * What became of a message that was valid.
+     *
+     * @param id as its API shows it; that of the original if it is a duplicate
+     * @param key selects it in requests; absent if it is not in this queue
+     * @param stored whether it is in a queue now
+     * @param problem why it was not stored; absent if it was
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Sent(
+            String id,
+            @Nullable String key,
+            boolean stored,
+            @Nullable String problem) {}
+
+    /** @throws InvalidRequest if the fields are not those of a message */
+    static OutgoingMessage read(Map<String, Object> fields) {
+        return read(() -> JSON.convertValue(fields, OutgoingMessage.class));
+    }
+
+    /** @throws InvalidRequest if the text is not a message in JSON */
+    static OutgoingMessage read(String json) {
+        return read(() -> JSON.readValue(json, OutgoingMessage.class));
+    }
+
+    private static OutgoingMessage read(Supplier<OutgoingMessage> reader) {
+        try {
+            return reader.get();
+        } catch (UnrecognizedPropertyException unknown) {
+            throw new InvalidRequest("There is no field " + unknown.getPropertyName() + ". The fields are "
+                    + unknown.getKnownPropertyIds());
+        } catch (StreamReadException notJson) {
+            throw new InvalidRequest("The line is not valid JSON: " + JsonBody.syntaxError(notJson));
+        } catch (JacksonException invalid) {
+            throw new InvalidRequest(InvalidRequestAdvice.explanation(invalid));
+        }
+    }
+
+    /**
+     * Sends messages in the given order, all or none.
+     *
+     * @throws InvalidRequest if one is not valid. The text is that of the queue's API
+     */
+    CompletableFuture<List<Sent>> send(QueueKey key, List<OutgoingMessage> outgoing) {
+        return MessageService.onCurrentQueue(() -> {
+            Queue queue = queues.find(key).orElseThrow(QueueMissing::new);
+            outgoing.forEach(message -> check(queue, message));
+            List<SendRequest> requests = apis.of(queue).requests(queue, outgoing);
+            return messages.send(requests).thenApply(sent -> {
+                List<Sent> results = new ArrayList<>();
+                SendRequest first = requests.get(0); // what other queues got is not reported
+                for (int i = 0; i < outgoing.size(); i++) {
+                    results.add(result(queue, first.queue(), first.messages().get(i), sent.get(i)));
+                }
+                return results;
+            });
+        });
+    }
+
+    /** @throws InvalidRequest if the API does not accept the message */
+    void check(Queue queue, OutgoingMessage message) {
+        ApiDescription api = apis.of(queue);
+        Set<Field> unknown = message.fields();
+        unknown.removeAll(api.messageFields(queue));
+        if (!unknown.isEmpty()) {
+            throw new InvalidRequest(
+                    "Messages of this queue have no " + name(unknown.iterator().next())
+                            + ". Besides body and attributes, they can have "
+                            + String.join(
+                                    " and ",
+                                    api.messageFields(queue).stream()
+                                            .map(MessageSender::name)
+                                            .toList()));
+        }
+        Set<@Nullable String> names = new HashSet<>();
+        for (Attribute attribute : message.attributes()) {
+            if (!names.add(attribute.name())) {
+                throw new InvalidRequest("There are two attributes " + attribute.name() + ". Remove one");
+            }
+        }
+        api.newMessage(queue, message);
+    }
+
+    private static String name(Field field) {
+        return field.name().toLowerCase(Locale.ROOT).replace('_', ' ').replace(" id", " ID");
+    }
+
+    private Sent result(Queue queue, Queue end, NewMessage message, SentMessage sent) {
+        String id = apis.messageId(queue, sent.id());
+        if (sent.duplicate()) {
+            return new Sent(
+                    id,
+                    null,
+                    false,
+                    "A message with the same deduplication ID was sent less than five minutes ago, so this one counts as"
+                            + " its duplicate. Use another ID");
+        }
+        if (sent.dropped()) {
+            return new Sent(id, null, false, "No consumer group has a filter that selects this message");
+        }
+        return new Sent(
+                id, queue.id() == end.id() ? MessageView.key(MessagePosition.of(message, sent)) : null, true, null);
+    }
+}

@@ -1,0 +1,157 @@
+package dev.polyqueue.admin.console;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.polyqueue.engine.message.search.FoundMessage;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessageSearchService;
+import dev.polyqueue.engine.message.search.SearchPage;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.platform.web.ApiNames;
+import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.admin.testtools.EventView;
+import dev.polyqueue.admin.testtools.MessageHistory;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Shows messages without receiving them. */
+@RestController
+@RequestMapping(QueuesController.PATH + "/{queue}/messages")
+class MessagesController {
+
+    private static final int MAX_PAGE = 500;
+
+    /** A response is sent after this time even if the search is not over. The client then asks for the rest. */
+    private static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    private final QueueCatalog catalog;
+    private final MessageSearchService search;
+    private final Clocks clocks;
+    private final ApiNames apis;
+    private final @Nullable MessageHistory history;
+
+    /** @param history null if the test tools are off */
+    MessagesController(
+            QueueCatalog catalog,
+            MessageSearchService search,
+            Clocks clocks,
+            ApiNames apis,
+            @Nullable MessageHistory history) {
+        this.catalog = catalog;
+        this.search = search;
+        this.clocks = clocks;
+        this.apis = apis;
+        this.history = history;
+    }
+
+    /**
+     * A page of messages. It may have fewer than asked for, even none, although there are more.
+     *
+     * @param now the time of the account
+     * @param read how many messages were looked at
+     * @param next as {@code after}, continues the search; absent at its end
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Page(
+            List<MessageView> messages,
+            Instant now,
+            int read,
+            @Nullable String next) {}
+
+    /** Lists messages of a consumer group. */
+    @GetMapping
+    CompletableFuture<Page> list(
+            QueueReference reference,
+            @RequestParam Map<String, String> parameters,
+            @RequestParam(required = false) @Nullable String group,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(defaultValue = "50") int limit) {
+        if (limit < 1 || limit > MAX_PAGE) {
+            throw new InvalidRequest("limit must be from 1 to " + MAX_PAGE + ", not " + limit);
+        }
+        MessagePosition start = after == null ? null : MessageView.position("after", after);
+        Queue queue = catalog.find(reference);
+        MessageFilter filter = MessageFilter.of(parameters, apis.of(queue));
+        return new Search(queue, QueuesController.group(queue, group), filter, limit).continueAfter(start);
+    }
+
+    /**
+     * Shows one message with everything that is known about it.
+     *
+     * @param body whether to include the body, which never changes
+     */
+    @GetMapping("/{message}")
+    CompletableFuture<MessageView> show(
+            QueueReference reference,
+            @PathVariable("message") String key,
+            @RequestParam(required = false) @Nullable String group,
+            @RequestParam(defaultValue = "true") boolean body) {
+        MessagePosition position = MessageView.position("The key of a message", key);
+        Queue queue = catalog.find(reference);
+        return search.find(queue, QueuesController.group(queue, group), position, body)
+                .thenApply(found -> {
+                    @Nullable List<EventView> events = history == null ? null : history.of(queue, position.id());
+                    String id = apis.messageId(queue, position.id());
+                    if (found.isPresent()) {
+                        return MessageView.complete(id, found.get(), clocks.now(queue.account()), body, events);
+                    }
+                    if (events == null || events.isEmpty()) {
+                        throw InvalidRequest.notFound(
+                                "Message " + id + " is not in the queue. It was deleted, moved or has expired");
+                    }
+                    return MessageView.gone(id, position, events);
+                });
+    }
+
+    /** Looks for messages in short steps until there are enough or the time is over. */
+    private final class Search {
+
+        private final Queue queue;
+        private final ConsumerGroup group;
+        private final MessageFilter filter;
+        private final int limit;
+        private final long start = System.nanoTime();
+        private final List<MessageView> messages = new ArrayList<>();
+        private int read;
+
+        Search(Queue queue, ConsumerGroup group, MessageFilter filter, int limit) {
+            this.queue = queue;
+            this.group = group;
+            this.filter = filter;
+            this.limit = limit;
+        }
+
+        CompletableFuture<Page> continueAfter(@Nullable MessagePosition position) {
+            return search.next(queue, group, filter.criteria(), position, limit - messages.size())
+                    .thenComposeAsync(this::add);
+        }
+
+        private CompletableFuture<Page> add(SearchPage step) {
+            long now = clocks.now(queue.account());
+            for (FoundMessage found : step.messages()) {
+                if (filter.exact().test(found.message())) {
+                    messages.add(MessageView.inList(
+                            apis.messageId(queue, found.message().id()), found, now));
+                }
+            }
+            read += step.read();
+            MessagePosition end = step.end();
+            boolean over = end == null || messages.size() >= limit || System.nanoTime() - start > MAX_NANOS;
+            return over
+                    ? CompletableFuture.completedFuture(new Page(
+                            messages, Instant.ofEpochMilli(now), read, end == null ? null : MessageView.key(end)))
+                    : continueAfter(end);
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package dev.polyqueue.admin.console;
+
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import dev.polyqueue.platform.web.ApiNames;
+import dev.polyqueue.platform.web.InvalidRequest;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * All queues of all APIs, sorted by name. Reads them again when one has changed, but not if that would take more than 5 % of the
+ * time, which matters only with thousands of queues.
+ */
+final class QueueCatalog {
+
+    private static final long NEGLIGIBLE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final int COST_FACTOR = 20;
+
+    /**
+     * A queue in the list.
+     *
+     * @param name as its owner has chosen it
+     * @param sources names of the queues that use it as their dead-letter queue
+     */
+    record Entry(Queue queue, String name, List<String> sources) {
+
+        private static final Comparator<Entry> ORDER =
+                Comparator.comparing(Entry::sortKey).thenComparing(entry -> entry.queue.id());
+
+        private String sortKey() {
+            return name.toLowerCase(Locale.ROOT);
+        }
+
+        /** Where a page ends with this queue. Valid even after its deletion. */
+        String cursor() {
+            return queue.id() + ":" + sortKey();
+        }
+
+        boolean isAfter(String cursor) {
+            int colon = cursor.indexOf(':');
+            if (colon < 1 || !cursor.substring(0, colon).matches("[0-9]{1,18}")) {
+                throw new InvalidRequest("after must be the value of next in an earlier response");
+            }
+            int order = sortKey().compareTo(cursor.substring(colon + 1));
+            return order > 0 || order == 0 && queue.id() > Long.parseLong(cursor.substring(0, colon));
+        }
+    }
+
+    private final QueueService queues;
+    private final ApiNames apis;
+    private List<Entry> entries = List.of();
+    private volatile Map<QueueKey, List<String>> sources = Map.of();
+    private long changeNumber = Long.MIN_VALUE;
+    private long readAgainAt = System.nanoTime();
+
+    QueueCatalog(QueueService queues, ApiNames apis) {
+        this.queues = queues;
+        this.apis = apis;
+    }
+
+    synchronized List<Entry> all() {
+        long start = System.nanoTime();
+        if (start - readAgainAt >= 0) {
+            long number = queues.changeNumber();
+            if (number != changeNumber) {
+                entries = read();
+                changeNumber = number;
+                long end = System.nanoTime();
+                readAgainAt = end - start < NEGLIGIBLE_NANOS ? end : end + COST_FACTOR * (end - start);
+            }
+        }
+        return entries;
+    }
+
+    /** Lets the next call see all changes, whatever it costs. */
+    synchronized void refresh() {
+        readAgainAt = System.nanoTime();
+    }
+
+    private List<Entry> read() {
+        List<Queue> all = queues.all();
+        Map<QueueKey, List<String>> users = new HashMap<>();
+        for (Queue queue : all) {
+            Redrive redrive = queue.settings().redrive();
+            if (redrive != null && redrive.deadLetterQueue() != null) {
+                users.computeIfAbsent(queue.key().sibling(redrive.deadLetterQueue()), key -> new ArrayList<>())
+                        .add(queue.key().name());
+            }
+        }
+        users.values().forEach(Collections::sort);
+        sources = users;
+        return all.stream().map(this::entry).sorted(Entry.ORDER).toList();
+    }
+
+    private Entry entry(Queue queue) {
+        return new Entry(queue, apis.queueName(queue), sources.getOrDefault(queue.key(), List.of()));
+    }
+
+    /**
+     * Finds a queue in its current state.
+     *
+     * @throws InvalidRequest if there is none, or several
+     */
+    Queue find(QueueReference reference) {
+        return Optional.ofNullable(reference.key()).flatMap(queues::find).orElseGet(() -> findByName(reference));
+    }
+
+    /**
+     * Finds a queue that is to be emptied or deleted.
+     *
+     * @throws InvalidRequest if the account is missing, because the only queue with that name may be someone else's
+     */
+    Queue findToChange(QueueReference reference) {
+        if (reference.account() == null) {
+            throw new InvalidRequest("Name the account of the queue too, such as account="
+                    + find(reference).account());
+        }
+        return find(reference);
+    }
+
+    private Queue findByName(QueueReference reference) {
+        List<Entry> fitting = fitting(reference);
+        if (fitting.isEmpty()) {
+            refresh(); // it may be new
+            fitting = fitting(reference);
+        }
+        if (fitting.size() > 1) {
+            throw new InvalidRequest("There are several queues " + reference.queue() + ". Add api, account or region: "
+                    + fitting.stream()
+                            .limit(5)
+                            .map(entry -> entry.queue().key())
+                            .map(key ->
+                                    "api=%s&account=%s&region=%s".formatted(key.dialect(), key.account(), key.region()))
+                            .collect(Collectors.joining(", ")));
+        }
+        return fitting.stream()
+                .findFirst()
+                .flatMap(entry -> queues.find(entry.queue().key()))
+                .orElseThrow(() -> InvalidRequest.notFound("There is no queue " + reference.queue()));
+    }
+
+    private List<Entry> fitting(QueueReference reference) {
+        return all().stream()
+                .filter(entry -> reference.fits(entry.queue().key(), entry.name()))
+                .toList();
+    }
+
+    /** Finds a queue as it is in the list, but in its current state. */
+    Entry findEntry(QueueReference reference) {
+        Queue queue = find(reference);
+        all();
+        return entry(queue);
+    }
+}

@@ -1,0 +1,65 @@
+package dev.polyqueue.admin.console;
+
+import dev.polyqueue.engine.message.search.QueueDepths.Depth;
+import dev.polyqueue.platform.metrics.DepthCache;
+import dev.polyqueue.platform.metrics.DepthCache.Snapshot;
+import dev.polyqueue.platform.metrics.MessageEventCounts;
+import dev.polyqueue.platform.metrics.MessageEventCounts.Event;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The message counts of all queues. Counting a million messages takes a while, and nobody waits for that. */
+final class QueueCounts {
+
+    private static final Duration MAX_AGE = Duration.ofSeconds(1);
+    private static final long MAX_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final DepthCache depths;
+    private final MessageEventCounts events;
+    private CompletableFuture<Map<Long, Depth>> running = CompletableFuture.completedFuture(Map.of());
+    private long startedAt;
+    private @Nullable Snapshot counted;
+    private volatile Map<Long, Depth> latest = Map.of();
+
+    QueueCounts(DepthCache depths, MessageEventCounts events) {
+        this.depths = depths;
+        this.events = events;
+    }
+
+    /** The latest counts by the ids of the queues. Those of new queues may be missing. */
+    Map<Long, Depth> latest() {
+        CompletableFuture<Map<Long, Depth>> count;
+        long wait;
+        synchronized (this) {
+            if (running.isDone()) {
+                running = CompletableFuture.supplyAsync(this::count);
+                startedAt = System.nanoTime();
+            }
+            count = running;
+            wait = startedAt + MAX_WAIT_NANOS - System.nanoTime();
+        }
+        return wait <= 0
+                ? count.getNow(latest)
+                : count.copy()
+                        .completeOnTimeout(latest, wait, TimeUnit.NANOSECONDS)
+                        .join();
+    }
+
+    private Map<Long, Depth> count() {
+        Snapshot snapshot = depths.snapshot(MAX_AGE).orElse(null);
+        if (snapshot != null && snapshot != counted) {
+            counted = snapshot;
+            latest = snapshot.depths().stream().collect(Collectors.toMap(Depth::queueId, depth -> depth));
+        }
+        return latest;
+    }
+
+    /** How often something has happened to messages of a queue since the start of this server. */
+    long events(Event event, long queueId) {
+        return events.count(event, queueId);
+    }
+}

@@ -1,0 +1,48 @@
+package dev.polyqueue.admin.console;
+
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.platform.web.InvalidRequest;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which queue a request is about. Spring reads it from the path and the query.
+ *
+ * @param queue the name of the queue, or its key
+ * @param api the name of the API, or null for any
+ * @param account null for any
+ * @param region null for any
+ */
+record QueueReference(
+        String queue,
+        @Nullable String api,
+        @Nullable String account,
+        @Nullable String region) {
+
+    /** @throws InvalidRequest if there is no such API */
+    static @Nullable Dialect dialect(@Nullable String api) {
+        return api == null
+                ? null
+                : Arrays.stream(Dialect.values())
+                        .filter(dialect -> dialect.name().equalsIgnoreCase(api))
+                        .findFirst()
+                        .orElseThrow(() -> new InvalidRequest("api must be SQS, OCI or MNS, not " + api));
+    }
+
+    /** The key that is meant if everything is given, else null. */
+    @Nullable
+    QueueKey key() {
+        Dialect dialect = dialect(api);
+        return dialect == null || account == null || region == null
+                ? null
+                : new QueueKey(dialect, account, region, queue);
+    }
+
+    boolean fits(QueueKey key, String name) {
+        return (queue.equals(name) || queue.equals(key.name()))
+                && (api == null || key.dialect() == dialect(api))
+                && (account == null || account.equals(key.account()))
+                && (region == null || region.equals(key.region()));
+    }
+}

@@ -1,0 +1,297 @@
+package dev.polyqueue.admin.console;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.polyqueue.admin.console.QueueCatalog.Entry;
+import dev.polyqueue.admin.console.QueueDetails.Group;
+import dev.polyqueue.admin.console.QueueDetails.RedriveView;
+import dev.polyqueue.engine.account.Account;
+import dev.polyqueue.engine.bulk.BulkTaskService;
+import dev.polyqueue.engine.message.MessageCounts;
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.message.search.QueueDepths.Depth;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.redrive.MoveTask;
+import dev.polyqueue.engine.redrive.MoveTaskService;
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.platform.web.ApiDescription;
+import dev.polyqueue.platform.web.ApiDescription.GroupActions;
+import dev.polyqueue.platform.web.ApiNames;
+import dev.polyqueue.platform.web.InvalidRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PatchMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Shows queues, empties and deletes them, and returns dead letters. */
+@RestController
+@RequestMapping(QueuesController.PATH)
+class QueuesController {
+
+    static final String PATH = "/_polyqueue/queues";
+
+    private static final int MAX_PAGE = 1_000;
+    private static final int MAX_COUNT_MILLIS = 200;
+    private static final int MAX_TASKS = 5;
+
+    private final QueueCatalog catalog;
+    private final QueueCounts counts;
+    private final QueueService queues;
+    private final MessageService messages;
+    private final MoveTaskService tasks;
+    private final BulkTaskService bulk;
+    private final Clocks clocks;
+    private final ApiNames apis;
+
+    QueuesController(
+            QueueCatalog catalog,
+            QueueCounts counts,
+            QueueService queues,
+            MessageService messages,
+            MoveTaskService tasks,
+            BulkTaskService bulk,
+            Clocks clocks,
+            ApiNames apis) {
+        this.catalog = catalog;
+        this.counts = counts;
+        this.queues = queues;
+        this.messages = messages;
+        this.tasks = tasks;
+        this.bulk = bulk;
+        this.clocks = clocks;
+        this.apis = apis;
+    }
+
+    /**
+     * A page of the list.
+     *
+     * @param total how many queues there are on all pages
+     * @param next as {@code after}, selects the next page; absent on the last one
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Page(List<QueueView> queues, int total, @Nullable String next) {}
+
+    /**
+     * Lists queues by name.
+     *
+     * @param search a part of the name, in any case
+     * @param empty whether to include queues without messages
+     */
+    @GetMapping
+    Page list(
+            @RequestParam(defaultValue = "") String search,
+            @RequestParam(required = false) @Nullable String api,
+            @RequestParam(required = false) @Nullable String account,
+            @RequestParam(defaultValue = "true") boolean empty,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(defaultValue = "100") int limit) {
+        if (limit < 1 || limit > MAX_PAGE) {
+            throw new InvalidRequest("limit must be from 1 to " + MAX_PAGE + ", not " + limit);
+        }
+        Dialect dialect = QueueReference.dialect(api);
+        String part = search.toLowerCase(Locale.ROOT);
+        Map<Long, Depth> depths = counts.latest();
+        List<Entry> all = catalog.all().stream()
+                .filter(entry -> entry.name().toLowerCase(Locale.ROOT).contains(part))
+                .filter(entry -> dialect == null || entry.queue().key().dialect() == dialect)
+                .filter(entry -> account == null || entry.queue().account().equals(account))
+                .filter(entry -> empty || !isEmpty(depths.get(entry.queue().id())))
+                .toList();
+        List<Entry> page = all.stream()
+                .filter(entry -> after == null || entry.isAfter(after))
+                .limit(limit + 1L)
+                .toList();
+        boolean last = page.size() <= limit;
+        return new Page(
+                page.stream()
+                        .limit(limit)
+                        .map(entry ->
+                                QueueView.of(entry, depths.get(entry.queue().id()), counts))
+                        .toList(),
+                all.size(),
+                last ? null : page.get(limit - 1).cursor());
+    }
+
+    private static boolean isEmpty(@Nullable Depth depth) {
+        return depth != null && depth.total() == 0;
+    }
+
+    /** Shows one queue with its settings. */
+    @GetMapping("/{queue}")
+    CompletableFuture<QueueDetails> show(QueueReference reference) {
+        Entry entry = catalog.findEntry(reference);
+        Queue queue = entry.queue();
+        MoveTask redrive = tasks.latest(queue, 1).stream().findFirst().orElse(null);
+        List<TaskView> lately = bulk.latest(queue, MAX_TASKS).stream()
+                .map(task -> TaskView.of(task, clocks.service().now()))
+                .toList();
+        Depth roughly = counts.latest().get(queue.id());
+        CompletableFuture<List<Group>> groups = CompletableFuture.completedFuture(new ArrayList<>());
+        for (ConsumerGroup group : queue.groups()) {
+            groups = groups.thenCombine(count(queue, group), (list, counted) -> {
+                list.add(Group.of(displayName(queue, group), group, counted));
+                return list;
+            });
+        }
+        return groups.thenApply(list -> QueueDetails.of(
+                QueueView.of(entry, exactly(queue, list, roughly), counts),
+                queue,
+                apis.of(queue),
+                clocks.now(queue.account()),
+                List.copyOf(list),
+                lately,
+                redrive));
+    }
+
+    private @Nullable String displayName(Queue queue, ConsumerGroup group) {
+        return apis.of(queue) instanceof GroupActions actions && !group.isDeadLetterGroup()
+                ? actions.groupName(queue, group)
+                : null;
+    }
+
+    /** Counts the messages of a group; null if there are so many that it takes long. The next request then gets the result. */
+    private CompletableFuture<@Nullable MessageCounts> count(Queue queue, ConsumerGroup group) {
+        CompletableFuture<@Nullable MessageCounts> count =
+                messages.counts(queue, group).thenApply(counted -> counted);
+        return count.completeOnTimeout(null, MAX_COUNT_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** The sums of the groups if all were counted, else the counts of the list. */
+    private static @Nullable Depth exactly(Queue queue, List<Group> groups, @Nullable Depth roughly) {
+        long[] sums = new long[4];
+        for (Group group : groups) {
+            MessageCounts counted = group.counts();
+            if (counted == null) {
+                return roughly;
+            }
+            if (group.deadLettersOf() == null) {
+                sums[0] += counted.visible();
+                sums[1] += counted.inFlight();
+                sums[2] += counted.delayed();
+            } else {
+                sums[3] += counted.visible() + counted.inFlight() + counted.delayed();
+            }
+        }
+        boolean isEmpty = sums[0] + sums[1] + sums[2] + sums[3] == 0;
+        long oldest = roughly == null || isEmpty ? -1 : roughly.oldestSentAt();
+        return new Depth(queue.id(), queue.key(), sums[0], sums[1], sums[2], sums[3], oldest);
+    }
+
+    /**
+     * Creates a queue by the rules of its API.
+     *
+     * @param api by default SQS
+     * @param account by default that of clients who name none, like the region
+     * @param attributes as in a file of queues, with the name
+     */
+    @PostMapping
+    @ResponseStatus(HttpStatus.CREATED)
+    QueueView create(
+            @RequestParam(defaultValue = "SQS") String api,
+            @RequestParam(required = false) @Nullable String account,
+            @RequestParam(required = false) @Nullable String region,
+            @RequestBody Map<String, @Nullable Object> attributes) {
+        Dialect dialect = Objects.requireNonNull(QueueReference.dialect(api));
+        ApiDescription description = apis.of(dialect);
+        QueueKey created = description.create(
+                new Account(
+                        dialect,
+                        Objects.requireNonNullElse(account, description.defaultAccount()),
+                        Objects.requireNonNullElse(region, description.defaultRegion())),
+                attributes);
+        catalog.refresh();
+        Entry entry = catalog.findEntry(new QueueReference(created.name(), api, created.account(), created.region()));
+        return QueueView.of(entry, null, counts);
+    }
+
+    /**
+     * Changes attributes and tags of a queue by the rules of its API.
+     *
+     * @param attributes as in a file of queues. Those that are missing stay as they are
+     */
+    @PatchMapping("/{queue}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void change(QueueReference reference, @RequestBody Map<String, @Nullable Object> attributes) {
+        Queue queue = catalog.findToChange(reference);
+        apis.of(queue).change(queue, attributes);
+        catalog.refresh();
+    }
+
+    /** Deletes a queue with all its messages. */
+    @DeleteMapping("/{queue}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void delete(QueueReference reference) {
+        queues.delete(catalog.findToChange(reference).key());
+        catalog.refresh();
+    }
+
+    /**
+     * Deletes all messages of a queue.
+     *
+     * @param group the only consumer group or dead-letter group to empty; null for all
+     */
+    @PostMapping("/{queue}/purge")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void purge(QueueReference reference, @RequestParam(required = false) @Nullable String group) {
+        Queue queue = catalog.findToChange(reference);
+        if (group == null) {
+            queues.purge(queue.key());
+        } else {
+            String chosen = group(queue, group).name();
+            queues.purge(queue.key(), each -> each.name().equals(chosen));
+        }
+    }
+
+    /** @throws InvalidRequest if there is no such group */
+    static ConsumerGroup group(Queue queue, @Nullable String name) {
+        return name == null
+                ? queue.primary()
+                : queue.group(name)
+                        .orElseThrow(() ->
+                                InvalidRequest.notFound("The queue has no consumer group " + name + ". It has "
+                                        + String.join(
+                                                ", ",
+                                                queue.groups().stream()
+                                                        .map(ConsumerGroup::name)
+                                                        .toList())));
+    }
+
+    /** Starts to return the messages of a dead-letter queue to the queues that they came from. */
+    @PostMapping("/{queue}/redrive")
+    @ResponseStatus(HttpStatus.CREATED)
+    RedriveView redrive(QueueReference reference) {
+        Entry entry = catalog.findEntry(reference);
+        if (entry.sources().isEmpty()) {
+            throw new InvalidRequest(entry.name() + " is not the dead-letter queue of any queue");
+        }
+        Queue queue = entry.queue();
+        long toMove = messages.counts(queue, queue.primary()).join().visible();
+        return tasks.start(queue, null, null, toMove)
+                .map(RedriveView::of)
+                .orElseThrow(() -> InvalidRequest.conflict("A redrive of " + entry.name() + " is already running"));
+    }
+
+    /** Stops the redrive if one is running. Messages that were moved stay moved. */
+    @DeleteMapping("/{queue}/redrive")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void cancelRedrive(QueueReference reference) {
+        tasks.latest(catalog.find(reference), 1).forEach(task -> tasks.cancel(task.id()));
+    }
+}

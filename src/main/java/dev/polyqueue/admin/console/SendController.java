@@ -1,0 +1,34 @@
+package dev.polyqueue.admin.console;
+
+import dev.polyqueue.admin.console.MessageSender.Sent;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Sends messages to queues of any API. */
+@RestController
+@RequestMapping(QueuesController.PATH + "/{queue}")
+class SendController {
+
+    private final QueueCatalog catalog;
+    private final MessageSender sender;
+
+    SendController(QueueCatalog catalog, MessageSender sender) {
+        this.catalog = catalog;
+        this.sender = sender;
+    }
+
+    /** Sends one message. */
+    @PostMapping("/messages")
+    @ResponseStatus(HttpStatus.CREATED)
+    CompletableFuture<Sent> send(QueueReference reference, @RequestBody Map<String, Object> fields) {
+        return sender.send(catalog.findToChange(reference).key(), List.of(MessageSender.read(fields)))
+                .thenApply(sent -> sent.get(0));
+    }
+}

@@ -1,0 +1,75 @@
+package dev.polyqueue.admin.console;
+
+import dev.polyqueue.admin.console.ServerController.ExecutorView;
+import dev.polyqueue.platform.database.DatabaseStatistics.Table;
+import dev.polyqueue.platform.database.DatabaseStatistics.Transaction;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the statistics that are not as they should be. */
+final class ServerProblems {
+
+    /**
+     * A problem.
+     *
+     * @param about the field of the response that shows it
+     * @param text what is wrong, what it leads to and what to do
+     */
+    record Problem(String about, String text) {}
+
+    /** A backup may take that long. */
+    private static final long MAX_TRANSACTION_SECONDS = 600;
+
+    /** Vacuum removes as many within seconds, if nothing keeps it from doing so. */
+    private static final long MAX_DEAD_ROWS = 1_000_000;
+
+    /** As many wait for a tenth of a second, see the throughput in {@code bench}. */
+    private static final long MAX_WAITING_REQUESTS = 5_000;
+
+    private ServerProblems() {}
+
+    /**
+     * @param outage why the database stores no messages; null if it does
+     * @param now epoch milliseconds
+     */
+    static List<Problem> of(
+            @Nullable String outage,
+            List<ExecutorView> executors,
+            @Nullable Transaction oldest,
+            List<Table> tables,
+            long now) {
+        List<Problem> problems = new ArrayList<>();
+        if (outage != null) {
+            problems.add(new Problem("database", outage));
+        }
+        if (oldest != null && oldest.age(now) > MAX_TRANSACTION_SECONDS) {
+            problems.add(new Problem("oldestTransaction", transaction(oldest, oldest.age(now) / 60)));
+        }
+        for (Table table : tables) {
+            if (table.dead() > Math.max(MAX_DEAD_ROWS, table.live())) {
+                problems.add(new Problem(
+                        "tables",
+                        "The table %s has %,d deleted rows, which slow down receives. PostgreSQL removes them if autovacuum is on and no transaction is old"
+                                .formatted(table.name(), table.dead())));
+            }
+        }
+        for (ExecutorView executor : executors) {
+            if (executor.waiting() > MAX_WAITING_REQUESTS) {
+                problems.add(new Problem(
+                        "executors",
+                        "%,d requests wait for %s. The database is slower than the clients: look at its disk and processor"
+                                .formatted(executor.waiting(), executor.name())));
+            }
+        }
+        return problems;
+    }
+
+    private static String transaction(Transaction oldest, long minutes) {
+        String end = oldest.process() == null
+                ? "ROLLBACK PREPARED '" + oldest.client() + "'"
+                : "SELECT pg_terminate_backend(" + oldest.process() + ")";
+        return "A transaction of %s (%s) has been open for %,d minutes. Until it ends, PostgreSQL keeps all deleted messages, which slows down receives. If nobody needs it: %s"
+                .formatted(oldest.client().isEmpty() ? "a client" : oldest.client(), oldest.owner(), minutes, end);
+    }
+}

@@ -1,0 +1,90 @@
+package dev.polyqueue.admin.console;
+
+import dev.polyqueue.engine.bulk.BulkAction;
+import dev.polyqueue.engine.bulk.BulkTask;
+import dev.polyqueue.engine.bulk.BulkTaskService;
+import dev.polyqueue.engine.message.search.FoundMessage;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessageSearchService;
+import dev.polyqueue.engine.message.search.MessageState;
+import dev.polyqueue.engine.message.search.SearchOrder;
+import dev.polyqueue.engine.message.search.SearchPage;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.time.Clocks;
+import java.util.List;
+import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Selects all messages that match a filter for a task, in the background. */
+final class TaskSelection {
+
+    private static final Logger log = LoggerFactory.getLogger(TaskSelection.class);
+
+    private static final int MAX_PER_STEP = 1_000;
+
+    private final BulkTaskService tasks;
+    private final MessageSearchService search;
+    private final Clocks clocks;
+    private final Executor executor;
+
+    TaskSelection(BulkTaskService tasks, MessageSearchService search, Clocks clocks, Executor executor) {
+        this.tasks = tasks;
+        this.search = search;
+        this.clocks = clocks;
+        this.executor = executor;
+    }
+
+    /** @param start whether to start the task when all are selected */
+    void begin(BulkTask task, Queue queue, ConsumerGroup group, MessageFilter filter, boolean start) {
+        executor.execute(() -> {
+            try {
+                if (select(task, queue, group, filter)) {
+                    tasks.selected(task);
+                    if (start) {
+                        tasks.start(task.id(), null);
+                    }
+                }
+            } catch (RuntimeException e) {
+                log.warn(
+                        "Cannot select the messages for a task of {}",
+                        queue.key().name(),
+                        e);
+                tasks.fail(task);
+            }
+        });
+    }
+
+    /** False if the task was cancelled. */
+    private boolean select(BulkTask task, Queue queue, ConsumerGroup group, MessageFilter filter) {
+        long startedAt = clocks.now(queue.account());
+        MessageFilter all = filter.reading(SearchOrder.NEWEST_FIRST, false);
+        MessagePosition position = null;
+        do {
+            SearchPage step = search.next(queue, group, all.criteria(), position, MAX_PER_STEP)
+                    .join();
+            List<MessagePosition> messages = step.messages().stream()
+                    .filter(found -> filter.exact().test(found.message()))
+                    .filter(found -> isWanted(found, task.action(), clocks.now(queue.account()), startedAt))
+                    .map(FoundMessage::position)
+                    .toList();
+            if (!tasks.select(task, messages)) {
+                return false;
+            }
+            position = step.end();
+        } while (position != null);
+        return true;
+    }
+
+    /**
+     * Messages are read from the last that becomes visible to the first. A receive hides a message, so that it is not read twice, unless
+     * it was the first one, which also puts it into another bucket.
+     */
+    private static boolean isWanted(FoundMessage found, BulkAction action, long now, long startedAt) {
+        MessageState state = found.state(now);
+        return action == BulkAction.RELEASE
+                ? state != MessageState.VISIBLE
+                : state != MessageState.IN_FLIGHT || found.firstReceivedAt() < startedAt;
+    }
+}

@@ -1,0 +1,115 @@
+package dev.polyqueue.admin.testtools;
+
+import dev.polyqueue.engine.account.AccountTime;
+import dev.polyqueue.engine.account.Due;
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.Clocks.Times;
+import dev.polyqueue.platform.web.InvalidRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Moves and stops the clocks of accounts. */
+@RestController
+@RequestMapping(TestToolsConfiguration.PATH + "/clock")
+class ClockController implements AccountState {
+
+    private static final Duration MAX_ADVANCE = Duration.ofDays(3_650);
+
+    private final Clocks clocks;
+    private final AccountTime time;
+
+    ClockController(Clocks clocks, AccountTime time) {
+        this.clocks = clocks;
+        this.time = time;
+    }
+
+    /**
+     * A clock. If the request is about several accounts, it is that of the first one by name.
+     *
+     * @param offset how far it is ahead of real time, in ISO 8601
+     */
+    record ShownClock(Instant now, boolean frozen, String offset) {}
+
+    /** @param by a duration */
+    record Advance(@Nullable String by) {}
+
+    /**
+     * What has happened.
+     *
+     * @param visible messages that were delayed or in flight became visible
+     * @param expired messages were removed because their retention period was over
+     */
+    record Advanced(Instant now, long visible, long expired) {}
+
+    @GetMapping
+    ShownClock show(TestAccounts accounts) {
+        String first = first(accounts);
+        Times times = clocks.times();
+        return new ShownClock(
+                Instant.ofEpochMilli(times.of(first)),
+                clocks.isFrozen(first),
+                Duration.ofMillis(times.of(first) - times.service()).toString());
+    }
+
+    /** Responds when everything has happened that is due by then. */
+    @PostMapping("/advance")
+    CompletableFuture<Advanced> advance(
+            TestAccounts accounts, @RequestBody(required = false) @Nullable Advance request) {
+        if (request == null || request.by == null) {
+            throw new InvalidRequest("Say how far to move the clock, such as {\"by\": \"15m\"}");
+        }
+        Duration by = Durations.parse("by", request.by);
+        if (by.isNegative() || by.compareTo(MAX_ADVANCE) > 0) {
+            throw new InvalidRequest("by must be from 0s to " + MAX_ADVANCE.toDays()
+                    + "d, not " + request.by + ". To return to real time, send DELETE "
+                    + TestToolsConfiguration.PATH + "/clock");
+        }
+        List<CompletableFuture<Due>> advances = accounts.names().stream()
+                .map(account -> time.advance(account, by))
+                .toList();
+        return CompletableFuture.allOf(advances.toArray(CompletableFuture[]::new))
+                .thenApply(done -> new Advanced(
+                        Instant.ofEpochMilli(clocks.now(first(accounts))),
+                        advances.stream().mapToLong(due -> due.join().visible()).sum(),
+                        advances.stream().mapToLong(due -> due.join().expired()).sum()));
+    }
+
+    @PostMapping("/freeze")
+    ShownClock freeze(TestAccounts accounts) {
+        accounts.names().forEach(clocks::freeze);
+        return show(accounts);
+    }
+
+    /** Lets the clocks continue from the time that they show. */
+    @PostMapping("/resume")
+    ShownClock resume(TestAccounts accounts) {
+        accounts.names().forEach(clocks::release);
+        return show(accounts);
+    }
+
+    /** Returns to real time. */
+    @DeleteMapping
+    ShownClock reset(TestAccounts accounts) {
+        reset(accounts.names());
+        return show(accounts);
+    }
+
+    @Override
+    public void reset(Set<String> accounts) {
+        accounts.forEach(clocks::reset);
+    }
+
+    private static String first(TestAccounts accounts) {
+        return accounts.names().stream().sorted().findFirst().orElseThrow();
+    }
+}

@@ -1,0 +1,181 @@
+package dev.polyqueue.admin.testtools;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.platform.settings.EditDistance;
+import dev.polyqueue.platform.web.ApiDescription;
+import dev.polyqueue.platform.web.ApiNames;
+import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.admin.testtools.Fault.Effect;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A fault as tests describe it, in JSON. Everything is optional, but something must happen.
+ *
+ * @param action the name of the action that it happens to
+ * @param queue the name of the queue that it happens to
+ * @param error the code of the error with which requests fail
+ * @param delay how long requests take longer, or messages are held back
+ * @param drop {@code before} or {@code after-commit}
+ * @param duplicate whether received messages are delivered again
+ * @param reorder whether messages are received in another order
+ * @param times how many requests it happens to
+ * @param probability how likely it happens to each request, up to 1
+ * @param seed determines which requests are hit. The same ones are every time
+ * @param expiresIn how long it applies at most, in real time
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record FaultRequest(
+        @Nullable String action,
+        @Nullable String queue,
+        @Nullable String error,
+        @Nullable String delay,
+        @Nullable String drop,
+        @Nullable Boolean duplicate,
+        @Nullable Boolean reorder,
+        @Nullable Integer times,
+        @Nullable Double probability,
+        @Nullable Long seed,
+        @Nullable String expiresIn) {
+
+    static final Duration MAX_DELAY = Duration.ofMinutes(10);
+
+    private static final String DEFAULT_DURATION = "1m";
+    private static final Duration MAX_DURATION = Duration.ofHours(1);
+    /** Only names of FIFO queues can have it. */
+    private static final String FIFO_SUFFIX = ".fifo";
+
+    /** A name that is further from what was written is not suggested. */
+    private static final int MAX_TYPOS = 3;
+
+    /** Shows what applies by default as if the test had written it. */
+    FaultRequest {
+        times = times == null && probability == null ? Integer.valueOf(1) : times;
+        expiresIn = expiresIn == null ? DEFAULT_DURATION : expiresIn;
+    }
+
+    /** @throws InvalidRequest if this makes no sense */
+    Fault toFault(Set<String> accounts, ApiNames apis) {
+        Effect effect = effect();
+        checkCount();
+        if (effect.isForMessages() && queue != null && queue.endsWith(FIFO_SUFFIX)) {
+            throw new InvalidRequest(queue
+                    + " is a FIFO queue, which keeps the order and delivers no message twice. Name another queue");
+        }
+        Duration wait = delay == null ? Duration.ZERO : duration("delay", delay, MAX_DELAY);
+        return new Fault(
+                this,
+                accounts,
+                apis(effect, apis.all()),
+                effect,
+                wait,
+                duration("expiresIn", Objects.requireNonNull(expiresIn), MAX_DURATION));
+    }
+
+    private Effect effect() {
+        List<Effect> effects = new ArrayList<>();
+        if (error != null) {
+            effects.add(Effect.ERROR);
+        }
+        if (drop != null) {
+            effects.add(
+                    switch (drop) {
+                        case "before" -> Effect.DROP_BEFORE;
+                        case "after-commit" -> Effect.DROP_AFTER_COMMIT;
+                        default -> throw new InvalidRequest("drop must be before or after-commit, not " + drop);
+                    });
+        }
+        if (Boolean.TRUE.equals(duplicate)) {
+            effects.add(Effect.DUPLICATE);
+        }
+        if (Boolean.TRUE.equals(reorder)) {
+            effects.add(Effect.REORDER);
+        }
+        if (effects.isEmpty() && delay != null) {
+            effects.add(Effect.DELAY);
+        }
+        if (effects.size() != 1) {
+            throw new InvalidRequest(
+                    "Say what happens: one of error, drop, duplicate and reorder, with or without a delay,"
+                            + " or only a delay");
+        }
+        return effects.get(0);
+    }
+
+    private void checkCount() {
+        if (times != null && (probability != null || times < 1)) {
+            throw new InvalidRequest(
+                    times < 1 ? "times must be at least 1, not " + times : "Use either times or probability, not both");
+        }
+        if (probability != null && !(probability > 0 && probability <= 1)) {
+            throw new InvalidRequest("probability must be above 0 and at most 1, not " + probability);
+        }
+        if ((probability == null) != (seed == null)) {
+            throw new InvalidRequest(
+                    "probability and seed belong together. The seed is any number, and with the same one the"
+                            + " same requests are hit");
+        }
+    }
+
+    private static Duration duration(String name, String text, Duration max) {
+        Duration duration = Durations.parse(name, text);
+        if (duration.isNegative() || duration.toMillis() == 0 || duration.compareTo(max) > 0) {
+            throw new InvalidRequest(name + " must be from 1ms to " + max.toMinutes() + "m, not " + text);
+        }
+        return duration;
+    }
+
+    /** The APIs that have the action and the error. */
+    private Map<Dialect, ApiDescription> apis(Effect effect, List<ApiDescription> all) {
+        List<ApiDescription> found = all;
+        if (action != null) {
+            Function<ApiDescription, Set<String>> actions =
+                    effect.isForMessages() ? ApiDescription::receiveActions : ApiDescription::actions;
+            String what =
+                    effect.isForMessages() ? "No action that receives messages is called " : "There is no action ";
+            found = having(action, what + action, actions, found);
+        }
+        if (error != null) {
+            String what = (action == null ? "There is" : action + " has") + " no error " + error;
+            found = having(error, what, ApiDescription::errors, found);
+        }
+        return found.stream().collect(Collectors.toUnmodifiableMap(ApiDescription::dialect, api -> api));
+    }
+
+    private static List<ApiDescription> having(
+            String name, String otherwise, Function<ApiDescription, Set<String>> names, List<ApiDescription> apis) {
+        List<ApiDescription> having =
+                apis.stream().filter(api -> names.apply(api).contains(name)).toList();
+        if (having.isEmpty()) {
+            Set<String> known = new TreeSet<>();
+            apis.forEach(api -> known.addAll(names.apply(api)));
+            throw new InvalidRequest(otherwise + ". " + suggestion(name, known));
+        }
+        return having;
+    }
+
+    private static String suggestion(String name, Collection<String> known) {
+        String closest = known.stream()
+                .min(Comparator.comparingInt(each -> distance(each, name)))
+                .orElse("");
+        return distance(closest, name) <= MAX_TYPOS
+                ? "Did you mean " + closest + "?"
+                : "Choose from " + String.join(", ", known);
+    }
+
+    private static int distance(String one, String other) {
+        return EditDistance.between(one.toLowerCase(Locale.ROOT), other.toLowerCase(Locale.ROOT));
+    }
+}

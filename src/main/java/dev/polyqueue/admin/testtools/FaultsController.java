@@ -1,0 +1,101 @@
+package dev.polyqueue.admin.testtools;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.polyqueue.platform.web.ApiNames;
+import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.web.InvalidRequestAdvice;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.exc.UnrecognizedPropertyException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Adds, lists and removes faults. */
+@RestController
+@RequestMapping(TestToolsConfiguration.PATH + "/faults")
+class FaultsController {
+
+    /** Unlike that of Spring, it refuses unknown fields: a fault with a typo would do something else. */
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .build();
+
+    private final Faults faults;
+    private final ApiNames apis;
+
+    FaultsController(Faults faults, ApiNames apis) {
+        this.faults = faults;
+        this.apis = apis;
+    }
+
+    /**
+     * A fault in a response.
+     *
+     * @param remaining how many more requests it will hit; absent if that is left to chance
+     * @param hits how many requests it has hit
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record FaultView(
+            String id,
+            @JsonUnwrapped FaultRequest fault,
+            @Nullable Integer remaining,
+            int hits) {
+
+        static FaultView of(Fault fault) {
+            return new FaultView(fault.id(), fault.request(), fault.remaining(), fault.hits());
+        }
+    }
+
+    record FaultList(List<FaultView> faults) {}
+
+    @PostMapping
+    @ResponseStatus(HttpStatus.CREATED)
+    FaultView add(TestAccounts accounts, @RequestBody Map<String, Object> fields) {
+        Fault fault = read(fields).toFault(accounts.names(), apis);
+        faults.add(fault);
+        return FaultView.of(fault);
+    }
+
+    private static FaultRequest read(Map<String, Object> fields) {
+        try {
+            return JSON.convertValue(fields, FaultRequest.class);
+        } catch (UnrecognizedPropertyException unknown) {
+            throw new InvalidRequest("There is no field " + unknown.getPropertyName() + ". The fields are "
+                    + unknown.getKnownPropertyIds());
+        } catch (JacksonException invalid) {
+            throw new InvalidRequest(InvalidRequestAdvice.explanation(invalid));
+        }
+    }
+
+    @GetMapping
+    FaultList list(TestAccounts accounts) {
+        return new FaultList(
+                faults.of(accounts.names()).stream().map(FaultView::of).toList());
+    }
+
+    /** Removes all faults of the accounts. */
+    @DeleteMapping
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void clear(TestAccounts accounts) {
+        faults.reset(accounts.names());
+    }
+
+    /** Removes one fault. Succeeds even if it has ended before. */
+    @DeleteMapping("/{id}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void remove(TestAccounts accounts, @PathVariable("id") String id) {
+        faults.remove(fault -> fault.id().equals(id) && fault.isOf(accounts.names()));
+    }
+}

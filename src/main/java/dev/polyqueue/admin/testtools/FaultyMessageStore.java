@@ -1,0 +1,223 @@
+package dev.polyqueue.admin.testtools;
+
+import dev.polyqueue.engine.EngineException;
+import dev.polyqueue.engine.EngineException.StoreUnavailable;
+import dev.polyqueue.engine.message.Attempt;
+import dev.polyqueue.engine.message.Browse;
+import dev.polyqueue.engine.message.Browse.Browsed;
+import dev.polyqueue.engine.message.Channel;
+import dev.polyqueue.engine.message.Claim;
+import dev.polyqueue.engine.message.ClaimRequest;
+import dev.polyqueue.engine.message.Delivery;
+import dev.polyqueue.engine.message.MessageCounts;
+import dev.polyqueue.engine.message.MessageStore;
+import dev.polyqueue.engine.message.Peeked;
+import dev.polyqueue.engine.message.Receipt;
+import dev.polyqueue.engine.message.ReceiptRule;
+import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.message.RoutedMessage;
+import dev.polyqueue.engine.message.SentMessage;
+import dev.polyqueue.engine.message.Settled;
+import dev.polyqueue.engine.message.VisibilityChange;
+import dev.polyqueue.engine.message.VisibilityWindow;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.admin.testtools.Fault.Effect;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Delivers messages of standard queues twice or in another order if a test wants it, as the real services may do at any time. Leaves
+ * everything else to the store behind it.
+ */
+final class FaultyMessageStore implements MessageStore {
+
+    /** For calls whose result is not what the client gets. */
+    static final Consumer<List<Settled>> UNREPORTED = settled -> {};
+
+    private final MessageStore store;
+    private final Faults faults;
+    private final Duplicates duplicates;
+    private final LateMessages late;
+    private final Supplier<Receivers> receivers;
+
+    /** @param receivers called when there are some, because they need this store */
+    FaultyMessageStore(MessageStore store, Faults faults, Clocks clocks, Supplier<Receivers> receivers) {
+        this.store = store;
+        this.faults = faults;
+        this.duplicates = new Duplicates(clocks);
+        this.late = new LateMessages(store, faults, this::wake);
+        this.receivers = receivers;
+    }
+
+    @Override
+    public void claim(Claim claim) {
+        if (claim.queue().isFifo() || duplicates.isEmpty() && late.isEmpty() && !faults.mayHitMessages()) {
+            store.claim(claim);
+            return;
+        }
+        ClaimRequest request = claim.request();
+        if (request != null) {
+            claim(claim, request).whenComplete((shares, failure) -> {
+                if (shares != null) {
+                    claim.committed(shares);
+                    claim.claimed(shares);
+                } else {
+                    claim.failed(
+                            EngineException.causeOf(failure) instanceof EngineException known
+                                    ? known
+                                    : new StoreUnavailable(failure));
+                }
+            });
+        }
+    }
+
+    private CompletableFuture<List<List<Delivery>>> claim(Claim claim, ClaimRequest request) {
+        List<Delivery> again = duplicates.take(request);
+        return again.isEmpty()
+                ? late.claim(claim, request).thenApply(shares -> repeat(shares, request))
+                : CompletableFuture.completedFuture(List.of(again));
+    }
+
+    /** Keeps copies of messages that will be delivered again. Must be called before anyone can delete them. */
+    private List<List<Delivery>> repeat(List<List<Delivery>> shares, ClaimRequest request) {
+        for (List<Delivery> share : shares) {
+            Fault fault = share.isEmpty() ? null : faults.hit(Effect.DUPLICATE, request.queue());
+            if (fault != null) {
+                duplicates.add(fault, share);
+                wake(request.group().id(), fault.delay());
+            }
+        }
+        return shares;
+    }
+
+    /** Lets receivers that are waiting get what was held back. */
+    private void wake(int groupId, Duration delay) {
+        CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS)
+                .execute(() -> receivers.get().wake(groupId, Long.MAX_VALUE));
+    }
+
+    /** A duplicate can be deleted even if its message is gone. */
+    @Override
+    public CompletableFuture<List<Settled>> delete(
+            Queue queue, List<Receipt> receipts, ReceiptRule rule, Consumer<List<Settled>> committed) {
+        List<Receipt> first = duplicates.isEmpty()
+                ? List.of()
+                : receipts.stream()
+                        .map(duplicates::first)
+                        .filter(Objects::nonNull)
+                        .toList();
+        if (first.isEmpty()) {
+            return store.delete(queue, receipts, rule, committed);
+        }
+        return store.delete(queue, receipts, rule, UNREPORTED)
+                .thenCombine(store.delete(queue, first, ReceiptRule.ANY, UNREPORTED), (settled, others) -> {
+                    List<Settled> all = IntStream.range(0, receipts.size())
+                            .mapToObj(i -> duplicates.delete(receipts.get(i)) ? Settled.DONE : settled.get(i))
+                            .toList();
+                    committed.accept(all);
+                    return all;
+                });
+    }
+
+    @Override
+    public CompletableFuture<MessageCounts> count(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
+        return store.count(queue, group, channel)
+                .thenApply(counts -> duplicates.isEmpty() ? counts : duplicates.addTo(counts, group.id(), channel));
+    }
+
+    @Override
+    public CompletableFuture<List<SentMessage>> send(
+            List<Queue> queues, List<RoutedMessage> messages, Consumer<List<SentMessage>> committed) {
+        return store.send(queues, messages, committed);
+    }
+
+    @Override
+    public CompletableFuture<Attempt> repeat(Queue queue, ConsumerGroup group, String attemptId, long timeoutMillis) {
+        return store.repeat(queue, group, attemptId, timeoutMillis);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> remember(
+            Queue queue, ConsumerGroup group, String attemptId, List<Receipt> receipts) {
+        return store.remember(queue, group, attemptId, receipts);
+    }
+
+    @Override
+    public CompletableFuture<List<Settled>> changeVisibility(
+            Queue queue, List<VisibilityChange> changes, ReceiptRule rule, Consumer<List<Settled>> committed) {
+        if (duplicates.isEmpty()) {
+            return store.changeVisibility(queue, changes, rule, committed);
+        }
+        List<Optional<Settled>> again = changes.stream()
+                .map(change -> Optional.ofNullable(duplicates.hide(change)))
+                .toList();
+        List<VisibilityChange> others = IntStream.range(0, changes.size())
+                .filter(i -> again.get(i).isEmpty())
+                .mapToObj(changes::get)
+                .toList();
+        CompletableFuture<List<Settled>> changed = others.isEmpty()
+                ? CompletableFuture.completedFuture(List.of())
+                : store.changeVisibility(queue, others, rule, UNREPORTED);
+        return changed.thenApply(settled -> {
+            Iterator<Settled> next = settled.iterator();
+            List<Settled> all =
+                    again.stream().map(own -> own.orElseGet(next::next)).toList();
+            committed.accept(all);
+            return all;
+        });
+    }
+
+    @Override
+    public CompletableFuture<List<Peeked>> peek(Queue queue, ConsumerGroup group, int limit) {
+        return store.peek(queue, group, limit);
+    }
+
+    @Override
+    public CompletableFuture<List<Browsed>> browse(Queue queue, ConsumerGroup group, Browse browse) {
+        return store.browse(queue, group, browse);
+    }
+
+    @Override
+    public CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup group) {
+        return duplicates.isEmpty()
+                ? store.countInFlight(queue, group)
+                : count(queue, group, null).thenApply(MessageCounts::inFlight);
+    }
+
+    @Override
+    public CompletableFuture<Long> size(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
+        return store.size(queue, group, channel);
+    }
+
+    @Override
+    public CompletableFuture<List<String>> channels(Queue queue, ConsumerGroup group) {
+        return store.channels(queue, group);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> purge(Queue queue, List<ConsumerGroup> groups, List<Channel> channels) {
+        return store.purge(queue, groups, channels);
+    }
+
+    @Override
+    public CompletableFuture<Integer> deadLetter(
+            Queue queue, ConsumerGroup group, ConsumerGroup deadLetterGroup, int maxReceiveCount) {
+        return store.deadLetter(queue, group, deadLetterGroup, maxReceiveCount);
+    }
+
+    @Override
+    public CompletableFuture<List<Long>> nextVisible(List<VisibilityWindow> windows) {
+        return store.nextVisible(windows);
+    }
+}

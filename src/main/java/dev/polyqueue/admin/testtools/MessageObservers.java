@@ -1,0 +1,58 @@
+package dev.polyqueue.admin.testtools;
+
+import dev.polyqueue.engine.message.Delivery;
+import dev.polyqueue.engine.message.MessageObserver;
+import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.Receipt;
+import dev.polyqueue.engine.message.Receive;
+import dev.polyqueue.engine.message.SentMessage;
+import dev.polyqueue.engine.message.Settled;
+import dev.polyqueue.engine.message.VisibilityChange;
+import dev.polyqueue.engine.queue.Queue;
+import java.util.List;
+
+/** Reports everything to two observers. */
+record MessageObservers(MessageObserver first, MessageObserver second) implements MessageObserver {
+
+    @Override
+    public void sent(Queue queue, List<NewMessage> messages, List<SentMessage> results) {
+        first.sent(queue, messages, results);
+        second.sent(queue, messages, results);
+    }
+
+    @Override
+    public void received(Receive request, List<Delivery> deliveries) {
+        first.received(request, deliveries);
+        second.received(request, deliveries);
+    }
+
+    @Override
+    public void deleted(Queue queue, List<Receipt> receipts, List<Settled> results) {
+        first.deleted(queue, receipts, results);
+        second.deleted(queue, receipts, results);
+    }
+
+    @Override
+    public void visibilityChanged(Queue queue, List<VisibilityChange> changes, List<Settled> results) {
+        first.visibilityChanged(queue, changes, results);
+        second.visibilityChanged(queue, changes, results);
+    }
+
+    @Override
+    public void expired(long queueId, List<Long> ids) {
+        first.expired(queueId, ids);
+        second.expired(queueId, ids);
+    }
+
+    @Override
+    public void deadLettered(long queueId, List<Long> ids) {
+        first.deadLettered(queueId, ids);
+        second.deadLettered(queueId, ids);
+    }
+
+    @Override
+    public void moved(Queue source, List<Moved> messages) {
+        first.moved(source, messages);
+        second.moved(source, messages);
+    }
+}

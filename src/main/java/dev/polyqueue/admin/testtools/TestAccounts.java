@@ -1,0 +1,91 @@
+package dev.polyqueue.admin.testtools;
+
+import dev.polyqueue.platform.web.ApiDescription;
+import dev.polyqueue.platform.web.InvalidRequest;
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.MethodParameter;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.support.WebDataBinderFactory;
+import org.springframework.web.context.request.NativeWebRequest;
+import org.springframework.web.method.support.HandlerMethodArgumentResolver;
+import org.springframework.web.method.support.ModelAndViewContainer;
+
+/**
+ * The accounts that a request is about: that of the parameter {@code account}, else that of the credentials, else those of all
+ * callers whose credentials name none, of which each API has one.
+ */
+record TestAccounts(Set<String> names) {
+
+    /** Finds the accounts of a request, for methods of controllers that have a parameter of this type. */
+    static final class Resolver implements HandlerMethodArgumentResolver {
+
+        /** Requests that change something have no other, so that a typo does not make them change other accounts. */
+        private static final String ACCOUNT = "account";
+
+        private static final Pattern NUMBER = Pattern.compile("[0-9]{1,20}");
+        private static final Pattern CREDENTIAL = Pattern.compile("Credential=([0-9]{12})/");
+
+        private final Set<String> defaults;
+        private final Consumer<Set<String>> users;
+
+        /** @param users is told for which accounts there was a request */
+        Resolver(List<ApiDescription> apis, Consumer<Set<String>> users) {
+            this.users = users;
+            this.defaults = apis.stream().map(ApiDescription::defaultAccount).collect(Collectors.toUnmodifiableSet());
+        }
+
+        @Override
+        public boolean supportsParameter(MethodParameter parameter) {
+            return parameter.getParameterType() == TestAccounts.class;
+        }
+
+        @Override
+        public TestAccounts resolveArgument(
+                MethodParameter parameter,
+                @Nullable ModelAndViewContainer container,
+                NativeWebRequest request,
+                @Nullable WebDataBinderFactory binders) {
+            HttpServletRequest http = Objects.requireNonNull(request.getNativeRequest(HttpServletRequest.class));
+            String type = http.getContentType();
+            boolean isForm = type != null && type.startsWith(MediaType.APPLICATION_FORM_URLENCODED_VALUE);
+            if (!http.getMethod().equals("GET")
+                    && !isForm) { // the fields of a form, which is refused later, are parameters too
+                checkParameters(http);
+            }
+            TestAccounts accounts = of(request);
+            users.accept(accounts.names);
+            return accounts;
+        }
+
+        private static void checkParameters(HttpServletRequest request) {
+            for (String name : request.getParameterMap().keySet()) {
+                if (!name.equals(ACCOUNT)) {
+                    throw new InvalidRequest(
+                            "There is no parameter " + name + ", only " + ACCOUNT + ". Everything else is in the body");
+                }
+            }
+        }
+
+        private TestAccounts of(NativeWebRequest request) {
+            String account = request.getParameter(ACCOUNT);
+            if (account != null && !account.isBlank()) {
+                if (!NUMBER.matcher(account).matches() && !defaults.contains(account)) {
+                    throw new InvalidRequest("account must be a number, like the 12 digits of an access key, not "
+                            + account + ". The accounts of callers without one are " + String.join(", ", defaults));
+                }
+                return new TestAccounts(Set.of(account));
+            }
+            String authorization = request.getHeader("Authorization");
+            Matcher credential = CREDENTIAL.matcher(authorization == null ? "" : authorization);
+            return new TestAccounts(credential.find() ? Set.of(credential.group(1)) : defaults);
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package dev.polyqueue.admin.testtools;
+
+import dev.polyqueue.engine.account.AccountService;
+import dev.polyqueue.engine.account.AccountTime;
+import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.topic.Dispatcher;
+import dev.polyqueue.platform.web.AccessInterceptor;
+import dev.polyqueue.platform.web.ApiNames;
+import dev.polyqueue.platform.web.PoolThreadFactory;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.web.method.support.HandlerMethodArgumentResolver;
+import org.springframework.web.servlet.config.annotation.AsyncSupportConfigurer;
+import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+
+/** The controllers of this package. Their constructors choose an executor by its name. */
+@Configuration(proxyBeanMethods = false)
+@Import({
+    MessageHistory.class,
+    Whereabouts.class,
+    EventsController.class,
+    FaultsController.class,
+    IdleController.class,
+    SnapshotsController.class,
+    ResetController.class
+})
+@Conditional(TestToolsConfiguration.Enabled.class)
+public class TestToolsServlets {
+
+    private static final int ACCOUNT_THREADS = 2;
+
+    @Bean
+    WebMvcConfigurer testToolsWebMvc(ApiNames apis, UnusedAccounts unused, TestToolsAccess access) {
+        return new WebMvcConfigurer() {
+            @Override
+            public void addInterceptors(InterceptorRegistry registry) {
+                registry.addInterceptor(
+                        AccessInterceptor.forControllersBeside(TestToolsServlets.class, request -> access.whyOff()));
+            }
+
+            @Override
+            public void addArgumentResolvers(List<HandlerMethodArgumentResolver> resolvers) {
+                resolvers.add(new TestAccounts.Resolver(apis.all(), unused::used));
+            }
+
+            /** Requests say themselves how long they wait. */
+            @Override
+            public void configureAsyncSupport(AsyncSupportConfigurer async) {
+                async.setDefaultTimeout(0);
+            }
+        };
+    }
+
+    /** Finishes the requests that wait. Its threads block only while a client is slow to read. */
+    @Bean(destroyMethod = "shutdownNow")
+    ExecutorService testToolsExecutor() {
+        return Executors.newCachedThreadPool(new PoolThreadFactory("test-tools"));
+    }
+
+    /** Runs what blocks for the database. Has few threads, so that many tests at once do not slow down other clients. */
+    @Bean(destroyMethod = "shutdownNow")
+    ExecutorService accountExecutor() {
+        return Executors.newFixedThreadPool(ACCOUNT_THREADS, new PoolThreadFactory("test-accounts"));
+    }
+
+    @Bean
+    ClockController clockController(
+            Clocks clocks,
+            AccountService accounts,
+            Dispatcher pushes,
+            Receivers receivers,
+            ExecutorService accountExecutor) {
+        return new ClockController(clocks, new AccountTime(clocks, accounts, pushes, receivers, accountExecutor));
+    }
+
+    @Bean
+    UnusedAccounts unusedAccounts(
+            AccountService accounts,
+            ClockController clocks,
+            SnapshotsController snapshots,
+            ExecutorService accountExecutor) {
+        return new UnusedAccounts(
+                System::nanoTime,
+                accounts::used,
+                List.of(clocks, snapshots),
+                CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES, accountExecutor));
+    }
+}

@@ -1,0 +1,9 @@
+/**
+ * Tools for tests over HTTP, below {@code /_polyqueue/}: they show what happened to messages, wait for it, move the clock of an
+ * account, inject faults, and reset everything. {@code openapi/admin.yaml} describes the requests and {@code docs/testing.md}
+ * how to use them.
+ */
+@NullMarked
+package dev.polyqueue.admin.testtools;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,71 @@
+package dev.polyqueue.api.aws.sqs;
+
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.security.keys.Key;
+import dev.polyqueue.security.keys.KeyFormat;
+import dev.polyqueue.security.keys.KeySetting;
+import dev.polyqueue.api.aws.sqs.auth.SigningSecret;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+
+/** The keys of callers of SQS. */
+public final class SqsKeys implements KeyFormat<SigningSecret> {
+
+    static final String BEAN = "sqsKeys";
+
+    private static final List<String> ACTIONS = Stream.of(
+                    List.of("ChangeMessageVisibilityBatch", "DeleteMessageBatch", "SendMessageBatch"),
+                    Policy.GRANTABLE,
+                    Policy.OWNER_ONLY)
+            .flatMap(Collection::stream)
+            .sorted()
+            .toList();
+
+    /** @throws dev.polyqueue.platform.settings.BadSetting if an entry is incomplete or a duplicate */
+    static Map<String, Key<SigningSecret>> of(List<KeySetting> settings) {
+        return KeySetting.read(SqsSettings.PREFIX + ".keys", settings, SigningSecret::new);
+    }
+
+    @Override
+    public Dialect dialect() {
+        return Dialect.SQS;
+    }
+
+    @Override
+    public SigningSecret secret(String what, String text) {
+        return new SigningSecret(KeySetting.checkSecret(what, text));
+    }
+
+    @Override
+    public String accountRule() {
+        return "12 digits";
+    }
+
+    @Override
+    public boolean isAccount(String text) {
+        return SqsSettings.isAccount(text);
+    }
+
+    @Override
+    public String accountOf(String id, Environment environment) {
+        return settings(environment).accountOf(id);
+    }
+
+    @Override
+    public List<String> actions() {
+        return ACTIONS;
+    }
+
+    @Override
+    public Map<String, Key<SigningSecret>> inSettings(Environment environment) {
+        return of(settings(environment).keys());
+    }
+
+    private static SqsSettings settings(Environment environment) {
+        return Binder.get(environment).bindOrCreate(SqsSettings.PREFIX, SqsSettings.class);
+    }
+}

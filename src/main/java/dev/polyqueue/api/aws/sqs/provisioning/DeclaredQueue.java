@@ -1,0 +1,98 @@
+package dev.polyqueue.api.aws.sqs.provisioning;
+
+import dev.polyqueue.engine.queue.Queue.QueueDefinition;
+import dev.polyqueue.engine.queue.Queue.QueueDraft;
+import dev.polyqueue.engine.queue.Queue.QueueKind;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.provisioning.DialectPart.Declared;
+import dev.polyqueue.provisioning.Place;
+import dev.polyqueue.api.aws.sqs.Forwarding;
+import dev.polyqueue.api.aws.sqs.QueueAttribute;
+import dev.polyqueue.api.aws.sqs.QueueAttributes;
+import dev.polyqueue.api.aws.sqs.RedrivePolicy;
+import dev.polyqueue.api.aws.sqs.RedrivePolicy.Target;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A queue that a file declares. Each attribute is valid by itself; their combination may not be.
+ *
+ * @param redrivePlace where the file names the dead-letter queue
+ * @param attributes the checked attributes
+ * @param destinations where messages are copied and moved to
+ * @param tags the tags that the queue must have; it may have others
+ */
+record DeclaredQueue(
+        Place place,
+        Place redrivePlace,
+        QueueKey key,
+        QueueKind kind,
+        Map<QueueAttribute, String> attributes,
+        Map<Forwarding, Destination> destinations,
+        Map<String, String> tags)
+        implements Declared {
+
+    @Override
+    public String title() {
+        return "SQS queue " + key.name();
+    }
+
+    /** The dead-letter queue, or null for none. */
+    @Nullable
+    QueueKey deadLetterQueue() {
+        String policy = attributes.getOrDefault(QueueAttribute.REDRIVE_POLICY, "");
+        return policy.isEmpty() ? null : RedrivePolicy.parse(policy).target().key();
+    }
+
+    /** The dead-letter queue, if there is one, with the place that names it. */
+    Map<QueueKey, Place> deadLetterPlaces() {
+        QueueKey target = deadLetterQueue();
+        return target == null ? Map.of() : Map.of(target, redrivePlace);
+    }
+
+    /** The queues that messages are copied and moved to, with the places that name them. */
+    Map<QueueKey, Place> destinationPlaces() {
+        Map<QueueKey, Place> places = new HashMap<>();
+        destinations
+                .values()
+                .forEach(destination -> places.putIfAbsent(key.sibling(destination.name()), destination.place()));
+        return places;
+    }
+
+    /** @throws dev.polyqueue.api.aws.sqs.protocol.SqsException if the queue may not use its dead-letter queue */
+    void checkDeadLetterQueue(Function<QueueKey, Optional<Target>> targets) {
+        String policy = attributes.getOrDefault(QueueAttribute.REDRIVE_POLICY, "");
+        RedrivePolicy.check(Map.of(QueueAttribute.REDRIVE_POLICY.wireName(), policy), key, kind, targets);
+    }
+
+    /** The names of the queues that messages are copied and moved to; an empty name removes the setting. */
+    Map<Forwarding, String> destinationNames() {
+        Map<Forwarding, String> names = new EnumMap<>(Forwarding.class);
+        destinations.forEach((forwarding, destination) -> names.put(forwarding, destination.name()));
+        return names;
+    }
+
+    /** @throws dev.polyqueue.api.aws.sqs.protocol.SqsException if the attributes contradict each other */
+    QueueDraft draft() {
+        QueueDefinition definition = QueueAttributes.newQueue(kind, attributes, tags);
+        return new QueueDraft(key, kind, Forwarding.changed(definition, destinationNames()));
+    }
+
+    /** This queue as a possible dead-letter queue of others. */
+    Target target() {
+        String allowed = attributes.getOrDefault(QueueAttribute.REDRIVE_ALLOW_POLICY, "");
+        return new Target(
+                kind, allowed.isEmpty() ? Map.of() : Map.of(QueueAttribute.REDRIVE_ALLOW_POLICY.wireName(), allowed));
+    }
+
+    /**
+     * A queue that another one copies or moves its messages to.
+     *
+     * @param name the name of a queue in the same account and region; empty to remove the setting
+     */
+    record Destination(Place place, String name) {}
+}

@@ -1,0 +1,243 @@
+package dev.polyqueue.api.aws.sqs.provisioning;
+
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Queue.QueueKind;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.provisioning.Place;
+import dev.polyqueue.provisioning.Problems;
+import dev.polyqueue.provisioning.Section;
+import dev.polyqueue.provisioning.Value;
+import dev.polyqueue.api.aws.sqs.Forwarding;
+import dev.polyqueue.api.aws.sqs.Policy.InvalidPolicyException;
+import dev.polyqueue.api.aws.sqs.QueueAttribute;
+import dev.polyqueue.api.aws.sqs.QueueAttributes;
+import dev.polyqueue.api.aws.sqs.QueueNames;
+import dev.polyqueue.api.aws.sqs.RedrivePolicy;
+import dev.polyqueue.api.aws.sqs.SqsSettings;
+import dev.polyqueue.api.aws.sqs.Tags;
+import dev.polyqueue.api.aws.sqs.protocol.Json;
+import dev.polyqueue.api.aws.sqs.protocol.SqsException;
+import dev.polyqueue.api.aws.sqs.provisioning.DeclaredQueue.Destination;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the declaration of a queue. */
+final class QueueReader {
+
+    private static final String NAME = "name";
+    private static final String ACCOUNT = "account";
+    private static final String REGION = "region";
+    private static final String TAGS = "tags";
+
+    /** Names the dead-letter queue: an alternative to {@code RedrivePolicy} that needs no ARN. */
+    private static final String DEAD_LETTER_QUEUE = "deadLetterQueue";
+
+    private static final String MAX_RECEIVE_COUNT = "maxReceiveCount";
+    private static final String REDRIVE_POLICY = QueueAttribute.REDRIVE_POLICY.wireName();
+    private static final String FIFO_QUEUE = QueueAttribute.FIFO_QUEUE.wireName();
+    private static final List<String> KEYS = Stream.of(
+                    Stream.of(NAME, ACCOUNT, REGION),
+                    QueueAttribute.settable().stream(),
+                    Stream.of(DEAD_LETTER_QUEUE),
+                    Stream.of(Forwarding.values()).map(Forwarding::key),
+                    Stream.of(TAGS))
+            .flatMap(keys -> keys)
+            .toList();
+
+    private final Section section;
+    private final Problems problems;
+    private final @Nullable String givenName;
+    private final QueueKind kind;
+    private final QueueKey key;
+
+    private QueueReader(Value value, SqsSettings settings, Problems problems) {
+        this.section = new Section(value, "an SQS queue", KEYS, problems);
+        this.problems = problems;
+        this.givenName = section.requiredText(NAME);
+        String name = Objects.requireNonNullElse(givenName, ""); // to report other mistakes too
+        this.kind = kind(section.value(FIFO_QUEUE), name);
+        String account = section.text(ACCOUNT, settings.account(), SqsSettings::isAccount, "be 12 digits");
+        String region = section.text(
+                REGION, settings.region(), SqsSettings::isRegion, "consist of letters, digits and hyphens");
+        this.key = new QueueKey(Dialect.SQS, account, settings.oneRegion() ? settings.region() : region, name);
+    }
+
+    /** Uses the suffix of the queue's name if {@code FifoQueue} is neither true nor false, which is reported elsewhere. */
+    private static QueueKind kind(@Nullable Value fifoQueue, String name) {
+        String fifo = fifoQueue instanceof Value.Scalar scalar ? scalar.text() : "false";
+        boolean isFifo = fifo.equalsIgnoreCase("true")
+                || !fifo.equalsIgnoreCase("false") && name.endsWith(QueueNames.FIFO_SUFFIX);
+        return isFifo ? QueueKind.FIFO : QueueKind.STANDARD;
+    }
+
+    /** Returns null if the declaration has no valid queue name. */
+    static @Nullable DeclaredQueue read(Value value, SqsSettings settings, Problems problems) {
+        return new QueueReader(value, settings, problems).read();
+    }
+
+    private @Nullable DeclaredQueue read() {
+        boolean hasValidName = givenName != null && isValidName(givenName);
+        Place redrivePlace =
+                section.place(section.value(DEAD_LETTER_QUEUE) == null ? REDRIVE_POLICY : DEAD_LETTER_QUEUE);
+        DeclaredQueue queue =
+                new DeclaredQueue(section.place(), redrivePlace, key, kind, attributes(), destinations(), tags());
+        problems.check(
+                queue.place(),
+                SqsException.class,
+                () -> { // rules that involve several attributes
+                    QueueAttributes.checkTogether(queue.attributes());
+                    QueueAttributes.newQueue(kind, queue.attributes(), queue.tags());
+                });
+        return hasValidName ? queue : null;
+    }
+
+    private boolean isValidName(String name) {
+        String mistake = null;
+        if (name.endsWith(QueueNames.FIFO_SUFFIX) != (kind == QueueKind.FIFO)) {
+            mistake = kind == QueueKind.FIFO
+                    ? "the name of a FIFO queue must end with .fifo; change it to " + name + QueueNames.FIFO_SUFFIX
+                    : "only names of FIFO queues may end with .fifo; add "
+                            + section.words().setting(FIFO_QUEUE, "true");
+        } else {
+            try {
+                QueueNames.check(name, kind);
+            } catch (SqsException refused) {
+                mistake =
+                        "the name \"" + name + "\" must consist of at most 80 letters, digits, hyphens and underscores";
+            }
+        }
+        if (mistake != null) {
+            problems.add(section.place(NAME), mistake);
+        }
+        return mistake == null;
+    }
+
+    /** Returns the valid attributes, and adds a problem for each invalid one. */
+    private Map<QueueAttribute, String> attributes() {
+        Map<QueueAttribute, String> attributes = new EnumMap<>(QueueAttribute.class);
+        for (String name : QueueAttribute.settable()) {
+            Value value = section.value(name);
+            if (value != null && !(name.equals(FIFO_QUEUE) && kind == QueueKind.STANDARD && isFalse(value))) {
+                attributes.putAll(check(name, section.words().key(name), value, text(name, value)));
+            }
+        }
+        Value deadLetterQueue = section.value(DEAD_LETTER_QUEUE);
+        if (deadLetterQueue != null) {
+            if (section.value(REDRIVE_POLICY) != null) {
+                problems.add(
+                        deadLetterQueue.place(),
+                        "RedrivePolicy and deadLetterQueue have the same meaning; remove one of them");
+            }
+            String fileKey = section.words().key(DEAD_LETTER_QUEUE);
+            String policy = redrivePolicy(fileKey, deadLetterQueue);
+            attributes.putAll(check(REDRIVE_POLICY, fileKey, deadLetterQueue, policy));
+        }
+        return attributes;
+    }
+
+    private static boolean isFalse(Value value) {
+        return value instanceof Value.Scalar scalar && scalar.text().equalsIgnoreCase("false");
+    }
+
+    /** An attribute that is JSON in the API can be a mapping in the file. */
+    private @Nullable String text(String name, Value value) {
+        return value instanceof Value.Entries && attribute(name).range().isEmpty()
+                ? Json.write(value.plain())
+                : section.text(name);
+    }
+
+    private static QueueAttribute attribute(String name) {
+        return Objects.requireNonNull(QueueAttribute.named(name));
+    }
+
+    private @Nullable String redrivePolicy(String fileKey, Value value) {
+        Section redrive = new Section(value, fileKey, List.of(NAME, MAX_RECEIVE_COUNT), problems);
+        String name = redrive.requiredText(NAME);
+        String count = redrive.requiredText(MAX_RECEIVE_COUNT);
+        return name == null || count == null ? null : RedrivePolicy.unchecked(key.sibling(name), count);
+    }
+
+    /**
+     * Returns an attribute as it is stored; nothing if it is invalid.
+     *
+     * @param fileKey the name of the attribute in the file
+     */
+    private Map<QueueAttribute, String> check(String name, String fileKey, Value value, @Nullable String text) {
+        try {
+            return text == null ? Map.of() : QueueAttributes.check(Map.of(name, text), kind);
+        } catch (InvalidPolicyException wrong) {
+            problems.add(place(value, wrong.path()), fileKey + wrong.explanation());
+        } catch (SqsException refused) {
+            problems.add(value.place(), fileKey + reason(attribute(name), value, String.valueOf(refused.getMessage())));
+        }
+        return Map.of();
+    }
+
+    /** The place of a part of a policy in the file. In a policy written as a string, all parts share one place. */
+    private static Place place(Value policy, List<String> path) {
+        Value value = policy;
+        Place place = policy.place();
+        for (String step : path) {
+            if (value instanceof Value.Items list) {
+                value = list.values().get(Integer.parseInt(step));
+                place = value.place();
+            } else if (value instanceof Value.Entries mapping) {
+                Value.Entry entry = mapping.entries().stream()
+                        .filter(member -> member.key().equals(step))
+                        .findFirst()
+                        .orElseThrow();
+                value = entry.value();
+                place = entry.place();
+            }
+        }
+        return place;
+    }
+
+    private String reason(QueueAttribute attribute, Value value, String refusal) {
+        if (kind == QueueKind.STANDARD && attribute.fifoOnly() && attribute != QueueAttribute.FIFO_QUEUE) {
+            return " is only for FIFO queues; remove it, or add "
+                    + section.words().setting(FIFO_QUEUE, "true");
+        }
+        return attribute.range().isEmpty()
+                ? ": " + refusal.replaceFirst("(?s)^.*?Reason: ", "") // the text before it repeats the value
+                : " must be " + attribute.range() + ", not " + value.kind();
+    }
+
+    /** Reads {@code copyTo} and {@code moveTo}. Returns the valid destinations, and adds a problem for each invalid one. */
+    private Map<Forwarding, Destination> destinations() {
+        Map<Forwarding, Destination> destinations = new EnumMap<>(Forwarding.class);
+        for (Forwarding forwarding : Forwarding.values()) {
+            String name = section.text(forwarding.key());
+            Place place = section.place(forwarding.key());
+            if (name != null && (name.isEmpty() || isValidDestination(forwarding, name, place))) {
+                destinations.put(forwarding, new Destination(place, name));
+            }
+        }
+        return destinations;
+    }
+
+    private boolean isValidDestination(Forwarding forwarding, String name, Place place) {
+        if (name.equals(key.name())) {
+            problems.add(place, forwarding.key() + " must be another queue, not " + name + " itself");
+            return false;
+        }
+        if (name.endsWith(QueueNames.FIFO_SUFFIX) != (kind == QueueKind.FIFO)) {
+            String rule = kind == QueueKind.FIFO
+                    ? " of a FIFO queue must be a FIFO queue, but " + name + " is a standard queue"
+                    : " of a standard queue must be a standard queue, but " + name + " is a FIFO queue";
+            problems.add(place, forwarding.key() + rule);
+            return false;
+        }
+        return problems.check(place, SqsException.class, () -> QueueNames.check(name, kind)) != null;
+    }
+
+    private Map<String, String> tags() {
+        Map<String, String> tags = Objects.requireNonNullElse(section.texts(TAGS), Map.of());
+        problems.check(section.place(TAGS), SqsException.class, () -> Tags.check(tags, key.name()));
+        return tags;
+    }
+}

@@ -1,0 +1,184 @@
+package dev.polyqueue.api.aws.sqs.provisioning;
+
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.provisioning.Place;
+import dev.polyqueue.provisioning.Problems;
+import dev.polyqueue.api.aws.sqs.Forwarding;
+import dev.polyqueue.api.aws.sqs.RedrivePolicy.Target;
+import dev.polyqueue.api.aws.sqs.protocol.SqsException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The queues that declared queues refer to: their dead-letter queues, and those that they copy and move their messages to.
+ *
+ * @param queues the declared queues
+ */
+record References(Map<QueueKey, DeclaredQueue> queues) {
+
+    /** Checks without the server. Assumes that a dead-letter queue that is not in the files exists on the server. */
+    void check(Problems problems) {
+        for (DeclaredQueue queue : queues.values()) {
+            Target other = new Target(queue.kind(), Map.of());
+            checkDeadLetterQueue(queue, key -> declared(key).or(() -> Optional.of(other)), problems);
+        }
+        checkForCycles("the dead-letter queues", DeclaredQueue::deadLetterPlaces, this::deadLetterQueues, problems);
+        checkForCycles(
+                "copyTo and moveTo", DeclaredQueue::destinationPlaces, key -> destinations(key, Map.of()), problems);
+    }
+
+    /** Checks with the queues that exist on the server. */
+    void check(QueueService server, Problems problems) {
+        for (DeclaredQueue queue : queues.values()) {
+            checkDeadLetterQueue(
+                    queue, key -> declared(key).or(() -> Target.in(server).apply(key)), problems);
+            queue.destinations().forEach((forwarding, destination) -> {
+                QueueKey key = queue.key().sibling(destination.name());
+                if (!destination.name().isEmpty()
+                        && !queues.containsKey(key)
+                        && server.find(key).isEmpty()) {
+                    problems.add(
+                            destination.place(),
+                            "the queue " + destination.name() + " of " + forwarding.key()
+                                    + " does not exist in this account and region; declare it");
+                }
+            });
+        }
+        Function<QueueKey, List<QueueKey>> next = key -> destinations(
+                key,
+                server.find(key).map(queue -> Forwarding.of(queue.definition())).orElse(Map.of()));
+        checkForCycles("copyTo and moveTo", DeclaredQueue::destinationPlaces, next, problems);
+    }
+
+    private Optional<Target> declared(QueueKey key) {
+        return Optional.ofNullable(queues.get(key)).map(DeclaredQueue::target);
+    }
+
+    private static void checkDeadLetterQueue(
+            DeclaredQueue queue, Function<QueueKey, Optional<Target>> targets, Problems problems) {
+        QueueKey target = queue.deadLetterQueue();
+        if (target == null) {
+            return;
+        }
+        if (targets.apply(target).isEmpty()) {
+            problems.add(
+                    queue.redrivePlace(),
+                    "the dead-letter queue " + target.name()
+                            + " exists neither in the files nor on the server; declare it");
+            return;
+        }
+        try {
+            queue.checkDeadLetterQueue(targets);
+        } catch (SqsException refused) { // its message repeats the whole policy
+            String reason = String.valueOf(refused.getMessage())
+                    .replaceFirst("^.*Reason: ", "")
+                    .replaceFirst("\\.+$", "");
+            problems.add(queue.redrivePlace(), "dead-letter queue " + target.name() + ": " + reason);
+        }
+    }
+
+    /**
+     * Reports each cycle once, at the queue that is declared first.
+     *
+     * @param places returns the queues that a declaration refers to, with the places where it does
+     * @param next returns the queues that a queue refers to, which may be on the server only
+     */
+    private void checkForCycles(
+            String what,
+            Function<DeclaredQueue, Map<QueueKey, Place>> places,
+            Function<QueueKey, List<QueueKey>> next,
+            Problems problems) {
+        Set<QueueKey> reported = new HashSet<>();
+        for (DeclaredQueue queue : queues.values()) {
+            Map<QueueKey, Place> own = places.apply(queue);
+            if (!own.isEmpty() && !reported.contains(queue.key())) {
+                List<QueueKey> cycle = cycle(queue.key(), next);
+                reported.addAll(cycle);
+                if (!cycle.isEmpty()) {
+                    String names = cycle.stream().map(QueueKey::name).collect(Collectors.joining(" -> "));
+                    problems.add(own.getOrDefault(cycle.get(1), queue.place()), what + " form a cycle: " + names);
+                }
+            }
+        }
+    }
+
+    /** The shortest cycle from a queue back to itself; empty if there is none. */
+    private static List<QueueKey> cycle(QueueKey start, Function<QueueKey, List<QueueKey>> next) {
+        Set<QueueKey> visited = new HashSet<>();
+        Deque<List<QueueKey>> paths = new ArrayDeque<>(List.of(List.of(start)));
+        while (!paths.isEmpty()) {
+            List<QueueKey> path = paths.remove();
+            for (QueueKey queue : next.apply(path.get(path.size() - 1))) {
+                List<QueueKey> longer =
+                        Stream.concat(path.stream(), Stream.of(queue)).toList();
+                if (queue.equals(start)) {
+                    return longer;
+                }
+                if (visited.add(queue)) {
+                    paths.add(longer);
+                }
+            }
+        }
+        return List.of();
+    }
+
+    private List<QueueKey> deadLetterQueues(QueueKey queue) {
+        DeclaredQueue declared = queues.get(queue);
+        return declared == null
+                ? List.of()
+                : List.copyOf(declared.deadLetterPlaces().keySet());
+    }
+
+    /** @param onServer the destinations that the queue has on the server. Those in the files take precedence */
+    private List<QueueKey> destinations(QueueKey queue, Map<Forwarding, String> onServer) {
+        Map<Forwarding, String> names = new EnumMap<>(Forwarding.class);
+        names.putAll(onServer);
+        DeclaredQueue declared = queues.get(queue);
+        if (declared != null) {
+            names.putAll(declared.destinationNames());
+        }
+        return names.values().stream()
+                .filter(name -> !name.isEmpty())
+                .map(queue::sibling)
+                .toList();
+    }
+
+    /**
+     * Returns the declared queues, each after those that it refers to. If that is impossible, at least after its dead-letter
+     * queue, without which it cannot be created.
+     */
+    List<DeclaredQueue> targetsFirst() {
+        return targetsFirst(targetsFirst(queues.values(), key -> destinations(key, Map.of())), this::deadLetterQueues);
+    }
+
+    private List<DeclaredQueue> targetsFirst(Collection<DeclaredQueue> order, Function<QueueKey, List<QueueKey>> next) {
+        Set<QueueKey> visited = new HashSet<>();
+        List<DeclaredQueue> sorted = new ArrayList<>();
+        order.forEach(queue -> add(queue.key(), next, visited, sorted));
+        return sorted;
+    }
+
+    private void add(
+            QueueKey queue,
+            Function<QueueKey, List<QueueKey>> next,
+            Set<QueueKey> visited,
+            List<DeclaredQueue> sorted) {
+        DeclaredQueue declared = queues.get(queue);
+        if (declared != null && visited.add(queue)) {
+            next.apply(queue).forEach(target -> add(target, next, visited, sorted));
+            sorted.add(declared);
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package dev.polyqueue.api.aws.sqs.provisioning;
+
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.Queue.QueueDefinition;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.provisioning.DialectPart;
+import dev.polyqueue.provisioning.Problems;
+import dev.polyqueue.provisioning.Report;
+import dev.polyqueue.provisioning.Report.Change;
+import dev.polyqueue.provisioning.Section;
+import dev.polyqueue.provisioning.Value;
+import dev.polyqueue.api.aws.sqs.Forwarding;
+import dev.polyqueue.api.aws.sqs.QueueAttribute;
+import dev.polyqueue.api.aws.sqs.QueueAttributes;
+import dev.polyqueue.api.aws.sqs.RedrivePolicy.Target;
+import dev.polyqueue.api.aws.sqs.SqsSettings;
+import dev.polyqueue.api.aws.sqs.Tags;
+import dev.polyqueue.api.aws.sqs.protocol.SqsError;
+import dev.polyqueue.api.aws.sqs.protocol.SqsException;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+
+/** Reads the section {@code sqs}: queues with attributes, tags and dead-letter queues, named as in the API. */
+public final class SqsPart implements DialectPart {
+
+    private static final String KEY = "sqs";
+    private static final String QUEUES = "queues";
+
+    @Override
+    public String key() {
+        return KEY;
+    }
+
+    @Override
+    public Declarations read(List<Value> parts, Environment environment, Problems problems) {
+        SqsSettings settings = Binder.get(environment).bindOrCreate(SqsSettings.PREFIX, SqsSettings.class);
+        Map<QueueKey, DeclaredQueue> queues = new LinkedHashMap<>();
+        for (Value part : parts) {
+            for (Value value : new Section(part, KEY, List.of(QUEUES), problems).items(QUEUES)) {
+                DeclaredQueue queue = QueueReader.read(value, settings, problems);
+                if (queue != null) {
+                    String what = "the queue " + queue.key().name() + " of this account and region";
+                    problems.addUnique(queues, queue.key(), queue, what);
+                }
+            }
+        }
+        References references = new References(queues);
+        references.check(problems);
+        return new SqsDeclarations(references.targetsFirst(), references);
+    }
+
+    /**
+     * The declared queues.
+     *
+     * @param queues each after the queues that it refers to
+     */
+    private record SqsDeclarations(List<DeclaredQueue> queues, References references) implements Declarations {
+
+        @Override
+        public void check(EngineParts engine, Problems problems) {
+            references.check(engine.queues(), problems);
+            for (DeclaredQueue queue : queues) {
+                engine.queues()
+                        .find(queue.key())
+                        .ifPresent(present -> problems.check(queue.place(), SqsException.class, () -> {
+                            Tags.added(queue.key(), present.definition(), queue.tags());
+                            QueueAttributes.changed(present, present.definition(), queue.attributes());
+                        }));
+            }
+        }
+
+        @Override
+        public void apply(EngineParts engine, Report report, Problems problems) {
+            for (DeclaredQueue queue : queues) {
+                problems.check(queue.place(), SqsException.class, () -> apply(queue, engine.queues(), report));
+            }
+        }
+
+        private static void apply(DeclaredQueue queue, QueueService queues, Report report) {
+            report.provision(
+                    queue,
+                    () -> queues.find(queue.key()),
+                    () -> {
+                        queue.checkDeadLetterQueue(Target.in(queues));
+                        return queues.create(queue.draft());
+                    },
+                    present -> change(queue, present, queues),
+                    SqsError.SERVICE_UNAVAILABLE::exception);
+        }
+
+        /** Differences are described like {@code VisibilityTimeout 30 -> 60}. */
+        private static Change<Queue> change(DeclaredQueue queue, Queue present, QueueService queues) {
+            List<String> differences = new ArrayList<>();
+            Map<QueueAttribute, String> values = QueueAttributes.of(present);
+            Map<QueueAttribute, String> attributes = new EnumMap<>(QueueAttribute.class);
+            QueueAttributes.differences(queue.attributes(), present).forEach(attribute -> {
+                String wanted = queue.attributes().getOrDefault(attribute, "");
+                attributes.put(attribute, wanted);
+                differences.add(difference(attribute.wireName(), values.get(attribute), wanted)
+                        + (attribute == QueueAttribute.DEDUPLICATION_SCOPE
+                                ? " (takes effect only for new queues)"
+                                : ""));
+            });
+            Map<Forwarding, String> forwarded = Forwarding.of(present.definition());
+            Map<Forwarding, String> destinations = queue.destinationNames();
+            destinations
+                    .entrySet()
+                    .removeIf(wanted -> wanted.getValue().equals(forwarded.getOrDefault(wanted.getKey(), "")));
+            destinations.forEach((forwarding, name) ->
+                    differences.add(difference(forwarding.key(), forwarded.get(forwarding), name)));
+            Map<String, String> tagged = present.definition().tags();
+            Map<String, String> tags = new LinkedHashMap<>(queue.tags());
+            tags.entrySet().removeAll(tagged.entrySet());
+            tags.forEach((key, value) -> differences.add(difference("tag " + key, tagged.get(key), value)));
+            return new Change<>(differences, () -> {
+                if (attributes.containsKey(QueueAttribute.REDRIVE_POLICY)) {
+                    queue.checkDeadLetterQueue(Target.in(queues));
+                }
+                return queues.change(queue.key(), definition -> {
+                    QueueDefinition changed = QueueAttributes.changed(present, definition, attributes);
+                    return Tags.added(queue.key(), Forwarding.changed(changed, destinations), tags);
+                });
+            });
+        }
+
+        private static String difference(String name, @Nullable String before, String after) {
+            return name + " " + shown(before) + " -> " + shown(after);
+        }
+
+        private static String shown(@Nullable String value) {
+            return value == null || value.isEmpty() ? "(none)" : value;
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package dev.polyqueue.api.mns;
+
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.security.keys.Key;
+import dev.polyqueue.security.keys.KeyFormat;
+import dev.polyqueue.security.keys.KeySetting;
+import java.util.List;
+import java.util.Map;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+
+/** The keys of callers of MNS. */
+public final class MnsKeys implements KeyFormat<String> {
+
+    static final String BEAN = "mnsKeys";
+
+    private static final List<String> ACTIONS = List.of(
+            "BatchDeleteMessage",
+            "BatchPeekMessage",
+            "BatchReceiveMessage",
+            "BatchSendMessage",
+            "ChangeMessageVisibility",
+            "CreateQueue",
+            "CreateTopic",
+            "DeleteMessage",
+            "DeleteQueue",
+            "DeleteTopic",
+            "GetAccount",
+            "GetAccountAttributes",
+            "GetQueueAttributes",
+            "GetSubscriptionAttributes",
+            "GetTopicAttributes",
+            "ListQueue",
+            "ListSubscriptionByTopic",
+            "ListTopic",
+            "OpenService",
+            "PeekMessage",
+            "PublishMessage",
+            "ReceiveMessage",
+            "SendMessage",
+            "SetAccountAttributes",
+            "SetQueueAttributes",
+            "SetSubscriptionAttributes",
+            "SetTopicAttributes",
+            "Subscribe",
+            "Unsubscribe");
+
+    /** @throws dev.polyqueue.platform.settings.BadSetting if an entry is incomplete or a duplicate */
+    static Map<String, Key<String>> of(List<KeySetting> settings) {
+        return KeySetting.read(MnsSettings.PREFIX + ".keys", settings, secret -> secret);
+    }
+
+    @Override
+    public Dialect dialect() {
+        return Dialect.MNS;
+    }
+
+    @Override
+    public String secret(String what, String text) {
+        return KeySetting.checkSecret(what, text);
+    }
+
+    @Override
+    public String accountRule() {
+        return "1 to 20 digits";
+    }
+
+    @Override
+    public boolean isAccount(String text) {
+        return MnsSettings.isAccount(text);
+    }
+
+    @Override
+    public List<String> actions() {
+        return ACTIONS;
+    }
+
+    @Override
+    public Map<String, Key<String>> inSettings(Environment environment) {
+        return of(Binder.get(environment)
+                .bindOrCreate(MnsSettings.PREFIX, MnsSettings.class)
+                .keys());
+    }
+}

@@ -1,0 +1,76 @@
+package dev.polyqueue.api.mns;
+
+import dev.polyqueue.security.keys.KeySetting;
+import dev.polyqueue.platform.settings.PublicUrl;
+import dev.polyqueue.platform.web.ApiRequest;
+import dev.polyqueue.platform.web.CallerAddress;
+import jakarta.validation.constraints.Pattern;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * The settings {@code polyqueue.mns.*}.
+ *
+ * @param account the account for requests whose host does not name one. A host that starts with {@code
+ *     <account>.mns.<region>.} names both account and region
+ * @param region the region for requests whose host does not name one
+ * @param publicBaseUrl the base of the URLs in responses, such as {@code https://queues.example/path}. By default, the
+ *     address that the request was sent to
+ * @param forwardedHeaders whether to build the URLs in responses from the {@code Forwarded} and {@code X-Forwarded-*} headers. Enable
+ *     it only behind a proxy that sets them
+ * @param keys access keys of callers. If any are set, every request must be signed with one of them, and a {@code
+ *     Content-MD5} header must match the body
+ * @param clockSkewCheck whether to reject signed requests dated more than 15 minutes from the server's time
+ * @param strictRetention whether to limit message retention to 7 days, the service's current maximum, instead of the 15
+ *     days that older clients ask for
+ * @param strictHandles whether a change of a message's visibility invalidates its previous receipt handle. By default,
+ *     that one remains valid until its original expiry
+ * @param batchSendHandles whether the response to a batch send includes the receipt handles of delayed messages. The
+ *     Python client cannot parse them
+ */
+@ConfigurationProperties(prefix = MnsSettings.PREFIX)
+public record MnsSettings(
+        @DefaultValue("1234567890123456") @Pattern(regexp = MnsSettings.ACCOUNT, message = "must be 1 to 20 digits")
+        String account,
+
+        @DefaultValue("cn-local")
+        @Pattern(regexp = MnsSettings.REGION, message = "must be at most 40 lower-case letters, digits and hyphens")
+        String region,
+
+        @Nullable String publicBaseUrl,
+        @DefaultValue("false") boolean forwardedHeaders,
+        @DefaultValue List<KeySetting> keys,
+        @DefaultValue("true") boolean clockSkewCheck,
+        @DefaultValue("false") boolean strictRetention,
+        @DefaultValue("false") boolean strictHandles,
+        @DefaultValue("false") boolean batchSendHandles) {
+
+    /** The prefix of the setting names. */
+    public static final String PREFIX = "polyqueue.mns";
+
+    private static final String ACCOUNT = "[0-9]{1,20}";
+    private static final String REGION = "[a-z0-9-]{1,40}";
+
+    /** Refuses an invalid base URL and invalid keys. */
+    public MnsSettings {
+        publicBaseUrl = PublicUrl.of("polyqueue.mns.public-base-url", publicBaseUrl);
+        MnsKeys.of(keys);
+    }
+
+    /** Scheme, host and port of this server as the client sees them. */
+    String hostOf(ApiRequest request) {
+        return publicBaseUrl != null ? publicBaseUrl : CallerAddress.of(request, forwardedHeaders);
+    }
+
+    /** Whether a text is a valid account number. */
+    public static boolean isAccount(String text) {
+        return text.matches(ACCOUNT);
+    }
+
+    /** Whether a text is a valid region name. */
+    public static boolean isRegion(String text) {
+        return text.matches(REGION);
+    }
+}

@@ -1,0 +1,130 @@
+package dev.polyqueue.api.mns.provisioning;
+
+import dev.polyqueue.engine.topic.Subscription;
+import dev.polyqueue.engine.topic.Subscription.Endpoint;
+import dev.polyqueue.engine.topic.Topic;
+import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.engine.topic.TopicService;
+import dev.polyqueue.api.mns.MnsErrors;
+import dev.polyqueue.api.mns.Names;
+import dev.polyqueue.api.mns.SubscriptionAttributes;
+import dev.polyqueue.api.mns.XmlElement;
+import dev.polyqueue.provisioning.DialectPart.Declared;
+import dev.polyqueue.provisioning.Place;
+import dev.polyqueue.provisioning.Problems;
+import dev.polyqueue.provisioning.Report;
+import dev.polyqueue.provisioning.Report.Change;
+import dev.polyqueue.provisioning.Section;
+import dev.polyqueue.provisioning.Value;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A subscription that a file declares.
+ *
+ * @param formatPlace position of the format; that of the subscription if the file omits the format
+ * @param draft the subscription, with defaults for omitted keys
+ * @param attributes the attributes that can be changed later
+ * @param byKey for each key in the file, how it changes a subscription
+ */
+record DeclaredSubscription(
+        Place place,
+        Place endpointPlace,
+        Place formatPlace,
+        TopicKey topic,
+        Subscription.Draft draft,
+        SubscriptionAttributes attributes,
+        Map<String, UnaryOperator<Subscription.Definition>> byKey)
+        implements Declared {
+
+    private static final String CREATE_AGAIN = "; delete the subscription and restart the server to create it again";
+    private static final List<String> KEYS = Stream.concat(
+                    Stream.of(SectionReader.NAME), SubscriptionAttributes.NAMES.stream())
+            .toList();
+    private static final XmlElement ANY_ENDPOINT =
+            new XmlElement(SubscriptionAttributes.ENDPOINT, "mail:directmail:x", List.of());
+
+    /** Reads the subscriptions of a topic. Invalid ones are added to the problems and left out. */
+    static List<DeclaredSubscription> readAll(List<Value> values, TopicKey topic, Problems problems) {
+        Map<String, DeclaredSubscription> subscriptions = new LinkedHashMap<>();
+        for (Value value : values) {
+            DeclaredSubscription subscription = read(value, topic, problems);
+            if (subscription != null) {
+                String name = subscription.draft.name();
+                problems.addUnique(subscriptions, name, subscription, "the subscription " + name + " to this topic");
+            }
+        }
+        return List.copyOf(subscriptions.values());
+    }
+
+    private static @Nullable DeclaredSubscription read(Value value, TopicKey topic, Problems problems) {
+        Section section = new Section(value, "an MNS subscription", KEYS, problems);
+        SectionReader reader = new SectionReader(section, "Subscription", SubscriptionAttributes.NAMES, problems);
+        int before = problems.count();
+        Map<String, UnaryOperator<Subscription.Definition>> byKey = reader.readEach(DeclaredSubscription::readOne);
+        String name = reader.name(Names::checkSubscription);
+        section.requiredText(SubscriptionAttributes.ENDPOINT);
+        return name == null || problems.count() > before
+                ? null
+                : new DeclaredSubscription(
+                        section.place(),
+                        section.place(SubscriptionAttributes.ENDPOINT),
+                        section.place(SubscriptionAttributes.FORMAT),
+                        topic,
+                        SubscriptionAttributes.draft(name, reader.document()),
+                        SubscriptionAttributes.read(reader.document()),
+                        byKey);
+    }
+
+    /** Reads and checks a single attribute. Adds an endpoint, which every subscription needs; the first one counts. */
+    private static UnaryOperator<Subscription.Definition> readOne(XmlElement only) {
+        List<XmlElement> attributes =
+                Stream.concat(only.children().stream(), Stream.of(ANY_ENDPOINT)).toList();
+        SubscriptionAttributes.draft("any", new XmlElement(only.name(), "", attributes));
+        return SubscriptionAttributes.read(only)::applyTo;
+    }
+
+    @Override
+    public String title() {
+        return "MNS subscription " + draft.name() + " to " + topic.name();
+    }
+
+    /** Creates the subscription or changes it to match. Warns if the endpoint or format differs, which cannot be changed. */
+    void apply(TopicService topics, Report report) {
+        Subscription present = report.provision(
+                this,
+                () -> in(topics.find(topic).orElseThrow(MnsErrors::noTopic)),
+                () -> topics.subscribe(topic, draft).flatMap(this::in),
+                existing -> Change.of(
+                        existing.definition(),
+                        byKey,
+                        () -> topics.changeSubscription(topic, draft.name(), attributes::applyTo)
+                                .flatMap(this::in)),
+                MnsErrors::unavailable);
+        if (!isSame(present.endpoint(), draft.endpoint())) {
+            String change = present.endpoint().address() + " and cannot be changed to "
+                    + draft.endpoint().address();
+            report.differs(endpointPlace, this, "Endpoint is " + change + CREATE_AGAIN);
+        }
+        if (byKey.containsKey(SubscriptionAttributes.FORMAT)
+                && !present.format().equals(draft.format())) {
+            String change = present.format() + " and cannot be changed to " + draft.format();
+            report.differs(formatPlace, this, "NotifyContentFormat is " + change + CREATE_AGAIN);
+        }
+    }
+
+    private Optional<Subscription> in(Topic present) {
+        return present.subscription(draft.name());
+    }
+
+    /** Compares queues by name only, because the region and account in their endpoints are ignored. */
+    private static boolean isSame(Endpoint one, Endpoint other) {
+        String queue = one.queue();
+        return queue == null ? one.equals(other) : queue.equals(other.queue());
+    }
+}

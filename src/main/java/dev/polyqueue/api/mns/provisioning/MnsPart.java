@@ -1,0 +1,230 @@
+package dev.polyqueue.api.mns.provisioning;
+
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.Queue.QueueDefinition;
+import dev.polyqueue.engine.queue.Queue.QueueDraft;
+import dev.polyqueue.engine.queue.Queue.QueueKind;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.topic.Topic;
+import dev.polyqueue.engine.topic.Topic.TopicDefinition;
+import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.engine.topic.TopicService;
+import dev.polyqueue.api.mns.MnsErrors;
+import dev.polyqueue.api.mns.MnsException;
+import dev.polyqueue.api.mns.MnsSettings;
+import dev.polyqueue.api.mns.Names;
+import dev.polyqueue.api.mns.QueueAttributes;
+import dev.polyqueue.api.mns.SubscriptionAttributes;
+import dev.polyqueue.api.mns.TopicAttributes;
+import dev.polyqueue.provisioning.DialectPart;
+import dev.polyqueue.provisioning.Place;
+import dev.polyqueue.provisioning.Problems;
+import dev.polyqueue.provisioning.Report;
+import dev.polyqueue.provisioning.Report.Change;
+import dev.polyqueue.provisioning.Section;
+import dev.polyqueue.provisioning.Value;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+
+/** The section {@code mns} of a file: queues, and topics with their subscriptions, in the terms of the API. */
+public final class MnsPart implements DialectPart {
+
+    private static final String KEY = "mns";
+    private static final String QUEUES = "queues";
+    private static final String TOPICS = "topics";
+
+    @Override
+    public String key() {
+        return KEY;
+    }
+
+    @Override
+    public Declarations read(List<Value> parts, Environment environment, Problems problems) {
+        MnsSettings settings = Binder.get(environment).bindOrCreate(MnsSettings.PREFIX, MnsSettings.class);
+        Map<QueueKey, DeclaredQueue> queues = new LinkedHashMap<>();
+        Map<TopicKey, DeclaredTopic> topics = new LinkedHashMap<>();
+        for (Value part : parts) {
+            Section section = new Section(part, KEY, List.of(QUEUES, TOPICS), problems);
+            for (Value value : section.items(QUEUES)) {
+                DeclaredQueue queue = DeclaredQueue.read(value, settings, problems);
+                if (queue != null) {
+                    String what = "the queue " + queue.key.name() + " of this account and region";
+                    problems.addUnique(queues, queue.key, queue, what);
+                }
+            }
+            for (Value value : section.items(TOPICS)) {
+                DeclaredTopic topic = DeclaredTopic.read(value, settings, problems);
+                if (topic != null) {
+                    String what = "the topic " + topic.key.name() + " of this account and region";
+                    problems.addUnique(topics, topic.key, topic, what);
+                }
+            }
+        }
+        MnsDeclarations declarations = new MnsDeclarations(queues, topics);
+        declarations.checkSizes(key -> Optional.empty(), key -> Optional.empty(), problems);
+        return declarations;
+    }
+
+    /** The declared queues and topics. */
+    private record MnsDeclarations(Map<QueueKey, DeclaredQueue> queues, Map<TopicKey, DeclaredTopic> topics)
+            implements Declarations {
+
+        @Override
+        public void check(EngineParts engine, Problems problems) {
+            checkSizes(
+                    key -> engine.queues().find(key).map(Queue::definition),
+                    key -> engine.topics().find(key).map(Topic::definition),
+                    problems);
+        }
+
+        /**
+         * Checks that subscribed queues accept messages as large as their topics do.
+         *
+         * @param presentQueues finds the definitions of existing queues
+         * @param presentTopics finds the definitions of existing topics
+         */
+        void checkSizes(
+                Function<QueueKey, Optional<QueueDefinition>> presentQueues,
+                Function<TopicKey, Optional<TopicDefinition>> presentTopics,
+                Problems problems) {
+            for (DeclaredTopic topic : topics.values()) {
+                TopicDefinition definition = presentTopics
+                        .apply(topic.key)
+                        .map(topic.attributes::applyTo)
+                        .orElseGet(topic.attributes::definition);
+                for (DeclaredSubscription subscription : topic.subscriptions) {
+                    String name = subscription.draft().endpoint().queue();
+                    if (name != null) {
+                        QueueKey key = topic.key.queue(name);
+                        Optional<QueueDefinition> queue = after(key, presentQueues.apply(key));
+                        problems.check(
+                                subscription.endpointPlace(),
+                                MnsException.class,
+                                () -> SubscriptionAttributes.checkSize(
+                                        definition, queue.map(QueueDefinition::settings)));
+                    }
+                }
+            }
+        }
+
+        /** The definition of a queue after the declarations are applied; empty if there is no such queue. */
+        private Optional<QueueDefinition> after(QueueKey key, Optional<QueueDefinition> before) {
+            DeclaredQueue queue = queues.get(key);
+            return queue == null
+                    ? before
+                    : Optional.of(before.map(queue.attributes::applyTo).orElseGet(queue.attributes::definition));
+        }
+
+        @Override
+        public void apply(EngineParts engine, Report report, Problems problems) {
+            for (DeclaredQueue queue : queues.values()) {
+                problems.check(queue.place, MnsException.class, () -> queue.apply(engine.queues(), report));
+            }
+            for (DeclaredTopic topic : topics.values()) {
+                problems.check(topic.place, MnsException.class, () -> topic.apply(engine.topics(), report));
+            }
+        }
+    }
+
+    /** @param byKey for each key in the file, how it changes a queue */
+    private record DeclaredQueue(
+            Place place, QueueKey key, QueueAttributes attributes, Map<String, UnaryOperator<QueueDefinition>> byKey)
+            implements Declared {
+
+        private static final List<String> KEYS = Stream.concat(
+                        SectionReader.OWN_KEYS.stream(), QueueAttributes.NAMES.stream())
+                .toList();
+
+        /** Returns null if the declaration is invalid, and adds the reasons to the problems. */
+        static @Nullable DeclaredQueue read(Value value, MnsSettings settings, Problems problems) {
+            Section section = new Section(value, "an MNS queue", KEYS, problems);
+            SectionReader reader = new SectionReader(section, "Queue", QueueAttributes.NAMES, problems);
+            boolean strict = settings.strictRetention();
+            int before = problems.count();
+            Map<String, UnaryOperator<QueueDefinition>> byKey =
+                    reader.readEach(only -> QueueAttributes.read(only, strict)::applyTo);
+            String name = reader.name(Names::checkQueue);
+            String account = reader.account(settings);
+            String region = reader.region(settings);
+            return name == null || problems.count() > before
+                    ? null
+                    : new DeclaredQueue(
+                            section.place(),
+                            new QueueKey(Dialect.MNS, account, region, name),
+                            QueueAttributes.read(reader.document(), strict),
+                            byKey);
+        }
+
+        @Override
+        public String title() {
+            return "MNS queue " + key.name();
+        }
+
+        void apply(QueueService queues, Report report) {
+            report.provision(
+                    this,
+                    () -> queues.find(key),
+                    () -> queues.create(new QueueDraft(key, QueueKind.STANDARD, attributes.definition())),
+                    present -> Change.of(present.definition(), byKey, () -> queues.change(key, attributes::applyTo)),
+                    MnsErrors::unavailable);
+        }
+    }
+
+    /** @param byKey for each key in the file, how it changes a topic */
+    private record DeclaredTopic(
+            Place place,
+            TopicKey key,
+            TopicAttributes attributes,
+            Map<String, UnaryOperator<TopicDefinition>> byKey,
+            List<DeclaredSubscription> subscriptions)
+            implements Declared {
+
+        private static final String SUBSCRIPTIONS = "subscriptions";
+        private static final List<String> KEYS = Stream.of(
+                        SectionReader.OWN_KEYS, TopicAttributes.NAMES, List.of(SUBSCRIPTIONS))
+                .flatMap(List::stream)
+                .toList();
+
+        /** Returns null if the declaration is invalid, and adds the reasons to the problems. */
+        static @Nullable DeclaredTopic read(Value value, MnsSettings settings, Problems problems) {
+            Section section = new Section(value, "an MNS topic", KEYS, problems);
+            SectionReader reader = new SectionReader(section, "Topic", TopicAttributes.NAMES, problems);
+            int before = problems.count();
+            Map<String, UnaryOperator<TopicDefinition>> byKey =
+                    reader.readEach(only -> TopicAttributes.read(only)::applyTo);
+            List<Value> subscriptions = section.items(SUBSCRIPTIONS);
+            String name = reader.name(Names::checkTopic);
+            TopicKey key = new TopicKey(
+                    Dialect.MNS, reader.account(settings), reader.region(settings), name == null ? "" : name);
+            List<DeclaredSubscription> declared = DeclaredSubscription.readAll(subscriptions, key, problems);
+            return problems.count() > before || name == null
+                    ? null
+                    : new DeclaredTopic(section.place(), key, TopicAttributes.read(reader.document()), byKey, declared);
+        }
+
+        @Override
+        public String title() {
+            return "MNS topic " + key.name();
+        }
+
+        void apply(TopicService topics, Report report) {
+            report.provision(
+                    this,
+                    () -> topics.find(key),
+                    () -> topics.create(key, attributes.definition()),
+                    present -> Change.of(present.definition(), byKey, () -> topics.change(key, attributes::applyTo)),
+                    MnsErrors::unavailable);
+            subscriptions.forEach(subscription -> subscription.apply(topics, report));
+        }
+    }
+}

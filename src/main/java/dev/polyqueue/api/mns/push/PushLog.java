@@ -1,0 +1,166 @@
+package dev.polyqueue.api.mns.push;
+
+import dev.polyqueue.engine.EngineException;
+import dev.polyqueue.engine.topic.Push;
+import dev.polyqueue.engine.topic.PushSender.Failure;
+import dev.polyqueue.engine.topic.Subscription;
+import dev.polyqueue.api.mns.Ids;
+import java.net.ConnectException;
+import java.net.UnknownHostException;
+import java.net.http.HttpTimeoutException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs when pushes to a subscription begin to fail and when they succeed again, each at most once a minute per
+ * subscription. Also logs dropped messages, in one line a minute for all subscriptions.
+ */
+final class PushLog {
+
+    private static final Logger log = LoggerFactory.getLogger(PushLog.class);
+    private static final long MIN_INTERVAL = TimeUnit.MINUTES.toNanos(1);
+
+    /** Maximum number of subscriptions remembered. */
+    private static final int MAX_ENTRIES = 10_000;
+
+    private final LongSupplier nanoTime;
+    private final Executor aMinuteLater;
+    private final Map<Long, State> bySubscription = new ConcurrentHashMap<>();
+    private @Nullable Push latestDropped;
+    private int dropped;
+    private boolean reportScheduled;
+
+    /** The state of a subscription. */
+    private static final class State {
+        private boolean failing;
+        private boolean reported;
+        private long reportedAt;
+        private String reason = "";
+        private long failedAt;
+
+        State(long reportedAt) {
+            this.reportedAt = reportedAt;
+        }
+    }
+
+    /**
+     * @param nanoTime like {@link System#nanoTime}
+     * @param aMinuteLater runs tasks with a delay of one minute
+     */
+    PushLog(LongSupplier nanoTime, Executor aMinuteLater) {
+        this.nanoTime = nanoTime;
+        this.aMinuteLater = aMinuteLater;
+    }
+
+    /** @param reason end of the log message */
+    synchronized void failed(Push push, String reason) {
+        long now = nanoTime.getAsLong();
+        State state = state(push.subscription().id(), now);
+        if (state == null) {
+            return;
+        }
+        state.failing = true;
+        state.reason = reason;
+        state.failedAt = now;
+        if (!state.reported && now - state.reportedAt >= MIN_INTERVAL) {
+            state.reported = true;
+            state.reportedAt = now;
+            log.warn(
+                    "Cannot push messages to subscription {} of topic {} at {}: {}",
+                    push.subscription().name(),
+                    push.topic().key().name(),
+                    push.subscription().endpoint().address(),
+                    reason);
+        }
+    }
+
+    synchronized Optional<Failure> latestFailure(Subscription subscription) {
+        State state = bySubscription.get(subscription.id());
+        return state == null || !state.failing
+                ? Optional.empty()
+                : Optional.of(new Failure(state.reason, Duration.ofNanos(nanoTime.getAsLong() - state.failedAt)));
+    }
+
+    void succeeded(Push push) {
+        State state = bySubscription.get(push.subscription().id());
+        if (state != null) { // avoids the lock for the many subscriptions that never failed
+            recovered(push, state);
+        }
+    }
+
+    private synchronized void recovered(Push push, State state) {
+        if (state.reported) {
+            log.info(
+                    "Pushing messages to subscription {} of topic {} works again",
+                    push.subscription().name(),
+                    push.topic().key().name());
+        }
+        state.failing = false;
+        state.reported = false;
+    }
+
+    /** Counts a message that was dropped after its last attempt. */
+    synchronized void dropped(Push push) {
+        dropped++;
+        latestDropped = push;
+        if (!reportScheduled) {
+            reportDropped();
+        }
+    }
+
+    private synchronized void reportDropped() {
+        Push latest = latestDropped;
+        latestDropped = null;
+        reportScheduled = latest != null;
+        if (latest != null) {
+            log.warn(
+                    "Messages dropped after their last delivery attempt: {}. The latest is {} of topic {} for subscription {}",
+                    dropped,
+                    Ids.ofMessage(latest.publication().id()),
+                    latest.topic().key().name(),
+                    latest.subscription().name());
+            dropped = 0;
+            aMinuteLater.execute(this::reportDropped);
+        }
+    }
+
+    private @Nullable State state(long subscription, long now) {
+        if (bySubscription.size() >= MAX_ENTRIES && !bySubscription.containsKey(subscription)) {
+            bySubscription
+                    .values()
+                    .removeIf(known -> !known.failing || now - known.reportedAt >= TimeUnit.DAYS.toNanos(1));
+            if (bySubscription.size() >= MAX_ENTRIES) {
+                return null;
+            }
+        }
+        return bySubscription.computeIfAbsent(subscription, id -> new State(now - MIN_INTERVAL));
+    }
+
+    /**
+     * Describes a failure for the log.
+     *
+     * @param timeout how long the receiver had to answer
+     */
+    static String reason(Throwable failure, Duration timeout) {
+        Throwable cause = EngineException.causeOf(failure);
+        if (cause instanceof TimeoutException || cause instanceof HttpTimeoutException) {
+            return "no answer within " + timeout.toMillis() + " ms";
+        }
+        if (cause instanceof UnknownHostException) {
+            return "unknown host";
+        }
+        if (cause instanceof ConnectException && cause.getMessage() == null) {
+            return "connection refused";
+        }
+        return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
+    }
+}

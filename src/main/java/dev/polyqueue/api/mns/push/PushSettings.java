@@ -1,0 +1,40 @@
+package dev.polyqueue.api.mns.push;
+
+import jakarta.validation.constraints.Min;
+import java.time.Duration;
+import java.util.List;
+import org.hibernate.validator.constraints.time.DurationMax;
+import org.hibernate.validator.constraints.time.DurationMin;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * The settings {@code polyqueue.mns.push.*}.
+ *
+ * @param hosts hosts that messages may be posted to, in addition to this machine and private networks: names, {@code
+ *     *.example.com} for all subdomains, addresses, networks such as {@code 203.0.113.0/24}, or {@code *} for all
+ * @param timeout how long to wait for an endpoint to respond. The maximum is shorter than the lease on a push, so no other
+ *     server retries it in the meantime
+ * @param inFlight the maximum number of messages that one server posts concurrently
+ * @param inFlightPerEndpoint the maximum number of messages that one server posts concurrently to the same endpoint
+ */
+@ConfigurationProperties(prefix = "polyqueue.mns.push")
+record PushSettings(
+        @DefaultValue List<String> hosts,
+
+        @DefaultValue("5s")
+        @DurationMin(millis = 1, message = "must be at least {millis}ms")
+        @DurationMax(seconds = 20, message = "must be at most {seconds}s")
+        Duration timeout,
+
+        @DefaultValue("256") @Min(value = 1, message = "must be at least {value}")
+        int inFlight,
+
+        @DefaultValue("16") @Min(value = 1, message = "must be at least {value}")
+        int inFlightPerEndpoint) {
+
+    /** Refuses invalid hosts. */
+    PushSettings {
+        Destinations.of(hosts);
+    }
+}

@@ -1,0 +1,109 @@
+package dev.polyqueue.api.mns.push;
+
+import dev.polyqueue.engine.secret.ClusterSecretService;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.SecureRandom;
+import java.security.Signature;
+import java.security.cert.Certificate;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Date;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+
+/** Signs pushed messages with a key that all nodes of a cluster share and keep across restarts (contract section 4.5). */
+final class SigningKey {
+
+    private static final int KEY_BITS = 2_048; // the service has 512
+
+    /** Contains the length, so that a shorter key that an earlier version has stored is not found. */
+    private static final String SECRET = "mns-push-key-" + KEY_BITS;
+
+    private static final String ALIAS = "push";
+    private static final char[] NO_PASSWORD = {};
+    private static final int SERIAL_BITS = 120;
+    private static final Duration VALIDITY = Duration.ofDays(36_500);
+    private static final Base64.Encoder PEM_ENCODER = Base64.getMimeEncoder(64, new byte[] {'\n'});
+
+    private final PrivateKey key;
+    private final byte[] certificate;
+
+    private SigningKey(PrivateKey key, Certificate certificate) throws GeneralSecurityException {
+        this.key = key;
+        this.certificate = ("-----BEGIN CERTIFICATE-----\n" + PEM_ENCODER.encodeToString(certificate.getEncoded())
+                        + "\n-----END CERTIFICATE-----\n")
+                .getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** Reads the key of the cluster from the database, or generates it if there is none. Blocks. */
+    static SigningKey of(ClusterSecretService secrets) {
+        byte[] stored = secrets.getOrMake(SECRET, SigningKey::generate);
+        try {
+            KeyStore store = KeyStore.getInstance("PKCS12");
+            store.load(new ByteArrayInputStream(stored), NO_PASSWORD);
+            return new SigningKey((PrivateKey) store.getKey(ALIAS, NO_PASSWORD), store.getCertificate(ALIAS));
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalStateException("Cannot read the key that signs pushes to HTTP endpoints", e);
+        }
+    }
+
+    /** The certificate in PEM format. */
+    byte[] certificate() {
+        return certificate;
+    }
+
+    /** Signs a text with RSA and SHA-1; returns Base64. */
+    String sign(String text) {
+        try {
+            Signature signature = Signature.getInstance("SHA1withRSA");
+            signature.initSign(key);
+            signature.update(text.getBytes(StandardCharsets.UTF_8));
+            return Base64.getEncoder().encodeToString(signature.sign());
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static byte[] generate() {
+        try {
+            KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+            generator.initialize(KEY_BITS);
+            KeyPair pair = generator.generateKeyPair();
+            KeyStore store = KeyStore.getInstance("PKCS12");
+            store.load(null, NO_PASSWORD);
+            store.setKeyEntry(ALIAS, pair.getPrivate(), NO_PASSWORD, new Certificate[] {certify(pair)});
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            store.store(bytes, NO_PASSWORD);
+            return bytes.toByteArray();
+        } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
+            throw new IllegalStateException("Cannot create the key that signs pushes to HTTP endpoints", e);
+        }
+    }
+
+    /** Creates a certificate that is valid from 1970 to 2069, so that tests can set the clock. */
+    private static Certificate certify(KeyPair pair) throws GeneralSecurityException, OperatorCreationException {
+        X500Name name = new X500Name("CN=Polyqueue push");
+        Date from = new Date(0);
+        JcaX509v3CertificateBuilder builder = new JcaX509v3CertificateBuilder(
+                name,
+                new BigInteger(SERIAL_BITS, new SecureRandom()).setBit(0),
+                from,
+                new Date(VALIDITY.toMillis()),
+                name,
+                pair.getPublic());
+        return new JcaX509CertificateConverter()
+                .getCertificate(builder.build(new JcaContentSignerBuilder("SHA256withRSA").build(pair.getPrivate())));
+    }
+}

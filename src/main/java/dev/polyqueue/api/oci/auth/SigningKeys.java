@@ -1,0 +1,120 @@
+package dev.polyqueue.api.oci.auth;
+
+import dev.polyqueue.security.keys.Key;
+import dev.polyqueue.platform.settings.BadSetting;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.PublicKey;
+import java.security.spec.X509EncodedKeySpec;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the public keys whose signatures are accepted. */
+public final class SigningKeys {
+
+    private static final String BEGIN = "-----BEGIN ";
+    private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \\1-----");
+    private static final String EXPECTED_TYPE = "PUBLIC KEY";
+    private static final String PKCS_1 = "RSA PUBLIC KEY";
+
+    /**
+     * An entry of the list {@code polyqueue.oci.keys}.
+     *
+     * @param id the {@code keyId} that a caller sends, {@code tenancy/user/fingerprint}. If any keys are set, every request
+     *     must be signed with one of them
+     * @param key the public key of that caller in PEM format, or the path of a file that contains it
+     */
+    public record Setting(@Nullable String id, @Nullable String key) {}
+
+    private SigningKeys() {}
+
+    /**
+     * Reads the keys of the settings.
+     *
+     * @return the keys by their {@code keyId}
+     * @throws BadSetting if an entry is a duplicate, or lacks an id or an RSA public key; the message names the setting
+     */
+    public static Map<String, Key<PublicKey>> of(List<Setting> settings) {
+        Map<String, Key<PublicKey>> keys = new HashMap<>();
+        for (int i = 0; i < settings.size(); i++) {
+            Setting setting = settings.get(i);
+            String name = "polyqueue.oci.keys[" + i + "]";
+            if (setting.id() == null || setting.id().isBlank()) {
+                throw new BadSetting(name + ".id is missing. Set it to the keyId that clients send");
+            }
+            PublicKey key = read(name + ".key", setting.key());
+            if (keys.put(setting.id(), Key.unrestricted(setting.id(), key)) != null) {
+                throw new BadSetting(name + ".id is the same as that of another key: " + setting.id());
+            }
+        }
+        return keys;
+    }
+
+    /**
+     * Reads the public key of a setting.
+     *
+     * @param name name of the setting, for error messages
+     * @param value the PEM text, or the path of a PEM file
+     * @throws BadSetting if it is not an RSA public key
+     */
+    private static PublicKey read(String name, @Nullable String value) {
+        if (value == null || value.isBlank()) {
+            throw new BadSetting(
+                    name + " is missing. Set it to an RSA public key in PEM format, or to the path of a PEM file");
+        }
+        if (value.contains(BEGIN)) {
+            return parse(name, value);
+        }
+        return parse(name + " (file " + value + ")", content(name, value));
+    }
+
+    private static String content(String name, String path) {
+        try {
+            return Files.readString(Path.of(path));
+        } catch (IOException | InvalidPathException notReadable) {
+            throw new BadSetting(name + " is neither a key in PEM format nor a readable file: " + path, notReadable);
+        }
+    }
+
+    /**
+     * Reads an RSA public key in PEM format (SubjectPublicKeyInfo), as written by {@code openssl rsa -pubout}.
+     *
+     * @param name what the text is, for error messages
+     * @param pem {@code \n} may stand for line ends
+     * @throws BadSetting if it is not an RSA public key; the message does not quote the text, which may be a secret
+     */
+    public static PublicKey parse(String name, String pem) {
+        Matcher block = BLOCK.matcher(pem.replace("\\n", "\n"));
+        if (!block.find()) {
+            throw new BadSetting(name + " does not contain a complete PEM block, -----BEGIN " + EXPECTED_TYPE
+                    + "----- to -----END " + EXPECTED_TYPE + "-----");
+        }
+        String type = block.group(1);
+        if (type.equals(PKCS_1)) {
+            throw new BadSetting(
+                    name + " is in PKCS#1 format. Convert it: openssl rsa -RSAPublicKey_in -in key.pem -pubout");
+        }
+        if (!type.equals(EXPECTED_TYPE)) {
+            throw new BadSetting(name + " must be a " + EXPECTED_TYPE + ", but is a " + type);
+        }
+        return decode(name, block.group(2));
+    }
+
+    private static PublicKey decode(String name, String base64) {
+        try {
+            byte[] encoded = Base64.getDecoder().decode(base64.replaceAll("\\s+", ""));
+            return KeyFactory.getInstance("RSA").generatePublic(new X509EncodedKeySpec(encoded));
+        } catch (IllegalArgumentException | GeneralSecurityException notAKey) {
+            throw new BadSetting(name + " is not an RSA public key", notAKey);
+        }
+    }
+}

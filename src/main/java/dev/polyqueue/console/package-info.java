@@ -1,8 +1,0 @@
-/**
- * The web console: its pages below {@code /console/}, and the requests below {@code /_polyqueue/} that they and scripts use.
- * {@link dev.polyqueue.console.ConsoleAccess} lists them. Looking changes nothing.
- */
-@NullMarked
-package dev.polyqueue.console;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The keys with which callers sign their requests, from settings and from the keys file. This package reads them and keeps them
- * up to date; each dialect checks the signatures of its own API.
- */
-@NullMarked
-package dev.polyqueue.keys;
-
-import org.jspecify.annotations.NullMarked;

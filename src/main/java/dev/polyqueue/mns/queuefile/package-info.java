@@ -1,5 +1,0 @@
-/** Creates and updates the MNS queues, topics and subscriptions declared in files, by the same rules as the API. */
-@NullMarked
-package dev.polyqueue.mns.queuefile;
-
-import org.jspecify.annotations.NullMarked;

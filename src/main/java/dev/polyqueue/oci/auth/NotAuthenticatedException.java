@@ -1,9 +1,0 @@
-package dev.polyqueue.oci.auth;
-
-/** The reason why a request is refused. */
-public final class NotAuthenticatedException extends Exception {
-
-    NotAuthenticatedException(String reason) {
-        super(reason, null, false, false);
-    }
-}

@@ -1,5 +1,0 @@
-/** Creates and updates the OCI queues and consumer groups declared in files, by the same rules as the API. */
-@NullMarked
-package dev.polyqueue.oci.queuefile;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,56 @@
+package dev.polyqueue.provisioning;
+
+import dev.polyqueue.engine.database.Transactions;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.topic.TopicService;
+import dev.polyqueue.engine.workrequest.WorkRequestService;
+import java.util.List;
+import org.springframework.core.env.Environment;
+
+/** A dialect's section of queue files. */
+public interface DialectPart {
+
+    /** The key of the section. */
+    String key();
+
+    /**
+     * Reads the sections and checks everything that can be checked without the database. Mistakes are added to the problems.
+     *
+     * @param parts the section of each file that has one
+     * @param environment the source of the dialect's settings
+     */
+    Declarations read(List<Value> parts, Environment environment, Problems problems);
+
+    /** The declarations for one dialect in all queue files. */
+    interface Declarations {
+
+        /** Checks the declarations against what exists on the server, without changing anything. */
+        void check(EngineParts engine, Problems problems);
+
+        /**
+         * Creates what is missing and changes what differs from its declaration. Leaves everything else as it is and deletes
+         * nothing. Another node may do the same at the same time.
+         *
+         * @param problems receives mistakes that are only found now; any of them prevents the start
+         */
+        void apply(EngineParts engine, Report report, Problems problems);
+    }
+
+    /** An object that a file declares, such as a queue. */
+    interface Declared {
+
+        Place place();
+
+        /** The kind and name for people, such as {@code SQS queue orders}. */
+        String title();
+    }
+
+    /** What dialects need from the engine to check and apply declarations. */
+    record EngineParts(
+            QueueService queues,
+            TopicService topics,
+            WorkRequestService workRequests,
+            Transactions transactions,
+            Clocks clocks) {}
+}

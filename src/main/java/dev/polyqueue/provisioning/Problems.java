@@ -1,0 +1,100 @@
+package dev.polyqueue.provisioning;
+
+import dev.polyqueue.platform.settings.BadSetting;
+import dev.polyqueue.provisioning.DialectPart.Declared;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Collects all mistakes in the queue files, so that the user can fix them in one go. */
+public final class Problems {
+
+    private record Problem(Place place, String text) implements Comparable<Problem> {
+
+        @Override
+        public int compareTo(Problem other) {
+            int order = place.compareTo(other.place);
+            return order != 0 ? order : text.compareTo(other.text);
+        }
+    }
+
+    private final Set<Problem> found = new TreeSet<>();
+    private int count;
+
+    /** @param text what is wrong and how to fix it, without a full stop */
+    public void add(Place place, String text) {
+        found.add(new Problem(place, text));
+        count++;
+    }
+
+    /**
+     * Runs a step and adds a problem if the dialect refuses it.
+     *
+     * @param refusal the type of exception with which the dialect refuses
+     * @return the result of the step, or null if it was refused
+     */
+    public <T> @Nullable T check(Place place, Class<? extends RuntimeException> refusal, Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (RuntimeException refused) {
+            if (!refusal.isInstance(refused)) {
+                throw refused;
+            }
+            add(place, withoutFullStop(String.valueOf(refused.getMessage())));
+            return null;
+        }
+    }
+
+    /** Like {@link #check(Place, Class, Supplier)}, for a step without a result. */
+    public void check(Place place, Class<? extends RuntimeException> refusal, Runnable step) {
+        check(place, refusal, () -> {
+            step.run();
+            return place;
+        });
+    }
+
+    /**
+     * Adds an object to those that are declared, or a problem if it is declared already.
+     *
+     * @param what the object and where its name is unique, such as {@code the queue a of this account}
+     */
+    public <K, D extends Declared> void addUnique(Map<K, D> declared, K key, D object, String what) {
+        D first = declared.putIfAbsent(key, object);
+        if (first != null) {
+            add(object.place(), what + " is already declared at " + first.place());
+        }
+    }
+
+    private static String withoutFullStop(String text) {
+        return text.endsWith(".") ? text.substring(0, text.length() - 1) : text;
+    }
+
+    /**
+     * How often problems were added. Those added again count too, so that a declaration that a YAML alias repeats is found
+     * invalid again.
+     */
+    public int count() {
+        return count;
+    }
+
+    /**
+     * @param setting the name of the setting that names the files
+     * @throws BadSetting if there are any problems
+     */
+    public void throwIfAny(String setting, String files) {
+        if (!found.isEmpty()) {
+            throw new BadSetting(setting + ": " + found.size() + (found.size() == 1 ? " mistake in " : " mistakes in ")
+                    + files + ":\n" + String.join("\n", lines()));
+        }
+    }
+
+    /** One line per problem, {@code place: text}, sorted by place. */
+    List<String> lines() {
+        return found.stream()
+                .map(problem -> problem.place() + ": " + problem.text())
+                .toList();
+    }
+}

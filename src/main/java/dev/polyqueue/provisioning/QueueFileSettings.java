@@ -1,0 +1,47 @@
+package dev.polyqueue.provisioning;
+
+import dev.polyqueue.platform.settings.BadSetting;
+import java.util.List;
+import java.util.stream.Stream;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.core.env.Environment;
+
+/**
+ * The setting {@code polyqueue.queues}.
+ *
+ * @param queues files that declare queues. Prefix a file with {@code optional:} if it may be missing
+ */
+@ConfigurationProperties(QueueFileSettings.PREFIX)
+record QueueFileSettings(@DefaultValue List<String> queues) {
+
+    static final String PREFIX = "polyqueue";
+
+    /** @throws BadSetting if an entry cannot be a file path */
+    QueueFileSettings {
+        queues = queues.stream().filter(file -> !file.isBlank()).toList();
+        queues.forEach(QueueFile::of);
+    }
+
+    static QueueFileSettings of(Environment environment) {
+        return Binder.get(environment).bindOrCreate(PREFIX, QueueFileSettings.class);
+    }
+
+    /** Whether arguments, system properties or environment variables name a file to read. */
+    static boolean isNamed(Environment environment) {
+        String files = environment.getProperty(PREFIX + ".queues", "");
+        return Stream.of(files.split(","))
+                .filter(file -> !file.isBlank())
+                .anyMatch(file -> QueueFile.of(file).isWanted());
+    }
+
+    /** The files to read: all except optional ones that are missing. */
+    List<QueueFile> present() {
+        return queues.stream().map(QueueFile::of).filter(QueueFile::isWanted).toList();
+    }
+
+    static BadSetting bad(String reason) {
+        return new BadSetting("polyqueue.queues " + reason);
+    }
+}

@@ -1,0 +1,113 @@
+package dev.polyqueue.provisioning;
+
+import dev.polyqueue.provisioning.DialectPart.Declared;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/** Makes objects match their declarations, logs one line for each that did not, and counts the objects. */
+public final class Report {
+
+    private static final int MAX_ATTEMPTS = 5;
+
+    private final Consumer<String> info;
+    private final Consumer<String> warning;
+    private int created;
+    private int changed;
+    private int unchanged;
+
+    /**
+     * @param info receives lines about what was done
+     * @param warning receives lines about what could not be done
+     */
+    public Report(Consumer<String> info, Consumer<String> warning) {
+        this.info = info;
+        this.warning = warning;
+    }
+
+    /**
+     * What to change in an object so that it matches its declaration.
+     *
+     * @param differences descriptions for the log; empty if the object matches
+     * @param apply returns the changed object, or empty if it no longer exists
+     */
+    public record Change<T>(List<String> differences, Supplier<Optional<T>> apply) {
+
+        /**
+         * A change whose differences are the keys in the file that change something.
+         *
+         * @param byKey for each key, how it changes a definition
+         */
+        public static <T, D> Change<T> of(
+                D definition, Map<String, UnaryOperator<D>> byKey, Supplier<Optional<T>> apply) {
+            List<String> keys = byKey.entrySet().stream()
+                    .filter(entry -> !entry.getValue().apply(definition).equals(definition))
+                    .map(Map.Entry::getKey)
+                    .toList();
+            return new Change<>(keys, apply);
+        }
+    }
+
+    /**
+     * Creates an object, or changes the existing one. Tries again if others create or delete it at the same time.
+     *
+     * @param create returns empty if the object exists
+     * @param unavailable the dialect's error if every attempt fails
+     */
+    public <T> T provision(
+            Declared declared,
+            Supplier<Optional<T>> find,
+            Supplier<Optional<T>> create,
+            Function<T, Change<T>> change,
+            Supplier<? extends RuntimeException> unavailable) {
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            Optional<T> present = find.get();
+            Optional<T> result = present.isEmpty() ? create.get() : change(declared, present.get(), change);
+            if (result.isPresent()) {
+                if (present.isEmpty()) {
+                    created++;
+                    info.accept("Created " + declared.title() + " (" + declared.place() + ")");
+                }
+                return result.get();
+            }
+        }
+        throw unavailable.get();
+    }
+
+    private <T> Optional<T> change(Declared declared, T present, Function<T, Change<T>> changes) {
+        Change<T> change = changes.apply(present);
+        if (change.differences().isEmpty()) {
+            unchanged++;
+            return Optional.of(present);
+        }
+        Optional<T> result = change.apply().get();
+        if (result.isPresent()) {
+            changed++;
+            info.accept("Changed " + declared.title() + ": " + String.join(", ", change.differences()) + " ("
+                    + declared.place() + ")");
+        }
+        return result;
+    }
+
+    /**
+     * Warns that an object differs from its declaration and cannot be changed to match.
+     *
+     * @param how the difference, and how the user can resolve it
+     */
+    public void differs(Place place, Declared declared, String how) {
+        warning.accept(declared.title() + " differs from its declaration: " + how + " (" + place + ")");
+    }
+
+    /**
+     * Summarizes the counts in one line.
+     *
+     * @param files the names of the queue files
+     */
+    String summary(String files) {
+        return "Queues of " + files + ": " + created + " created, " + changed + " changed, " + unchanged + " unchanged";
+    }
+}

@@ -1,0 +1,197 @@
+package dev.polyqueue.provisioning;
+
+import dev.polyqueue.platform.settings.EditDistance;
+import dev.polyqueue.provisioning.Value.Entries;
+import dev.polyqueue.provisioning.Value.Entry;
+import dev.polyqueue.provisioning.Value.Items;
+import dev.polyqueue.provisioning.Value.KeyNames;
+import dev.polyqueue.provisioning.Value.Scalar;
+import dev.polyqueue.provisioning.Value.Type;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** A mapping with a fixed set of valid keys. Mistakes are added to the problems; a faulty value reads as absent. */
+public final class Section {
+
+    private static final int MIN_PART = 4;
+
+    private final String what;
+    private final Value section;
+    private final Problems problems;
+    private final Map<String, Entry> entries = new LinkedHashMap<>();
+
+    /**
+     * Reads a mapping and reports its unknown keys.
+     *
+     * @param section a mapping or nothing; any other value is a mistake
+     * @param what the section's name in messages, such as {@code an SQS queue}
+     * @param keys the valid keys
+     */
+    public Section(Value section, String what, List<String> keys, Problems problems) {
+        this.what = what;
+        this.section = section;
+        this.problems = problems;
+        if (section instanceof Entries mapping) {
+            mapping.entries().forEach(entry -> add(entry, keys));
+        } else if (!isNothing(section)) {
+            problems.add(section.place(), what + " must be a mapping, not " + section.kind());
+        }
+    }
+
+    private void add(Entry entry, List<String> keys) {
+        if (keys.contains(entry.key())) {
+            entries.put(entry.key(), entry);
+        } else {
+            problems.add(entry.place(), unknownKey(entry.key(), what, keys));
+        }
+    }
+
+    /**
+     * The message about an unknown key, which suggests the key that was probably meant.
+     *
+     * @param what the name of the mapping in messages, such as {@code a queue}
+     * @param keys the valid keys, at least one
+     */
+    static String unknownKey(String key, String what, List<String> keys) {
+        String nearest = keys.stream()
+                .min(Comparator.comparingInt(known -> distance(known, key)))
+                .orElseThrow();
+        String unknown = "unknown key \"" + key + "\"; ";
+        return distance(nearest, key) <= Math.max(2, nearest.length() / 3)
+                ? unknown + "did you mean \"" + nearest + "\"?"
+                : unknown + "valid keys of " + what + " are " + String.join(", ", keys);
+    }
+
+    /** The edit distance; 0 if the unknown key is a part of the known one, as {@code fifo} is of {@code FifoQueue}. */
+    private static int distance(String known, String key) {
+        String part = plain(key);
+        return part.length() >= MIN_PART && plain(known).contains(part) ? 0 : EditDistance.between(plain(known), part);
+    }
+
+    private static String plain(String key) {
+        return key.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
+    }
+
+    /** Where the section begins. */
+    public Place place() {
+        return section.place();
+    }
+
+    /** The words that the file's format uses for the keys. */
+    public KeyNames words() {
+        return section instanceof Entries mapping ? mapping.words() : KeyNames.OWN;
+    }
+
+    /** The place of a key's value, or of the section if the key is absent. */
+    public Place place(String key) {
+        Entry entry = entries.get(key);
+        return entry == null ? place() : entry.value().place();
+    }
+
+    public @Nullable Value value(String key) {
+        Entry entry = entries.get(key);
+        return entry == null ? null : entry.value();
+    }
+
+    /** The text of a key's single value; null if absent. */
+    public @Nullable String text(String key) {
+        Value value = value(key);
+        return value == null ? null : text(key, value);
+    }
+
+    /** Like {@link #text}, but reports a missing key. */
+    public @Nullable String requiredText(String key) {
+        if (value(key) == null && (section instanceof Entries || isNothing(section))) {
+            problems.add(place(), what + " requires the key " + words().key(key));
+        }
+        return text(key);
+    }
+
+    /**
+     * The text of a key.
+     *
+     * @param rule what a valid text is like, for messages
+     */
+    public String text(String key, String defaultValue, Predicate<String> isValid, String rule) {
+        String text = text(key);
+        if (text != null && !isValid.test(text)) {
+            problems.add(place(key), words().key(key) + " must " + rule + ", not \"" + text + "\"");
+        }
+        return text == null ? defaultValue : text;
+    }
+
+    /**
+     * Reads each key that is present separately, so that mistakes are reported at its place. Refused ones are left out.
+     *
+     * @param refusal the type of exception with which the reader refuses
+     */
+    public <T> Map<String, T> readEach(
+            List<String> keys, Class<? extends RuntimeException> refusal, Function<String, T> reader) {
+        Map<String, T> byKey = new LinkedHashMap<>();
+        for (String key : keys) {
+            T read = value(key) == null ? null : problems.check(place(key), refusal, () -> reader.apply(key));
+            if (read != null) {
+                byKey.put(key, read);
+            }
+        }
+        return byKey;
+    }
+
+    /** The elements of a key's list; empty if absent. */
+    public List<Value> items(String key) {
+        Value value = value(key);
+        if (value instanceof Items items) {
+            return items.values();
+        }
+        if (value != null && !isNothing(value)) {
+            problems.add(value.place(), words().key(key) + " must be a list, not " + value.kind());
+        }
+        return List.of();
+    }
+
+    /** The texts in a key's mapping, in file order; null if the key is absent. */
+    public @Nullable Map<String, String> texts(String key) {
+        Value value = value(key);
+        if (value == null) {
+            return null;
+        }
+        Map<String, String> texts = new LinkedHashMap<>();
+        if (value instanceof Entries mapping) {
+            for (Entry entry : mapping.entries()) {
+                String text = text(entry.key(), entry.value());
+                if (text != null) {
+                    texts.put(entry.key(), text);
+                }
+            }
+        } else if (!isNothing(value)) {
+            problems.add(value.place(), words().key(key) + " must be a mapping, not " + value.kind());
+        }
+        return texts;
+    }
+
+    private @Nullable String text(String key, Value value) {
+        if (isNothing(value)) {
+            problems.add(value.place(), words().key(key) + " has no value; set one or remove the key");
+            return null;
+        }
+        if (value instanceof Scalar scalar) {
+            if (scalar.text().indexOf('\0') < 0) { // PostgreSQL accepts no such text
+                return scalar.text();
+            }
+            problems.add(value.place(), words().key(key) + " must not contain a null character");
+            return null;
+        }
+        problems.add(value.place(), words().key(key) + " must be a single value, not " + value.kind());
+        return null;
+    }
+
+    private static boolean isNothing(Value value) {
+        return value instanceof Scalar scalar && scalar.type() == Type.NOTHING;
+    }
+}

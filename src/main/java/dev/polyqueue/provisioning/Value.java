@@ -1,0 +1,156 @@
+package dev.polyqueue.provisioning;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A value in a queue file, with its place. */
+public sealed interface Value permits Value.Scalar, Value.Items, Value.Entries {
+
+    Place place();
+
+    /** A description for messages, such as {@code a list}. */
+    String kind();
+
+    /** The value in the types that JSON libraries write: maps, lists, strings, numbers, booleans and null. */
+    @Nullable
+    Object plain();
+
+    /** The type of a scalar. */
+    enum Type {
+        TEXT,
+        INTEGER,
+        DECIMAL,
+        FLAG,
+        NOTHING
+    }
+
+    /**
+     * A single value.
+     *
+     * @param text the value without quotation marks
+     * @param written the value for messages, as the file has it
+     */
+    record Scalar(Place place, String text, Type type, String written) implements Value {
+
+        /** A value whose text is exactly what the file has. */
+        Scalar(Place place, String text, Type type) {
+            this(place, text, type, "\"" + text + "\"");
+        }
+
+        @Override
+        public String kind() {
+            return type == Type.NOTHING ? "nothing" : written;
+        }
+
+        @Override
+        public @Nullable Object plain() {
+            return switch (type) {
+                case TEXT -> text;
+                case INTEGER -> integer();
+                case DECIMAL -> decimal();
+                case FLAG -> Boolean.valueOf(text);
+                case NOTHING -> null;
+            };
+        }
+
+        /** Parses an integer of YAML 1.2: decimal, octal with the prefix {@code 0o}, or hexadecimal with {@code 0x}. */
+        private Object integer() {
+            BigInteger number = text.startsWith("0x")
+                    ? new BigInteger(text.substring(2), 16)
+                    : text.startsWith("0o") ? new BigInteger(text.substring(2), 8) : new BigInteger(text);
+            return number.bitLength() < Long.SIZE ? (Object) number.longValue() : new BigDecimal(number);
+        }
+
+        /** Keeps infinity and NaN as text: YAML has them, JSON does not. */
+        private Object decimal() {
+            try {
+                return new BigDecimal(text);
+            } catch (NumberFormatException infiniteOrNone) {
+                return text;
+            }
+        }
+    }
+
+    /** A list. */
+    record Items(Place place, List<Value> values) implements Value {
+
+        public Items {
+            values = List.copyOf(values);
+        }
+
+        @Override
+        public String kind() {
+            return "a list";
+        }
+
+        @Override
+        public Object plain() {
+            List<@Nullable Object> plain = new ArrayList<>();
+            values.forEach(value -> plain.add(value.plain()));
+            return plain;
+        }
+    }
+
+    /**
+     * A mapping without duplicate keys, in file order.
+     *
+     * @param words the words that the file's format uses for the keys
+     */
+    record Entries(Place place, List<Entry> entries, KeyNames words) implements Value {
+
+        public Entries {
+            entries = List.copyOf(entries);
+        }
+
+        /** A mapping with Polyqueue's own keys. */
+        Entries(Place place, List<Entry> entries) {
+            this(place, entries, KeyNames.OWN);
+        }
+
+        @Override
+        public String kind() {
+            return "a mapping";
+        }
+
+        @Override
+        public Object plain() {
+            Map<String, @Nullable Object> plain = new LinkedHashMap<>();
+            entries.forEach(entry -> plain.put(entry.key(), entry.value().plain()));
+            return plain;
+        }
+    }
+
+    /**
+     * An entry of a mapping.
+     *
+     * @param place the place of the key
+     */
+    record Entry(Place place, String key, Value value) {}
+
+    /**
+     * The words that a file format uses for Polyqueue's keys, so that messages can use the words in the user's file.
+     *
+     * @param names the format's names by Polyqueue's keys, where they differ
+     * @param assignment the text between a key and its value
+     */
+    record KeyNames(Map<String, String> names, String assignment) {
+
+        /** The words of Polyqueue's own format. */
+        static final KeyNames OWN = new KeyNames(Map.of(), ": ");
+
+        /** The format's name for a key. */
+        public String key(String key) {
+            return names.getOrDefault(key, key);
+        }
+
+        /** A key with its value, as written in the file. */
+        public String setting(String key, String value) {
+            return key(key) + assignment + value;
+        }
+    }
+}

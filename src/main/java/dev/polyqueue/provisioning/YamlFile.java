@@ -1,0 +1,142 @@
+package dev.polyqueue.provisioning;
+
+import dev.polyqueue.provisioning.Value.Entry;
+import dev.polyqueue.provisioning.Value.Type;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
+import org.snakeyaml.engine.v2.nodes.Tag;
+import org.snakeyaml.engine.v2.schema.CoreSchema;
+
+/** Reads YAML 1.2, which includes JSON, and keeps the place of every value. */
+public final class YamlFile {
+
+    private static final Map<Tag, Type> TYPES = Map.of(
+            Tag.STR, Type.TEXT,
+            Tag.INT, Type.INTEGER,
+            Tag.FLOAT, Type.DECIMAL,
+            Tag.BOOL, Type.FLAG,
+            Tag.NULL, Type.NOTHING);
+
+    private final String name;
+    private final Problems problems;
+    private final boolean secret;
+
+    /** Values by node, because anchors can be referenced repeatedly. Empty during a conversion, to detect cycles. */
+    private final Map<Node, Optional<Value>> converted = new IdentityHashMap<>();
+
+    YamlFile(String name, Problems problems) {
+        this(name, problems, false);
+    }
+
+    /**
+     * @param name the name of the file in messages
+     * @param secret whether messages must not contain texts of the file
+     */
+    public YamlFile(String name, Problems problems, boolean secret) {
+        this.name = name;
+        this.problems = problems;
+        this.secret = secret;
+    }
+
+    /** The only document in the text; null if there is none or the text is not valid YAML. */
+    public @Nullable Value read(String text) {
+        LoadSettings settings = LoadSettings.builder()
+                .setSchema(new CoreSchema())
+                .setAllowNonScalarKeys(true)
+                .build();
+        try {
+            return new Compose(settings).composeString(text).map(this::value).orElse(null);
+        } catch (MarkedYamlEngineException broken) {
+            Optional<Mark> mark = broken.getProblemMark().or(broken::getContextMark);
+            problems.add(place(mark), "not valid YAML: " + reason(broken));
+        } catch (YamlEngineException broken) {
+            problems.add(Place.of(name), secret ? "not valid YAML" : "not valid YAML: " + oneLine(broken.getMessage()));
+        }
+        return null;
+    }
+
+    private String reason(MarkedYamlEngineException broken) {
+        if (secret) {
+            return "put texts with special characters in quotation marks, and indent with spaces";
+        }
+        String problem = oneLine(broken.getProblem());
+        return broken.getContext() == null ? problem : oneLine(broken.getContext()) + ", " + problem;
+    }
+
+    private static String oneLine(@Nullable String text) {
+        return String.valueOf(text).replaceAll("\\s+", " ").strip();
+    }
+
+    private Value value(Node node) {
+        Optional<Value> known = converted.get(node);
+        if (known != null) {
+            return known.orElseGet(() -> reportCycle(node));
+        }
+        converted.put(node, Optional.empty());
+        Value value = convert(node);
+        converted.put(node, Optional.of(value));
+        return value;
+    }
+
+    private Value reportCycle(Node node) {
+        Place place = place(node.getStartMark());
+        problems.add(place, "this alias refers to itself");
+        return new Value.Scalar(place, "", Type.NOTHING);
+    }
+
+    private Value convert(Node node) {
+        Place place = place(node.getStartMark());
+        if (node instanceof MappingNode mapping) {
+            return new Value.Entries(place, entries(mapping));
+        }
+        if (node instanceof SequenceNode sequence) {
+            return new Value.Items(
+                    place, sequence.getValue().stream().map(this::value).toList());
+        }
+        ScalarNode scalar = (ScalarNode) node;
+        Type type = TYPES.getOrDefault(scalar.getTag(), Type.TEXT);
+        return secret
+                ? new Value.Scalar(place, scalar.getValue(), type, "a single value")
+                : new Value.Scalar(place, scalar.getValue(), type);
+    }
+
+    private List<Entry> entries(MappingNode mapping) {
+        Map<String, Entry> entries = new LinkedHashMap<>();
+        for (NodeTuple tuple : mapping.getValue()) {
+            Place place = place(tuple.getKeyNode().getStartMark());
+            if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
+                problems.add(place, "a key must be a single value");
+                continue;
+            }
+            Entry entry = new Entry(place, key.getValue(), value(tuple.getValueNode()));
+            Entry first = entries.putIfAbsent(entry.key(), entry);
+            if (first != null) {
+                problems.add(
+                        place,
+                        "duplicate key \"" + entry.key() + "\", first used in line "
+                                + first.place().line());
+            }
+        }
+        return new ArrayList<>(entries.values());
+    }
+
+    private Place place(Optional<Mark> mark) {
+        return mark.map(found -> new Place(name, found.getLine() + 1, found.getColumn() + 1))
+                .orElseGet(() -> Place.of(name));
+    }
+}

@@ -1,0 +1,226 @@
+package dev.polyqueue.security.keys;
+
+import dev.polyqueue.platform.settings.BadSetting;
+import dev.polyqueue.provisioning.Place;
+import dev.polyqueue.provisioning.Problems;
+import dev.polyqueue.provisioning.Section;
+import dev.polyqueue.provisioning.Value;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.Environment;
+import org.springframework.util.PatternMatchUtils;
+
+/**
+ * The keys of an API that are in force. They can change at any time.
+ *
+ * @param <S> the type of what signatures are checked with
+ */
+public final class Keys<S> {
+
+    private final KeyFormat<S> format;
+    private UnaryOperator<Key<S>> defaultAccount = UnaryOperator.identity();
+    private Map<String, Key<S>> settings = Map.of();
+    private volatile boolean required;
+    private volatile Map<String, Key<S>> inForce = Map.of();
+
+    public Keys(KeyFormat<S> format) {
+        this.format = format;
+    }
+
+    /** Keys that never change. */
+    public Keys(KeyFormat<S> format, Map<String, Key<S>> keys) {
+        this(format);
+        use(keys);
+    }
+
+    /** Whether requests must be signed with one of the keys. */
+    public boolean areRequired() {
+        return required;
+    }
+
+    /** The key with that ID, or null. */
+    public @Nullable Key<S> find(String id) {
+        return inForce.get(id);
+    }
+
+    KeyFormat<S> format() {
+        return format;
+    }
+
+    /** What applies to requests, for the log. */
+    String summary() {
+        return !required
+                ? format.api() + " accepts everyone"
+                : format.api() + " accepts " + inForce.size() + (inForce.size() == 1 ? " key" : " keys");
+    }
+
+    /** @throws BadSetting if the settings of the API contain invalid keys */
+    void readSettings(Environment environment) {
+        defaultAccount = key -> key.account() != null ? key : key.withAccount(format.accountOf(key.id(), environment));
+        use(format.inSettings(environment));
+    }
+
+    /** The keys that may store only a number of messages. */
+    List<Key<S>> withLimitedMessages() {
+        return inForce.values().stream()
+                .filter(key -> key.quota().limitsMessages())
+                .toList();
+    }
+
+    private void use(Map<String, Key<S>> keys) {
+        Map<String, Key<S>> complete = new HashMap<>(keys);
+        complete.replaceAll((id, key) -> defaultAccount.apply(key));
+        settings = Map.copyOf(complete);
+        inForce = settings;
+        required = !settings.isEmpty();
+    }
+
+    /**
+     * Reads the section of this API. Keys that are in the settings too are replaced, because their entries here can restrict them.
+     *
+     * @param section null if the file has none
+     * @param secrets reads the secret in a file
+     * @return puts the keys into force
+     */
+    Runnable read(@Nullable Value section, Section file, UnaryOperator<String> secrets, Problems problems) {
+        if (section == null) {
+            if (required && settings.isEmpty()) {
+                problems.add(
+                        file.place(),
+                        "the section " + format.section() + " is gone, which would let everyone use " + format.api()
+                                + ". To let no one, write \"" + format.section()
+                                + ": []\"; to let everyone, restart the server");
+            }
+            return () -> use(settings);
+        }
+        Map<String, Key<S>> keys = new HashMap<>(settings);
+        Map<String, Place> places = new HashMap<>();
+        for (Value item : file.items(format.section())) {
+            Key<S> key = new KeyEntry<>(format, item, secrets, problems).read();
+            if (key != null) {
+                Place first = places.putIfAbsent(key.id(), item.place());
+                if (first != null) {
+                    problems.add(item.place(), "the key " + key.id() + " is already in line " + first.line());
+                }
+                keys.put(key.id(), defaultAccount.apply(key));
+            }
+        }
+        return () -> {
+            inForce = Map.copyOf(keys);
+            required = true;
+        };
+    }
+
+    /** An entry of the keys file. */
+    private record KeyEntry<S>(KeyFormat<S> format, Value value, UnaryOperator<String> secrets, Problems problems) {
+
+        private static final String ID = "id";
+        private static final String NAME = "name";
+        private static final String ACCOUNT = "account";
+        private static final String ACTIONS = "actions";
+        private static final String QUEUES = "queues";
+        private static final String REQUESTS = "requestsPerSecond";
+        private static final String MESSAGES = "maxMessages";
+
+        @Nullable
+        Key<S> read() {
+            String secretFile = format.secretName() + "File";
+            List<String> names = new ArrayList<>(
+                    List.of(ID, format.secretName(), secretFile, NAME, ACTIONS, QUEUES, REQUESTS, MESSAGES));
+            if (format.accountRule() != null) {
+                names.add(ACCOUNT);
+            }
+            Section entry = new Section(value, "a key", names, problems);
+            String id = entry.requiredText(ID);
+            S secret = secret(entry, secretFile);
+            String name = entry.text(NAME);
+            String account = account(entry);
+            Rights rights = new Rights(actions(entry), patterns(entry, QUEUES));
+            Quota quota = new Quota(number(entry, REQUESTS), number(entry, MESSAGES));
+            return id == null || secret == null
+                    ? null
+                    : new Key<>(id, secret, name == null ? id : name, account, rights, quota);
+        }
+
+        private @Nullable S secret(Section entry, String secretFile) {
+            boolean isFile = entry.value(secretFile) != null;
+            if (isFile == (entry.value(format.secretName()) != null)) {
+                problems.add(entry.place(), "a key requires either " + format.secretName() + " or " + secretFile);
+                return null;
+            }
+            String name = isFile ? secretFile : format.secretName();
+            String text = entry.text(name);
+            return text == null
+                    ? null
+                    : problems.check(
+                            entry.place(name),
+                            BadSetting.class,
+                            () -> isFile
+                                    ? format.secret("the content of " + text, secrets.apply(text))
+                                    : format.secret(name, text));
+        }
+
+        private @Nullable String account(Section entry) {
+            String account = entry.text(ACCOUNT);
+            if (account != null && !format.isAccount(account)) {
+                problems.add(
+                        entry.place(ACCOUNT),
+                        "account must be " + format.accountRule()
+                                + ". Put it in quotation marks if it begins with a zero");
+                return null;
+            }
+            return account;
+        }
+
+        private List<String> actions(Section entry) {
+            List<String> patterns = patterns(entry, ACTIONS);
+            for (String pattern : patterns) {
+                if (format.actions().stream()
+                        .noneMatch(name -> PatternMatchUtils.simpleMatchIgnoreCase(pattern, name))) {
+                    problems.add(
+                            entry.place(ACTIONS),
+                            "no action of " + format.api() + " matches \"" + pattern + "\". They are "
+                                    + String.join(", ", format.actions()));
+                }
+            }
+            return patterns;
+        }
+
+        private @Nullable Integer number(Section entry, String name) {
+            String text = entry.text(name);
+            if (text == null) {
+                return null;
+            }
+            try {
+                int value = Integer.parseInt(text);
+                if (value > 0) {
+                    return value;
+                }
+            } catch (NumberFormatException notANumber) {
+                // reported below
+            }
+            problems.add(entry.place(name), name + " must be a number from 1 to " + Integer.MAX_VALUE);
+            return null;
+        }
+
+        /** The texts in a list; everything if it is absent. */
+        private List<String> patterns(Section entry, String name) {
+            if (entry.value(name) == null) {
+                return Rights.ALL.actions();
+            }
+            List<String> patterns = new ArrayList<>();
+            for (Value item : entry.items(name)) {
+                if (item instanceof Value.Scalar scalar && scalar.type() != Value.Type.NOTHING) {
+                    patterns.add(scalar.text());
+                } else {
+                    problems.add(item.place(), name + " must be a list of texts, such as [\"orders-*\"]");
+                }
+            }
+            return patterns;
+        }
+    }
+}

@@ -1,0 +1,23 @@
+package dev.polyqueue.security.keys;
+
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.platform.metrics.DepthCache;
+import dev.polyqueue.platform.web.ApiDescription;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+
+/** The beans of this package, besides those that {@link KeysFile} registers. */
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(KeysSettings.class)
+@Import(KeysJobs.class)
+public class KeysConfiguration {
+
+    @Bean
+    MessageQuotas messageQuotas(
+            KeysFile keys, DepthCache depths, QueueService queues, ObjectProvider<ApiDescription> apis) {
+        return new MessageQuotas(keys, depths, queues, apis);
+    }
+}

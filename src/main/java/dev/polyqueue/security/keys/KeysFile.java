@@ -1,0 +1,143 @@
+package dev.polyqueue.security.keys;
+
+import dev.polyqueue.platform.settings.BadSetting;
+import dev.polyqueue.platform.settings.FileVersions;
+import dev.polyqueue.provisioning.Place;
+import dev.polyqueue.provisioning.Problems;
+import dev.polyqueue.provisioning.Section;
+import dev.polyqueue.provisioning.Value;
+import dev.polyqueue.provisioning.YamlFile;
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.support.GenericApplicationContext;
+
+/**
+ * The file with the keys of callers. It is read before anything starts, so that mistakes are reported at once, and again when it or
+ * a file that it names has changed. If the new version has mistakes, the old one stays in force.
+ */
+public final class KeysFile implements ApplicationContextInitializer<GenericApplicationContext> {
+
+    private static final Logger log = LoggerFactory.getLogger("polyqueue");
+
+    private final List<Keys<?>> apis;
+    private @Nullable String name;
+    private FileVersions files = new FileVersions();
+
+    /** @param formats the formats of the APIs that can have a section */
+    public KeysFile(List<KeyFormat<?>> formats) {
+        this.apis = formats.stream().<Keys<?>>map(Keys::new).toList();
+    }
+
+    /** @throws BadSetting with all mistakes, one per line */
+    @Override
+    public void initialize(GenericApplicationContext context) {
+        apis.forEach(keys -> keys.readSettings(context.getEnvironment()));
+        name = KeysSettings.of(context.getEnvironment()).keysFile();
+        if (name != null) {
+            read(name);
+        }
+        apis.forEach(keys -> context.registerBean(keys.format().section() + "Keys", Keys.class, () -> keys));
+        context.registerBean(KeysFile.class, () -> this);
+    }
+
+    /** The keys of all APIs. */
+    List<Keys<?>> apis() {
+        return apis;
+    }
+
+    /** Reads the file again if it has changed. To be called about once a second. */
+    public void refresh() {
+        if (name != null && files.haveChanged()) {
+            try {
+                read(name);
+            } catch (BadSetting mistakes) {
+                log.error("The keys stay as they were. {}", mistakes.sentence());
+            }
+        }
+    }
+
+    private void read(String file) {
+        Path path = path(file);
+        files = new FileVersions();
+        files.add(path);
+        Problems problems = new Problems();
+        Value content = new YamlFile(file, problems, true).read(text(path, file));
+        List<String> sections =
+                apis.stream().map(keys -> keys.format().section()).toList();
+        List<Runnable> changes = List.of();
+        if (content != null) {
+            Section all = new Section(content, "the file", sections, problems);
+            changes = apis.stream()
+                    .map(keys ->
+                            keys.read(all.value(keys.format().section()), all, name -> secret(path, name), problems))
+                    .toList();
+        }
+        if (problems.count() == 0
+                && (content == null
+                        || content instanceof Value.Entries all && all.entries().isEmpty())) {
+            problems.add(Place.of(file), "there are no keys. List them under " + String.join(", ", sections));
+        }
+        problems.throwIfAny("polyqueue.keys-file", file);
+        changes.forEach(Runnable::run);
+        log.info("Read {}. {}", file, apis.stream().map(Keys::summary).collect(Collectors.joining(", ")));
+        for (Keys<?> keys : apis) {
+            if (!keys.areRequired()) {
+                log.warn(
+                        "Everyone can use {} on this server. To let no one, add \"{}: []\" to {}",
+                        keys.format().api(),
+                        keys.format().section(),
+                        file);
+            }
+        }
+    }
+
+    private static Path path(String name) {
+        try {
+            return Path.of(name).toAbsolutePath();
+        } catch (InvalidPathException notAPath) {
+            throw KeysSettings.bad("must be the path of a file, but is \"" + name + "\"");
+        }
+    }
+
+    private static String text(Path path, String name) {
+        try {
+            return Files.readString(path, StandardCharsets.UTF_8);
+        } catch (CharacterCodingException notUtf8) {
+            throw KeysSettings.bad("must be a file in UTF-8, which " + name + " is not");
+        } catch (AccessDeniedException denied) {
+            throw KeysSettings.bad("is " + name + ", which this server may not read");
+        } catch (IOException missing) {
+            throw KeysSettings.bad("is " + name + ", but there is no such file"
+                    + (Path.of(name).isAbsolute() ? "" : " in " + Path.of("").toAbsolutePath()));
+        }
+    }
+
+    /**
+     * Returns the text in a file, such as Docker and Kubernetes mount, without line breaks at its end, which editors and {@code echo}
+     * add.
+     *
+     * @throws BadSetting if the file cannot be read
+     */
+    private String secret(Path path, String name) {
+        try {
+            Path secret = path.resolveSibling(name);
+            files.add(secret);
+            return Files.readString(secret, StandardCharsets.UTF_8).replaceFirst("[\\r\\n]+$", "");
+        } catch (AccessDeniedException denied) {
+            throw new BadSetting("permission to read " + name + " denied", denied);
+        } catch (IOException | InvalidPathException unreadable) {
+            throw new BadSetting("there is no readable file " + name, unreadable);
+        }
+    }
+}

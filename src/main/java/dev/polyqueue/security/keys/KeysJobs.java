@@ -1,0 +1,34 @@
+package dev.polyqueue.security.keys;
+
+import dev.polyqueue.engine.database.Pacing;
+import org.springframework.scheduling.annotation.Scheduled;
+
+/** Keeps what is known about keys up to date. */
+class KeysJobs {
+
+    /** Less than for other background work, because a key may not send until its messages are counted again. */
+    private static final int COUNT_PAUSE_FACTOR = 2;
+
+    private final KeysFile file;
+    private final MessageQuotas quotas;
+
+    KeysJobs(KeysFile file, MessageQuotas quotas) {
+        this.file = file;
+        this.quotas = quotas;
+    }
+
+    @Scheduled(fixedDelay = 1_000)
+    void readChangedFile() {
+        file.refresh();
+    }
+
+    @Scheduled(fixedDelay = 1_000, initialDelay = 1_000)
+    void countMessages() {
+        Pacing.repeat(
+                () -> {
+                    quotas.refresh();
+                    return 0;
+                },
+                COUNT_PAUSE_FACTOR);
+    }
+}

@@ -1,0 +1,60 @@
+package dev.polyqueue.security.keys;
+
+import dev.polyqueue.engine.message.search.QueueDepths.Depth;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.platform.metrics.DepthCache;
+import dev.polyqueue.platform.web.ApiDescription;
+import java.time.Duration;
+import java.util.List;
+import org.springframework.beans.factory.ObjectProvider;
+
+/** Counts the messages in the queues of those keys that may store only a number of them. */
+final class MessageQuotas {
+
+    private final KeysFile keys;
+    private final DepthCache depths;
+    private final QueueService queues;
+    private final ObjectProvider<ApiDescription> apis;
+
+    MessageQuotas(KeysFile keys, DepthCache depths, QueueService queues, ObjectProvider<ApiDescription> apis) {
+        this.keys = keys;
+        this.depths = depths;
+        this.queues = queues;
+        this.apis = apis;
+    }
+
+    /** Counts again. To be called about once a second. May block for the database. */
+    public void refresh() {
+        List<Depth> all = null;
+        for (Keys<?> api : keys.apis()) {
+            for (Key<?> key : api.withLimitedMessages()) {
+                all = all != null
+                        ? all
+                        : depths.snapshot(Duration.ZERO)
+                                .map(DepthCache.Snapshot::depths)
+                                .orElse(List.of());
+                long stored = all.stream()
+                        .filter(depth -> depth.key().dialect() == api.format().dialect() && isFor(key, depth.key()))
+                        .mapToLong(Depth::total)
+                        .sum();
+                key.quota().counted(stored);
+            }
+        }
+    }
+
+    private boolean isFor(Key<?> key, QueueKey queue) {
+        return (key.account() == null || key.account().equals(queue.account()))
+                && (!key.rights().restrictsQueues() || key.rights().allowsQueue(name(queue)));
+    }
+
+    /** The name of a queue as its owner has chosen it. */
+    private String name(QueueKey key) {
+        return queues.find(key)
+                .flatMap(queue -> apis.stream()
+                        .filter(api -> api.dialect() == key.dialect())
+                        .findFirst()
+                        .map(api -> api.queueName(queue)))
+                .orElse(key.name());
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * The keys with which callers sign their requests, from settings and from the keys file. This package reads them and keeps them
+ * up to date; each dialect checks the signatures of its own API.
+ */
+@NullMarked
+package dev.polyqueue.security.keys;
+
+import org.jspecify.annotations.NullMarked;

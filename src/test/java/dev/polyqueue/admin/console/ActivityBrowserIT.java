@@ -1,0 +1,33 @@
+package dev.polyqueue.admin.console;
+
+import dev.polyqueue.testing.TestServer;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class ActivityBrowserIT {
+
+    @Test
+    void aQueueShowsHowManyMessagesItGotAndWhoWaitsForMore() {
+        ConsoleClient client = new ConsoleClient(TestServer.shared());
+        String queue = client.createQueue("orders");
+        client.send(queue, "one", "two", "three");
+        client.sqs.receiveMessage(
+                request -> request.queueUrl(queue).maxNumberOfMessages(10).visibilityTimeout(600));
+        try (ConsolePages pages = new ConsolePages(TestServer.shared())) {
+            pages.open("SQS/" + client.account + "/us-east-1/orders?view=activity");
+            pages.seeText("Sent 3");
+            pages.seeText("Received 3");
+            pages.seeText("Deleted 0");
+            pages.seeText("No consumer waits on this server");
+
+            CompletableFuture<?> waiting = CompletableFuture.runAsync(() ->
+                    client.sqs.receiveMessage(request -> request.queueUrl(queue).waitTimeSeconds(20)));
+            pages.seeText("127.0.0.1:");
+            pages.picture("activity");
+
+            client.send(queue, "four");
+            pages.seeText("No consumer waits on this server");
+            waiting.join();
+        }
+    }
+}

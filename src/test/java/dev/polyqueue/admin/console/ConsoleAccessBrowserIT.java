@@ -1,0 +1,69 @@
+package dev.polyqueue.admin.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.testing.TestServer;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+
+/** The console in a browser if it has a password or is read-only. */
+class ConsoleAccessBrowserIT {
+
+    @Test
+    void onlyWithTheRightPasswordPeopleCanLookAndChange() {
+        try (TestServer server = TestServer.start("polyqueue.console-password=s3cret", "polyqueue.test-tools=false");
+                ConsolePages pages = new ConsolePages(server)) {
+            ConsoleClient client = new ConsoleClient(server);
+            client.send(client.createQueue("guarded"), "Hello");
+            String address = server.url().replace("//", "//anyone:%s@") + "/console/";
+
+            pages.browser.driver().get(address.formatted("wrong"));
+            assertThat(pages.browser.driver().findElements(By.cssSelector("header.top")))
+                    .isEmpty();
+            assertThat(pages.browser.complaints()).singleElement().asString().contains("401");
+
+            pages.browser.driver().get(address.formatted("s3cret"));
+            pages.see(By.linkText("guarded"));
+            pages.open("SQS/" + client.account + "/us-east-1/guarded"); // without the password in the address
+            pages.seeText("Hello");
+            pages.press("Purge");
+            pages.see(By.cssSelector("dialog input")).sendKeys("guarded", Keys.ENTER);
+            pages.seeText("No messages");
+            pages.press("Delete queue");
+            pages.see(By.cssSelector("dialog input")).sendKeys("guarded", Keys.ENTER);
+            pages.seeText("No queues yet");
+
+            pages.open("test");
+            pages.seeText("The test tools are off");
+            pages.picture("test-off");
+        }
+    }
+
+    @Test
+    void aReadOnlyConsoleShowsEverythingAndOffersNoChange() {
+        try (TestServer server = TestServer.start("polyqueue.console=read-only");
+                ConsolePages pages = new ConsolePages(server)) {
+            ConsoleClient client = new ConsoleClient(server);
+            client.send(client.createQueue("dead"), "Hello");
+            client.createQueueWithDeadLetters("failing", "dead");
+
+            pages.open("SQS/" + client.account + "/us-east-1/dead");
+            pages.seeText("Hello");
+            pages.seeText("Read-only");
+
+            assertThat(pages.buttons()).isEmpty();
+            for (String screen : new String[] {
+                "test", "topics", "server", "new", "SQS/" + client.account + "/us-east-1/dead?view=settings"
+            }) {
+                pages.open(screen);
+                pages.see(By.tagName("h1"));
+                assertThat(pages.buttons()).as(screen).isEmpty();
+            }
+            assertThat(client.status("DELETE", "/dead")).isEqualTo(403);
+            assertThat(client.status("POST", "/dead/purge")).isEqualTo(403);
+            assertThat(client.status("POST", "/dead/redrive")).isEqualTo(403);
+            assertThat(client.get("/dead").at("/visible").intValue()).isEqualTo(1);
+        }
+    }
+}

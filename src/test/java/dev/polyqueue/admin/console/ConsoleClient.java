@@ -1,0 +1,130 @@
+package dev.polyqueue.admin.console;
+
+import dev.polyqueue.testing.TestServer;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.sqs.SqsClient;
+import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
+import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The console's requests, and an SQS account of its own to prepare what they show. */
+final class ConsoleClient {
+
+    private static final AtomicLong NUMBERS = new AtomicLong(800_000_000_000L);
+    private static final HttpClient HTTP = HttpClient.newHttpClient();
+
+    final String account = Long.toString(NUMBERS.incrementAndGet());
+    final SqsClient sqs;
+    private final String url;
+
+    ConsoleClient(TestServer server) {
+        this.url = server.url();
+        this.sqs = SqsClient.builder()
+                .endpointOverride(URI.create(url))
+                .region(Region.US_EAST_1)
+                .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(account, "secret")))
+                .httpClientBuilder(UrlConnectionHttpClient.builder())
+                .build();
+    }
+
+    String createQueue(String name, Map<QueueAttributeName, String> attributes) {
+        return sqs.createQueue(queue -> queue.queueName(name).attributes(attributes))
+                .queueUrl();
+    }
+
+    String createQueue(String name) {
+        return createQueue(name, Map.of());
+    }
+
+    /** Creates a queue whose messages are dead after one receive. */
+    String createQueueWithDeadLetters(String name, String deadLetterQueue) {
+        String policy = "{\"deadLetterTargetArn\":\"arn:aws:sqs:us-east-1:%s:%s\",\"maxReceiveCount\":1}"
+                .formatted(account, deadLetterQueue);
+        return createQueue(name, Map.of(QueueAttributeName.REDRIVE_POLICY, policy));
+    }
+
+    void send(String queue, String... bodies) {
+        for (String body : bodies) {
+            sqs.sendMessage(message -> message.queueUrl(queue).messageBody(body));
+        }
+    }
+
+    void sendWithAttribute(String queue, String body, String attribute, String value) {
+        sqs.sendMessage(message -> message.queueUrl(queue)
+                .messageBody(body)
+                .messageAttributes(Map.of(
+                        attribute,
+                        MessageAttributeValue.builder()
+                                .dataType("String")
+                                .stringValue(value)
+                                .build())));
+    }
+
+    /** @param path below {@code /_polyqueue/queues}, with the query; gets the account */
+    JsonNode get(String path) {
+        HttpResponse<String> response = request("GET", withAccount(path), Map.of());
+        if (response.statusCode() != 200) {
+            throw new AssertionError(response.statusCode() + " " + response.body());
+        }
+        return JsonMapper.shared().readTree(response.body());
+    }
+
+    int status(String method, String path) {
+        return request(method, withAccount(path), Map.of()).statusCode();
+    }
+
+    /** Sends a body in JSON. The response is that of the server, whatever its status. */
+    JsonNode post(String path, String body) {
+        return JsonMapper.shared()
+                .readTree(send(HttpRequest.newBuilder(URI.create(url + withAccount(path)))
+                                .header("Content-Type", "application/json")
+                                .POST(BodyPublishers.ofString(body)))
+                        .body());
+    }
+
+    private String withAccount(String path) {
+        String own = path.contains("account=") ? "" : (path.contains("?") ? "&" : "?") + "account=" + account;
+        return "/_polyqueue/queues" + path + own;
+    }
+
+    HttpResponse<String> request(String method, String path, Map<String, String> headers) {
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(URI.create(url + path)).method(method, BodyPublishers.noBody());
+        headers.forEach(request::header);
+        return send(request);
+    }
+
+    /** @param path with the query; gets no account */
+    HttpResponse<String> sendJson(String method, String path, String body) {
+        return send(HttpRequest.newBuilder(URI.create(url + path))
+                .header("Content-Type", "application/json")
+                .method(method, BodyPublishers.ofString(body)));
+    }
+
+    static HttpResponse<String> send(HttpRequest.Builder request) {
+        try {
+            return HTTP.send(request.build(), BodyHandlers.ofString());
+        } catch (IOException | InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    static String encode(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+}

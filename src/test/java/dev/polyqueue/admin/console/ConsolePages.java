@@ -1,0 +1,130 @@
+package dev.polyqueue.admin.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.testing.Browser;
+import dev.polyqueue.testing.TestServer;
+import java.util.List;
+import java.util.Map;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.support.ui.ExpectedConditions;
+import org.openqa.selenium.support.ui.Select;
+
+/** The pages of a server's console in a browser, used as a person would. */
+final class ConsolePages implements AutoCloseable {
+
+    final Browser browser = Browser.start();
+    private final String url;
+
+    ConsolePages(TestServer server) {
+        this.url = server.url();
+    }
+
+    /** @param path what follows {@code #/} in the address */
+    void open(String path) {
+        browser.driver().get("about:blank");
+        browser.driver().get(url + "/console/#/" + path);
+    }
+
+    WebElement see(By what) {
+        return browser.await().until(ExpectedConditions.visibilityOfElementLocated(what));
+    }
+
+    void seeText(String text) {
+        browser.await().until(ExpectedConditions.textToBePresentInElementLocated(By.tagName("body"), text));
+    }
+
+    void seeNoText(String text) {
+        browser.await()
+                .until(ExpectedConditions.not(
+                        ExpectedConditions.textToBePresentInElementLocated(By.tagName("body"), text)));
+    }
+
+    private static By button(String text) {
+        return By.xpath("//button[normalize-space()='%s']".formatted(text));
+    }
+
+    /** Presses a button, which in an open dialog is one of the dialog. */
+    void press(String text) {
+        List<WebElement> dialogs = browser.driver().findElements(By.cssSelector("dialog[open]"));
+        if (dialogs.isEmpty()) {
+            browser.await()
+                    .until(ExpectedConditions.elementToBeClickable(button(text)))
+                    .click();
+        } else {
+            WebElement button =
+                    dialogs.get(0).findElement(By.xpath(".//button[normalize-space()='%s']".formatted(text)));
+            browser.await()
+                    .until(ExpectedConditions.elementToBeClickable(button))
+                    .click();
+        }
+    }
+
+    List<String> buttons() {
+        return browser.driver().findElements(By.tagName("button")).stream()
+                .filter(WebElement::isDisplayed)
+                .map(WebElement::getText)
+                .filter(text -> !text.isEmpty())
+                .toList();
+    }
+
+    /** Replaces the content of the field with a label. */
+    void fill(String label, String text) {
+        WebElement field = field(label);
+        if (field.getTagName().equals("select")) {
+            new Select(field).selectByVisibleText(text);
+        } else {
+            field.sendKeys(Keys.chord(Keys.CONTROL, "a"), Keys.DELETE);
+            field.sendKeys(text);
+        }
+    }
+
+    WebElement field(String label) {
+        return see(By.xpath(
+                "//*[self::input or self::select or self::textarea][@aria-label='%1$s' or ancestor::label[starts-with(normalize-space(), '%1$s')]]"
+                        .formatted(label)));
+    }
+
+    /** Saves a picture of a screen in each form, after checking that it fits and has caused no error. */
+    void picture(String name) {
+        for (Form form : Form.values()) {
+            browser.driver()
+                    .executeCdpCommand(
+                            "Emulation.setEmulatedMedia",
+                            Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", form.scheme))));
+            browser.driver()
+                    .executeCdpCommand(
+                            "Emulation.setDeviceMetricsOverride",
+                            Map.of("width", form.width, "height", 900, "deviceScaleFactor", 1, "mobile", false));
+            browser.picture("console-" + name + "-" + form.name().toLowerCase(java.util.Locale.ROOT));
+            assertThat(browser.driver().executeScript("return document.documentElement.scrollWidth <= innerWidth"))
+                    .as("%s in %s form needs no sideways scrolling", name, form)
+                    .isEqualTo(true);
+        }
+        browser.driver().executeCdpCommand("Emulation.clearDeviceMetricsOverride", Map.of());
+        assertThat(browser.complaints())
+                .filteredOn(complaint -> !complaint.contains("with a status of 4")) // refusals, which the page shows
+                .isEmpty();
+    }
+
+    private enum Form {
+        LIGHT("light", 1280),
+        DARK("dark", 1280),
+        NARROW("light", 390);
+
+        private final String scheme;
+        private final int width;
+
+        Form(String scheme, int width) {
+            this.scheme = scheme;
+            this.width = width;
+        }
+    }
+
+    @Override
+    public void close() {
+        browser.close();
+    }
+}

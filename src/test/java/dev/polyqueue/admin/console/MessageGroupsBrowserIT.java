@@ -1,0 +1,101 @@
+package dev.polyqueue.admin.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.testing.TestServer;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.By;
+import software.amazon.awssdk.services.sqs.model.Message;
+import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
+
+/** Finds and frees blocked message groups with the console in a browser. */
+class MessageGroupsBrowserIT {
+
+    private static final By ROWS = By.cssSelector(".message-groups tbody tr");
+
+    private static ConsolePages pages;
+
+    private final ConsoleClient client = new ConsoleClient(TestServer.shared());
+    private String queue;
+
+    @BeforeAll
+    static void start() {
+        pages = new ConsolePages(TestServer.shared());
+    }
+
+    @AfterAll
+    static void stop() {
+        if (pages != null) {
+            pages.close();
+        }
+    }
+
+    @BeforeEach
+    void blockAGroup() {
+        queue = client.createQueue(
+                "payments.fifo",
+                Map.of(
+                        QueueAttributeName.FIFO_QUEUE, "true",
+                        QueueAttributeName.CONTENT_BASED_DEDUPLICATION, "true"));
+        send("Ada", "a1", "a2", "a3");
+        assertThat(receive()).containsExactly("a1");
+        send("Bob", "b1");
+        pages.open("SQS/" + client.account + "/us-east-1/payments.fifo");
+        pages.see(By.linkText("Message groups")).click();
+        pages.see(ROWS);
+    }
+
+    private void send(String group, String... bodies) {
+        for (String body : bodies) {
+            client.sqs.sendMessage(
+                    message -> message.queueUrl(queue).messageBody(body).messageGroupId(group));
+        }
+    }
+
+    private List<String> receive() {
+        return client.sqs.receiveMessage(request -> request.queueUrl(queue).visibilityTimeout(600)).messages().stream()
+                .map(Message::body)
+                .toList();
+    }
+
+    @Test
+    void aBlockedGroupIsFoundAndReleased() {
+        pages.seeText("1 of 2 groups is blocked");
+        pages.picture("message-groups");
+        pages.field("Only blocked").click();
+        pages.seeNoText("Bob");
+
+        pages.press("Release");
+        pages.seeText("Release group Ada?");
+        pages.press("Release");
+
+        pages.seeText("Released 1 message.");
+        pages.seeText("No group matches.");
+        assertThat(List.of(receive(), receive())).containsExactlyInAnyOrder(List.of("a1"), List.of("b1"));
+    }
+
+    @Test
+    void theMessageThatBlocksAGroupIsSkipped() {
+        pages.see(By.cssSelector("input[type=search]")).sendKeys("ad");
+        pages.seeNoText("Bob");
+        pages.press("Skip");
+        pages.seeText("Skip the next message of Ada?");
+        pages.press("Skip");
+
+        pages.seeText("Deleted 1 message.");
+        assertThat(List.of(receive(), receive())).containsExactlyInAnyOrder(List.of("a2"), List.of("b1"));
+    }
+
+    @Test
+    void theMessagesOfAGroupAreAClickAway() {
+        pages.see(By.linkText("Ada")).click();
+
+        pages.seeText("a3");
+        pages.seeNoText("b1");
+    }
+}

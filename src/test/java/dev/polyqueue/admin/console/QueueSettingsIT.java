@@ -1,0 +1,133 @@
+package dev.polyqueue.admin.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.testing.TestServer;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Creates and changes queues through the console's requests. */
+class QueueSettingsIT {
+
+    private final ConsoleClient client = new ConsoleClient(TestServer.shared());
+
+    private JsonNode create(String api, String body) {
+        HttpResponse<String> response = client.sendJson("POST", "/_polyqueue/queues?api=" + api, body);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
+        return show(JsonMapper.shared().readTree(response.body()));
+    }
+
+    private JsonNode show(JsonNode queue) {
+        return JsonMapper.shared()
+                .readTree(client.request("GET", path(queue), Map.of()).body());
+    }
+
+    private static String path(JsonNode queue) {
+        return "/_polyqueue/queues/%s?api=%s&account=%s&region=%s"
+                .formatted(
+                        queue.at("/key").stringValue(),
+                        queue.at("/api").stringValue(),
+                        queue.at("/account").stringValue(),
+                        queue.at("/region").stringValue());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "SQS | sqsQueue | {'name': '%s.fifo', 'FifoQueue': true}",
+                "OCI | ociQueue | {'displayName': '%s', 'compartmentId': 'any'}",
+                "MNS | mnsQueue | {'name': '%s'}"
+            })
+    void aQueueWithoutAttributesHasTheDefaultsOfItsApi(String api, String definition, String body) throws IOException {
+        JsonNode queue = create(api, json(body.formatted("plain-" + client.account)));
+
+        JsonNode format = JsonMapper.shared()
+                .readTree(Files.readString(Path.of("openapi", "queues.schema.json")))
+                .at("/$defs/" + definition + "/properties");
+        format.properties().forEach(attribute -> {
+            JsonNode expected = attribute.getValue().get("default");
+            if (expected != null) {
+                assertThat(queue.at("/attributes/" + attribute.getKey()).stringValue())
+                        .as(attribute.getKey())
+                        .isEqualToIgnoringCase(expected.asString());
+            }
+        });
+    }
+
+    /** Single quotes are easier to read in annotations. */
+    private static String json(String text) {
+        return text.replace('\'', '"');
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "SQS | {'name': '%s'} | VisibilityTimeout | 90 | 43201 | Invalid value for the parameter VisibilityTimeout",
+                "OCI | {'displayName': '%s', 'compartmentId': 'any'} | visibilityInSeconds | 90 | 0 | visibilityInSeconds must be from 1 to 43200",
+                "MNS | {'name': '%s'} | VisibilityTimeout | 90 | 0 | VisibilityTimeout"
+            })
+    void attributesAreChangedByTheRulesOfTheApiAndRefusedWithItsText(
+            String api, String body, String attribute, int valid, int invalid, String refusal) {
+        JsonNode queue = create(api, json(body.formatted("changed-" + client.account)));
+        String change = "{\"%s\": %d}";
+
+        assertThat(client.sendJson("PATCH", path(queue), change.formatted(attribute, valid))
+                        .statusCode())
+                .isEqualTo(204);
+        HttpResponse<String> refused = client.sendJson("PATCH", path(queue), change.formatted(attribute, invalid));
+        HttpResponse<String> misspelt = client.sendJson("PATCH", path(queue), "{\"Visible\": 1}");
+
+        assertThat(refused.statusCode()).isEqualTo(400);
+        assertThat(refused.body()).contains(refusal);
+        assertThat(misspelt.statusCode()).isEqualTo(400);
+        assertThat(misspelt.body()).contains("Visible");
+        assertThat(show(queue).at("/attributes/" + attribute).stringValue()).isEqualTo("90");
+        assertThat(show(queue).at("/visibilityTimeout").intValue()).isEqualTo(90);
+    }
+
+    @Test
+    void aChangeReplacesTheTagsAndNamesTheDeadLetterQueueWithoutItsArn() {
+        client.createQueue("failed");
+        String queue = client.createQueue("orders");
+        client.sqs.tagQueue(request -> request.queueUrl(queue).tags(Map.of("team", "shop", "stage", "test")));
+        String path = "/_polyqueue/queues/orders?account=" + client.account;
+
+        client.sendJson(
+                "PATCH",
+                path,
+                "{\"tags\": {\"team\": \"mail\"}, \"deadLetterQueue\": {\"name\": \"failed\", \"maxReceiveCount\": 4}}");
+
+        assertThat(client.sqs.listQueueTags(request -> request.queueUrl(queue)).tags())
+                .isEqualTo(Map.of("team", "mail"));
+        assertThat(redrivePolicy(queue)).contains(":failed\"", "\"maxReceiveCount\":4");
+
+        client.sendJson("PATCH", path, "{\"deadLetterQueue\": null}");
+
+        assertThat(redrivePolicy(queue)).isNull();
+    }
+
+    private String redrivePolicy(String queue) {
+        return client.sqs
+                .getQueueAttributes(request -> request.queueUrl(queue).attributeNames(QueueAttributeName.ALL))
+                .attributes()
+                .get(QueueAttributeName.REDRIVE_POLICY);
+    }
+
+    @Test
+    void queuesOfImpossibleAccountsAreRefused() {
+        assertThat(client.sendJson("POST", "/_polyqueue/queues?account=shop", "{\"name\": \"orders\"}")
+                        .body())
+                .contains("An account has 12 digits");
+    }
+}

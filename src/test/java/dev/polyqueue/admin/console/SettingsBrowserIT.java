@@ -1,0 +1,93 @@
+package dev.polyqueue.admin.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.testing.TestServer;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.openqa.selenium.By;
+import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
+
+/** Creates queues and changes their settings in a browser. */
+class SettingsBrowserIT {
+
+    private static ConsolePages pages;
+
+    private final ConsoleClient client = new ConsoleClient(TestServer.shared());
+
+    @BeforeAll
+    static void start() {
+        pages = new ConsolePages(TestServer.shared());
+    }
+
+    @AfterAll
+    static void stop() {
+        if (pages != null) {
+            pages.close();
+        }
+    }
+
+    @Test
+    void settingsAreChangedAfterTheMistakesWereCorrected() {
+        client.createQueue("failed");
+        String queue = client.createQueue("orders", Map.of(QueueAttributeName.VISIBILITY_TIMEOUT, "300"));
+        client.sqs.tagQueue(request -> request.queueUrl(queue).tags(Map.of("<b>team</b>", "<img src=x>")));
+        pages.open("SQS/" + client.account + "/us-east-1/orders?view=settings");
+        pages.seeText("5 min");
+        pages.picture("settings");
+
+        pages.press("Edit");
+        pages.fill("VisibilityTimeout", "1 minute");
+        pages.press("Save");
+        pages.seeText("Invalid value for the parameter VisibilityTimeout");
+        pages.fill("VisibilityTimeout", "60");
+        pages.fill("Dead-letter queue", "failed");
+        pages.fill("Maximum receives", "7");
+        pages.picture("settings-form");
+        pages.press("Save");
+
+        pages.seeText("1 min");
+        pages.seeText("after 7 receives");
+        assertThat(client.sqs
+                        .getQueueAttributes(request -> request.queueUrl(queue).attributeNames(QueueAttributeName.ALL))
+                        .attributesAsStrings())
+                .containsEntry("VisibilityTimeout", "60")
+                .hasEntrySatisfying(
+                        "RedrivePolicy", policy -> assertThat(policy).contains("failed"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Amazon SQS, VisibilityTimeout", "OCI Queue, visibilityInSeconds", "Alibaba MNS, VisibilityTimeout"})
+    void aQueueIsCreatedInEachApi(String api, String attribute) {
+        pages.open("new");
+        pages.fill("API", api);
+        pages.see(By.xpath("//span[.='%s']".formatted(attribute)));
+        pages.fill("Name", "made-" + client.account);
+        pages.fill(attribute, "77");
+        pages.press("Create");
+        pages.seeText("No messages");
+
+        pages.see(By.linkText("Settings")).click();
+        pages.seeText("1 min 17 sec");
+    }
+
+    @Test
+    void aFifoQueueGetsTheEndingOfItsName() {
+        pages.open("new");
+        pages.fill("Name", "made");
+        pages.see(By.cssSelector("input[type=checkbox]")).click();
+        pages.fill("Account", client.account);
+        pages.picture("new");
+        pages.press("Create");
+        pages.seeText("No messages");
+
+        assertThat(client.sqs.listQueues().queueUrls())
+                .singleElement()
+                .asString()
+                .endsWith("/made.fifo");
+    }
+}

@@ -1,0 +1,110 @@
+package dev.polyqueue.admin.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.polyqueue.testing.TestServer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+
+/** Uses the test tools in a browser. */
+class TestScreenBrowserIT {
+
+    private static ConsolePages pages;
+
+    private final ConsoleClient client = new ConsoleClient(TestServer.shared());
+    private String queue;
+
+    @BeforeAll
+    static void start() {
+        pages = new ConsolePages(TestServer.shared());
+    }
+
+    @AfterAll
+    static void stop() {
+        if (pages != null) {
+            pages.close();
+        }
+    }
+
+    @BeforeEach
+    void openTheAccount() {
+        queue = client.createQueue("orders");
+        pages.open("test?account=" + client.account);
+        pages.seeText("Snapshots");
+    }
+
+    @Test
+    void movingTheClockShowsWhatBecameVisibleAndWhatExpired() {
+        client.send(queue, "expires");
+        client.sqs.sendMessage(
+                message -> message.queueUrl(queue).messageBody("delayed").delaySeconds(900));
+        pages.seeText("Real time");
+
+        pages.press("+15 min");
+        pages.seeText("Messages: 1 became visible.");
+        pages.press("Freeze");
+        pages.seeText("Stands still");
+        pages.fill("Advance by", "5 days");
+        pages.press("Advance");
+        pages.seeText("by must be a duration such as 5s");
+        pages.fill("Advance by", "5d");
+        pages.press("Advance");
+        pages.seeText("2 expired");
+        pages.press("Resume");
+        pages.seeNoText("Stands still");
+        pages.press("Back to real time");
+        pages.seeText("Real time");
+    }
+
+    @Test
+    void aFaultOfTheFormHitsRequestsUntilItIsRemoved() {
+        pages.fill("Action", "SendMessage");
+        pages.fill("Queue", "orders");
+        pages.fill("Error", "AccessDenid");
+        pages.fill("Times", "9");
+        pages.press("Add");
+        pages.seeText("Did you mean AccessDenied?");
+
+        pages.fill("Error", "AccessDenied");
+        pages.press("Add");
+        pages.seeText("Fails with AccessDenied");
+        assertThatThrownBy(() -> client.send(queue, "refused")).hasMessageContaining("requested by a test");
+        pages.see(By.xpath("//td[.='1']/following-sibling::td[.='8']"));
+
+        pages.press("Remove");
+        pages.seeText("All requests are served as usual");
+        client.send(queue, "accepted");
+    }
+
+    @Test
+    void aSnapshotBringsBackADeletedQueue() {
+        client.send(queue, "kept");
+        pages.fill("Name of the snapshot", "base");
+        pages.press("Take");
+        pages.see(By.xpath("//td[.='base']"));
+        pages.picture("test");
+        client.sqs.deleteQueue(request -> request.queueUrl(queue));
+
+        pages.press("Restore");
+        pages.press("Restore"); // in the dialog
+        pages.seeNoText("Return to base?");
+
+        assertThat(client.get("/orders").at("/visible").intValue()).isEqualTo(1);
+        pages.press("Delete");
+        pages.seeText("Keep all queues and messages as they are now");
+    }
+
+    @Test
+    void aResetDeletesEverythingOfTheAccountAfterItsNumberWasTyped() {
+        pages.press("Reset");
+        pages.see(By.cssSelector("dialog input")).sendKeys(client.account, Keys.ENTER);
+        pages.seeNoText("Deletes all queues");
+
+        assertThat(client.sqs.listQueues().queueUrls()).isEmpty();
+    }
+}

@@ -1,0 +1,134 @@
+package dev.polyqueue.admin.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.testing.TestServer;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Looks after topics and consumer groups in a browser. */
+class TopicsBrowserIT {
+
+    private static ConsolePages pages;
+
+    private final ConsoleClient client = new ConsoleClient(TestServer.shared());
+
+    @BeforeAll
+    static void start() {
+        pages = new ConsolePages(TestServer.shared());
+    }
+
+    @AfterAll
+    static void stop() {
+        if (pages != null) {
+            pages.close();
+        }
+    }
+
+    @Test
+    void aTopicShowsWhyPushesToASubscriptionFail() {
+        String name = "news-" + client.account;
+        client.sendJson("POST", "/_polyqueue/queues?api=MNS", "{\"name\": \"%s\"}".formatted(name));
+        client.sendJson("POST", "/_polyqueue/topics", "{\"name\": \"other-%s\"}".formatted(client.account));
+        pages.open("topics");
+        pages.fill("Name of the new topic", name);
+        pages.press("Create");
+        pages.seeText("What is published now goes nowhere");
+
+        subscribe("to-queue", "acs:mns:any:1:queues/" + name);
+        pages.see(By.linkText(name));
+        subscribe("to-web", "nowhere");
+        pages.seeText("nowhere");
+        pages.fill("Endpoint", "http://localhost:1/hook");
+        pages.picture("subscription");
+        pages.press("Create");
+        pages.seeText("http://localhost:1/hook");
+        publish(name, "Hello");
+
+        pages.seeText("connection refused");
+        pages.picture("topic");
+        pages.open("topics?search=" + client.account);
+        pages.seeText("Cannot push to to-web");
+        pages.picture("topics");
+        assertThat(json("GET", "/_polyqueue/queues/" + name, "").at("/visible").intValue())
+                .isEqualTo(1);
+
+        pages.see(By.linkText(name)).click();
+        pages.press("Delete");
+        pages.see(By.cssSelector("dialog input")).sendKeys(name, Keys.ENTER);
+        pages.seeNoText("Deletes the topic with its subscriptions");
+        assertThat(client.sendJson("GET", "/_polyqueue/topics/" + name, "").statusCode())
+                .isEqualTo(404);
+    }
+
+    private JsonNode json(String method, String path, String body) {
+        return JsonMapper.shared().readTree(client.sendJson(method, path, body).body());
+    }
+
+    private static void subscribe(String name, String endpoint) {
+        pages.press("New subscription");
+        pages.fill("name", name);
+        pages.fill("Endpoint", endpoint);
+        pages.press("Create");
+    }
+
+    private static void publish(String topic, String body) {
+        ConsoleClient.send(
+                HttpRequest.newBuilder(URI.create(TestServer.shared().url() + "/topics/" + topic + "/messages"))
+                        .header("x-mns-version", "2015-06-06")
+                        .header("Content-Type", "text/xml")
+                        .POST(BodyPublishers.ofString("<Message><MessageBody>" + body + "</MessageBody></Message>")));
+    }
+
+    @Test
+    void aFilterIsTriedOnMessagesBeforeAConsumerGroupGetsIt() {
+        String name = "billing-" + client.account;
+        JsonNode queue = json(
+                "POST",
+                "/_polyqueue/queues?api=OCI",
+                "{\"displayName\": \"%s\", \"compartmentId\": \"any\", \"capabilities\": [{\"type\": \"CONSUMER_GROUPS\"}]}"
+                        .formatted(name));
+        String ocid = json("GET", "/_polyqueue/queues/" + name, "")
+                .at("/attributes/id")
+                .stringValue();
+        for (int amount : new int[] {50, 2500}) {
+            client.sendJson(
+                    "POST",
+                    "/20210201/queues/" + ocid + "/messages",
+                    "{\"messages\": [{\"content\": \"bill of %1$d\", \"metadata\": {\"customProperties\": {\"amount\": \"%1$d\"}}}]}"
+                            .formatted(amount));
+        }
+        pages.open("OCI/%s/%s/%s?view=groups"
+                .formatted(
+                        queue.at("/account").stringValue(),
+                        queue.at("/region").stringValue(),
+                        queue.at("/key").stringValue()));
+
+        pages.press("New group");
+        pages.fill("displayName", "large <b>sums</b>");
+        pages.fill("filter", "amount >= 1000");
+        pages.seeText("Invalid filter at column 1");
+        pages.fill("filter", ":amount >= 1000");
+        pages.seeText("Selects 1 of the latest 2 messages");
+        pages.fill("Attribute", "amount");
+        pages.fill("Value", "999");
+        pages.seeText("Does not select a message with");
+        pages.picture("group");
+        pages.press("Create");
+
+        pages.see(By.linkText("large <b>sums</b>"));
+        pages.seeText(":amount >= 1000");
+        pages.picture("groups");
+        pages.see(By.xpath("//td//button[.='Delete']")).click();
+        pages.see(By.cssSelector("dialog input")).sendKeys("large <b>sums</b>", Keys.ENTER);
+        pages.seeNoText(":amount >= 1000");
+    }
+}

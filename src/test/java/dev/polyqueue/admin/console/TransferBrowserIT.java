@@ -1,0 +1,74 @@
+package dev.polyqueue.admin.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.testing.TestServer;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
+
+/** Exports and imports messages with the console in a browser. */
+class TransferBrowserIT {
+
+    private static ConsolePages pages;
+
+    private final ConsoleClient client = new ConsoleClient(TestServer.shared());
+
+    @BeforeAll
+    static void start() {
+        pages = new ConsolePages(TestServer.shared());
+    }
+
+    @AfterAll
+    static void stop() {
+        if (pages != null) {
+            pages.close();
+        }
+    }
+
+    private void open(String queue) {
+        pages.open("SQS/" + client.account + "/us-east-1/" + queue);
+    }
+
+    @Test
+    void anImportNamesTheLinesThatWereRefused(@TempDir Path folder) throws IOException {
+        client.createQueue("copies");
+        StringBuilder lines = new StringBuilder();
+        for (int i = 1; i <= 1200; i++) { // more than are sent at once
+            lines.append(i == 700 ? "{\"body\": \"\"}\n" : i == 1100 ? "order\n" : "{\"body\": \"order " + i + "\"}\n");
+        }
+        Path file = Files.writeString(folder.resolve("orders.ndjson"), lines);
+        open("copies");
+        pages.see(By.linkText("Send message")).click();
+        pages.see(By.partialLinkText("file")).click();
+        pages.see(By.cssSelector("input[type=file]")).sendKeys(file.toString());
+
+        pages.seeText("Imported 1,198 messages from orders.ndjson. 2 lines were refused.");
+        pages.seeText("Line 700");
+        pages.seeText("Line 1,100");
+        pages.picture("import");
+        assertThat(client.get("/copies").at("/visible").intValue()).isEqualTo(1198);
+    }
+
+    @Test
+    void theMessagesOfASearchCanBeDownloaded() {
+        client.send(client.createQueue("searched"), "apple", "pear", "pineapple");
+        open("searched");
+        pages.see(By.cssSelector("input[type=search]")).sendKeys("APPLE");
+        pages.seeNoText("pear");
+
+        pages.see(By.cssSelector("thead .choice input")).click();
+        String link = pages.see(By.linkText("Export")).getAttribute("href");
+
+        assertThat(ConsoleClient.send(HttpRequest.newBuilder(URI.create(link))).body())
+                .contains("\"apple\"", "\"pineapple\"")
+                .doesNotContain("\"pear\"");
+    }
+}

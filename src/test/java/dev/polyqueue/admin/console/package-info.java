@@ -1,0 +1,4 @@
+@NullMarked
+package dev.polyqueue.admin.console;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,155 @@
+package dev.polyqueue.admin.testtools;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.engine.message.Attributes;
+import dev.polyqueue.engine.message.Delivery;
+import dev.polyqueue.engine.message.Message;
+import dev.polyqueue.engine.message.MessageObserver.Moved;
+import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.Receipt;
+import dev.polyqueue.engine.message.Receive;
+import dev.polyqueue.engine.message.SentMessage;
+import dev.polyqueue.engine.message.Settled;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.Queue.QueueKind;
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.SteadyClock;
+import dev.polyqueue.testing.PlainQueue;
+import dev.polyqueue.admin.testtools.MessageEvent.TracedMessage;
+import dev.polyqueue.admin.testtools.MessageEvent.Type;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+class HistoryTest {
+
+    private static final int MAX_BYTES = 1 << 20;
+
+    private final History history = new History(new Clocks(new SteadyClock()), MAX_BYTES);
+    private final Queue queue = PlainQueue.of(1, "orders");
+    private final Set<String> account = Set.of(queue.account());
+
+    @Test
+    void theOldestEventsAreDroppedWhenTheMemoryIsFull() {
+        for (int id = 1; id <= 10_000; id++) {
+            send(id, 1_000);
+        }
+
+        List<MessageEvent> events = history.after(0, account);
+        assertThat(events).hasSizeBetween(MAX_BYTES / 2_000, MAX_BYTES / 1_000);
+        assertThat(events.get(events.size() - 1).message().id()).isEqualTo(10_000);
+        assertThat(events).isSortedAccordingTo((a, b) -> Long.compare(a.number(), b.number()));
+    }
+
+    @Test
+    void aHistoryIsIncompleteAfterEventsWereDropped() {
+        send(1, 1_000);
+        assertThat(history.isIncomplete(0, account)).isFalse();
+
+        for (int id = 2; id <= 2_000; id++) {
+            send(id, 1_000);
+        }
+
+        assertThat(history.isIncomplete(0, account)).isTrue();
+        assertThat(history.isIncomplete(history.lastNumber(), account)).isFalse();
+    }
+
+    @Test
+    void laterEventsHaveTheBodyToo() {
+        send(1, MAX_BYTES / 2);
+        delete(1);
+        for (int id = 2; id < 1_000; id++) {
+            delete(id);
+        }
+
+        MessageEvent deletion = history.after(0, account).get(1);
+        assertThat(deletion.type()).isEqualTo(Type.DELETED);
+        assertThat(deletion.message().body()).hasSize(MAX_BYTES / 2);
+    }
+
+    @Test
+    void aClearedAccountHasNoEventsAndItsMemoryIsUsedAgain() {
+        for (int round = 0; round < 10; round++) {
+            for (int id = 1; id <= 500; id++) {
+                send(id, 1_000);
+            }
+            history.reset(account);
+            assertThat(history.after(0, account)).isEmpty();
+        }
+        send(1, 1_000);
+
+        assertThat(history.after(0, account)).hasSize(1);
+    }
+
+    @Test
+    void aMessageMovedToAFifoQueueKeepsItsBodyUntilItsDeletion() {
+        Queue fifo = new Queue(2, queue.key(), QueueKind.FIFO, queue.definition(), queue.consumerGroups(), 0, 0, 1);
+        byte[] body = {42};
+        Message message = new Message(8, body, Attributes.NONE, 1, 0, null, "customer-1", 5, null);
+        Receipt receipt = new Receipt(2, 1, 0, 1, 5, 1, 1, 1, "customer-1");
+        NewMessage original = NewMessage.standard(body, Attributes.NONE, 0);
+        history.sent(queue, List.of(original), List.of(new SentMessage(7, 0, false, false, 1)));
+
+        history.moved(queue, List.of(new Moved(7, 8, fifo)));
+        history.received(
+                new Receive(fifo, fifo.primary(), 1, 1, 0, () -> true, null),
+                List.of(new Delivery(message, receipt, 1)));
+        history.deleted(fifo, List.of(receipt), List.of(Settled.DONE));
+
+        assertThat(history.of(queue.account(), 8))
+                .allSatisfy(event -> assertThat(event.message().body()).isEqualTo(body))
+                .extracting(MessageEvent::type)
+                .containsExactly(Type.SENT, Type.RECEIVED, Type.DELETED);
+    }
+
+    @Test
+    void laterEventsCanBeForgotten() {
+        send(1, 1);
+        delete(1);
+        long number = history.lastNumber();
+        send(2, 1);
+        delete(2);
+        send(3, 1);
+
+        history.returnTo(number - 1, queue.account());
+
+        List<MessageEvent> events = history.after(0, account);
+        assertThat(events).extracting(MessageEvent::type).containsExactly(Type.SENT);
+        assertThat(history.messagesIn(queue)).extracting(TracedMessage::id).containsExactly(1L);
+    }
+
+    @Test
+    void aMessageHasItsBodyAfterTheEventWithItWasForgotten() {
+        send(1, 10);
+        history.returnTo(0, queue.account());
+        send(1, 10);
+
+        assertThat(history.of(queue.account(), 1))
+                .extracting(event -> event.message().body())
+                .containsExactly(new byte[10]);
+    }
+
+    @Test
+    void listenersHearOfTheirAccountsUntilTheyEnd() {
+        AtomicInteger heard = new AtomicInteger();
+        Runnable end = history.listen(account, heard::incrementAndGet);
+        history.listen(Set.of("another"), heard::incrementAndGet);
+        send(1, 1);
+        end.run();
+        send(2, 1);
+
+        assertThat(heard).hasValue(1);
+    }
+
+    private void send(long id, int size) {
+        NewMessage message = NewMessage.standard(new byte[size], Attributes.NONE, 0);
+        history.sent(queue, List.of(message), List.of(new SentMessage(id, 0, false, false, 1)));
+    }
+
+    private void delete(long id) {
+        Receipt receipt = new Receipt(queue.id(), queue.primary().id(), 0, 1, id, 1, 1, 1, null);
+        history.deleted(queue, List.of(receipt), List.of(Settled.DONE));
+    }
+}

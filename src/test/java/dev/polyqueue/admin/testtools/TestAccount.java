@@ -1,0 +1,137 @@
+package dev.polyqueue.admin.testtools;
+
+import dev.polyqueue.testing.TestServer;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.sqs.SqsClient;
+import software.amazon.awssdk.services.sqs.model.Message;
+import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** An account of its own on a server, with an SQS client and the test tools. */
+final class TestAccount {
+
+    private static final AtomicLong NUMBERS = new AtomicLong(700_000_000_000L);
+    private static final HttpClient HTTP = HttpClient.newHttpClient();
+    private static final JsonMapper JSON = new JsonMapper();
+
+    final String number;
+    final SqsClient sqs;
+    private final String url;
+
+    private TestAccount(String url, String number) {
+        this.url = url;
+        this.number = number;
+        this.sqs = client(url, number, Region.US_EAST_1);
+    }
+
+    private static SqsClient client(String url, String number, Region region) {
+        return SqsClient.builder()
+                .endpointOverride(URI.create(url))
+                .region(region)
+                .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(number, "secret")))
+                .httpClientBuilder(UrlConnectionHttpClient.builder())
+                .build();
+    }
+
+    void createQueueIn(String region, String name) {
+        try (SqsClient client = client(url, number, Region.of(region))) {
+            client.createQueue(request -> request.queueName(name));
+        }
+    }
+
+    static TestAccount shared() {
+        return on(TestServer.shared());
+    }
+
+    static TestAccount on(TestServer server) {
+        return on(server, Long.toString(NUMBERS.incrementAndGet()));
+    }
+
+    /** An account that exists only once, on the test's own server. */
+    static TestAccount on(TestServer server, String number) {
+        return new TestAccount(server.url(), number);
+    }
+
+    /** A response of the test tools. */
+    record Reply(int status, JsonNode body) {
+
+        JsonNode at(String pointer) {
+            return body.at(pointer);
+        }
+    }
+
+    /** @param path below {@code /_polyqueue/}, with the query; gets the account */
+    Reply get(String path) {
+        return request("GET", path, "");
+    }
+
+    Reply post(String path, String json) {
+        return request("POST", path, json);
+    }
+
+    Reply request(String method, String path, String json) {
+        return begin(method, path, json).join();
+    }
+
+    CompletableFuture<Reply> begin(String method, String path, String json) {
+        String separator = path.contains("?") ? "&" : "?";
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create(url + "/_polyqueue/" + path + separator + "account=" + number))
+                .header("Content-Type", "application/json")
+                .method(method, json.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(json))
+                .build();
+        return HTTP.sendAsync(request, BodyHandlers.ofString())
+                .thenApply(response -> new Reply(
+                        response.statusCode(),
+                        response.body().isEmpty() ? JSON.createObjectNode() : JSON.readTree(response.body())));
+    }
+
+    static String encode(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+
+    String createQueue(String name) {
+        return createQueue(name, Map.of());
+    }
+
+    String createQueue(String name, Map<QueueAttributeName, String> attributes) {
+        return sqs.createQueue(request -> request.queueName(name).attributes(attributes))
+                .queueUrl();
+    }
+
+    String send(String queue, String body) {
+        return sqs.sendMessage(request -> request.queueUrl(queue).messageBody(body))
+                .messageId();
+    }
+
+    List<Message> receive(String queue) {
+        return sqs.receiveMessage(request -> request.queueUrl(queue).maxNumberOfMessages(10))
+                .messages();
+    }
+
+    /** Waits for messages for the longest possible time. */
+    CompletableFuture<List<Message>> beginReceive(String queue) {
+        return CompletableFuture.supplyAsync(
+                () -> sqs.receiveMessage(request -> request.queueUrl(queue).waitTimeSeconds(20))
+                        .messages());
+    }
+
+    void delete(String queue, Message message) {
+        sqs.deleteMessage(request -> request.queueUrl(queue).receiptHandle(message.receiptHandle()));
+    }
+}

@@ -1,0 +1,60 @@
+package dev.polyqueue.api.aws.sqs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.testing.Contract;
+import dev.polyqueue.testing.Contract.Evidence;
+import java.math.BigInteger;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.UUID;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.constraints.LongRange;
+import org.junit.jupiter.api.Test;
+
+@Contract(value = "4.6", evidence = Evidence.DOCUMENTED)
+class IdsTest {
+
+    @Property
+    void messageIdsAreVersion4Uuids(@ForAll long id) {
+        UUID uuid = UUID.fromString(Ids.messageId(id));
+
+        assertThat(uuid.version()).isEqualTo(4);
+        assertThat(uuid.variant()).isEqualTo(2);
+        assertThat(uuid).hasToString(Ids.messageId(id));
+    }
+
+    @Property
+    void anIdCanBeReadFromItsUuidSoNoTwoMessagesHaveTheSame(@ForAll long id) {
+        assertThat(Ids.idOf(Ids.messageId(id))).isEqualTo(id);
+    }
+
+    @Test
+    void otherTextsAreNotTheIdsOfMessages() {
+        assertThat(Ids.idOf("4711")).isNull();
+        assertThat(Ids.idOf("5edf4fa2-dd3f-4030-8d2e-d02760308a70")).isNull();
+    }
+
+    @Test
+    void successiveMessageIdsBeginDifferently() {
+        Set<String> starts = new HashSet<>();
+        for (long id = 1_000_000; id < 1_001_000; id++) {
+            starts.add(Ids.messageId(id).substring(0, 8));
+        }
+        assertThat(starts).hasSize(1000);
+    }
+
+    @Property
+    @Contract(value = "4.6", evidence = Evidence.REPORTED)
+    void sequenceNumbersHave20DigitsAndGrow(
+            @ForAll @LongRange(min = 0) long one, @ForAll @LongRange(min = 0) long other) {
+        String first = Ids.sequenceNumber(one);
+        String second = Ids.sequenceNumber(other);
+
+        assertThat(first).hasSize(20).containsOnlyDigits();
+        assertThat(Integer.signum(new BigInteger(first).compareTo(new BigInteger(second))))
+                .isEqualTo(Long.compare(one, other));
+        assertThat(Integer.signum(first.compareTo(second))).isEqualTo(Long.compare(one, other));
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Tests of the OCI Queue contract that need the newer SDK, mainly because of consumer groups. That SDK is a bundle with
+ * the same class names as the older SDK, so these classes run separately, in the second run of Surefire.
+ */
+@NullMarked
+package dev.polyqueue.api.oci.conformance.group;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.polyqueue.console;
-
-import org.jspecify.annotations.NullMarked;

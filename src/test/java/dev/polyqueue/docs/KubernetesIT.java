@@ -1,0 +1,77 @@
+package dev.polyqueue.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.testing.TestServer;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.Test;
+import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Tests the manifests in {@code docs/kubernetes} as far as that is possible without a cluster. */
+class KubernetesIT {
+
+    private static final String CONTAINER = "/spec/template/spec/containers/0";
+
+    @Test
+    void theContainerHasOnlySettingsThatExist() throws IOException {
+        String settings = Files.readString(Path.of("docs/configuration.md"));
+
+        assertThat(deployment().at(CONTAINER + "/env"))
+                .isNotEmpty()
+                .allSatisfy(variable ->
+                        assertThat(settings).contains("`" + variable.get("name").stringValue() + "`"));
+    }
+
+    @Test
+    void theProbesOfAHealthyServerSucceed() throws Exception {
+        JsonNode container = deployment().at(CONTAINER);
+
+        for (String probe : List.of("startupProbe", "readinessProbe", "livenessProbe")) {
+            String path = container.get(probe).at("/httpGet/path").stringValue();
+            HttpRequest request = HttpRequest.newBuilder(
+                            URI.create(TestServer.shared().url() + path))
+                    .build();
+            assertThat(HttpClient.newHttpClient()
+                            .send(request, BodyHandlers.discarding())
+                            .statusCode())
+                    .as(path)
+                    .isEqualTo(200);
+        }
+    }
+
+    @Test
+    void theServiceAndTheDisruptionBudgetSelectThePods() throws IOException {
+        JsonNode labels = deployment().at("/spec/template/metadata/labels");
+
+        assertThat(manifest("Service").at("/spec/selector")).isEqualTo(labels);
+        assertThat(manifest("PodDisruptionBudget").at("/spec/selector/matchLabels"))
+                .isEqualTo(labels);
+        assertThat(deployment().at("/spec/selector/matchLabels")).isEqualTo(labels);
+    }
+
+    private static JsonNode deployment() throws IOException {
+        return manifest("Deployment");
+    }
+
+    private static JsonNode manifest(String kind) throws IOException {
+        Iterable<Object> documents = new Yaml().loadAll(Files.readString(Path.of("docs/kubernetes/polyqueue.yml")));
+        Stream<JsonNode> manifests = StreamSupport.stream(documents.spliterator(), false)
+                .map(document -> new JsonMapper().valueToTree((Map<?, ?>) document));
+        return manifests
+                .filter(manifest -> kind.equals(manifest.get("kind").stringValue()))
+                .findFirst()
+                .orElseThrow();
+    }
+}

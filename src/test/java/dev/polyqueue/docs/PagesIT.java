@@ -1,0 +1,164 @@
+package dev.polyqueue.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import dev.polyqueue.testing.Snippet;
+import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.Walkthrough;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.xml.sax.InputSource;
+import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Tests the snippets on all documentation pages, according to their language. */
+@Order(1)
+class PagesIT {
+
+    private static final Set<String> RUN = Set.of("sh", "bash", "python");
+    /** The languages that snippets may have. Diagrams and program output have none. */
+    private static final Set<String> KNOWN =
+            Set.of("", "text", "sh", "bash", "python", "java", "js", "sql", "yaml", "json", "xml", "hocon");
+
+    /** Text that the commands of a page must print. */
+    private static final Map<String, List<String>> PRINTED = Map.of(
+            "README.md", List.of("<Body>Hello</Body>", "\"Body\": \"Hello\""),
+            "docs/moving-from-localstack.md", List.of("/000000000000/from-localstack']", "Hello\nhello/world"),
+            "docs/moving-from-elasticmq.md",
+                    List.of("\"Body\": \"Hello\"", "/000000000000/from-elasticmq", "<Body>Hello again</Body>"));
+
+    private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]+)(#[^)]*)?\\)");
+
+    static List<Path> pages() throws IOException {
+        try (Stream<Path> docs = Files.list(Path.of("docs"));
+                Stream<Path> clients = Files.list(Path.of("clients"))) {
+            return Stream.of(
+                            Stream.of(Path.of("README.md"), Path.of("CONTRIBUTING.md"), Path.of("bench/README.md")),
+                            clients.map(client -> client.resolve("README.md")).sorted(),
+                            docs.filter(page -> page.toString().endsWith(".md")).sorted())
+                    .flatMap(pages -> pages)
+                    .toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("pages")
+    void everySnippetHasALanguageThatIsTested(Path page) {
+        assertThat(Snippet.of(page.toString())).extracting(Snippet::language).isSubsetOf(KNOWN);
+    }
+
+    static List<Path> pagesWithCommands() throws IOException {
+        return pages().stream()
+                .filter(page -> commands(page).findAny().isPresent())
+                .toList();
+    }
+
+    private static Stream<Snippet> commands(Path page) {
+        return snippets(page)
+                .filter(snippet ->
+                        RUN.contains(snippet.language()) && snippet.notRun().isEmpty());
+    }
+
+    @ParameterizedTest
+    @MethodSource("pagesWithCommands")
+    void commandsDoWhatThePageSays(Path page) {
+        Map<Snippet, String> printed =
+                new Walkthrough(page.toString(), TestServer.shared().url()).run();
+        if (printed.size() == commands(page).count()) { // all have run, none lacked a program
+            assertThat(PRINTED.getOrDefault(page.toString(), List.of()))
+                    .allSatisfy(words ->
+                            assertThat(String.join("\n", printed.values())).contains(words));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("pages")
+    void javaDoesWhatThePageSays(Path page) throws Exception {
+        String url = TestServer.shared().url();
+        for (Snippet snippet : in(page, "java").toList()) {
+            if (snippet.notRun().isEmpty() && !isExampleOfATest(snippet)) {
+                new Recipe(snippet).run(url.substring(url.indexOf("://") + 3));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("pages")
+    void scriptsForNodeDoWhatThePageSays(Path page) throws Exception {
+        for (Snippet snippet : in(page, "js").toList()) {
+            new NodeRecipe(snippet).run(TestServer.shared().url());
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("pages")
+    void sqlSnippetsWork(Path page) throws Exception {
+        for (Snippet snippet : in(page, "sql").toList()) {
+            new SqlRecipe(snippet).run();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("pages")
+    void yamlJsonAndXmlSnippetsAreValid(Path page) {
+        in(page, "yaml").forEach(yaml -> readable(yaml, () -> new Yaml().load(yaml.code())));
+        in(page, "json")
+                .forEach(json -> readable(json, () -> JsonMapper.shared().readTree(json.code())));
+        in(page, "xml")
+                .forEach(xml -> readable(
+                        xml,
+                        () -> DocumentBuilderFactory.newDefaultInstance()
+                                .newDocumentBuilder()
+                                .parse(new InputSource(new StringReader("<all>" + xml.code() + "</all>")))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("pages")
+    void linksToFilesWork(Path page) throws IOException {
+        Path directory = page.toAbsolutePath().getParent();
+        assertThat(LINK.matcher(Files.readString(page)).results())
+                .allSatisfy(link -> assertThat(directory.resolve(link.group(1))).exists());
+    }
+
+    private static void readable(Snippet snippet, org.assertj.core.api.ThrowableAssert.ThrowingCallable reading) {
+        assertThatCode(reading).as(snippet.toString()).doesNotThrowAnyException();
+    }
+
+    private static Stream<Snippet> in(Path page, String language) {
+        return snippets(page).filter(snippet -> snippet.language().equals(language));
+    }
+
+    private static Stream<Snippet> snippets(Path page) {
+        return Snippet.of(page.toString()).stream();
+    }
+
+    /** Whether the snippet is part of an {@code ExampleTest}, word for word. Such a test runs it with another class path. */
+    private static boolean isExampleOfATest(Snippet snippet) throws IOException {
+        try (Stream<Path> tests = Files.walk(Path.of("src/test/java"))) {
+            for (Path test : tests.filter(file -> file.toString().endsWith("ExampleIT.java"))
+                    .toList()) {
+                if (unindented(Files.readString(test)).contains(unindented(snippet.code()))) {
+                    return true;
+                }
+            }
+            return false;
+        }
+    }
+
+    private static String unindented(String code) {
+        return code.lines().map(String::strip).collect(Collectors.joining("\n"));
+    }
+}

@@ -1,0 +1,233 @@
+package dev.polyqueue.engine;
+
+import static dev.polyqueue.engine.EngineFixture.bodies;
+import static dev.polyqueue.engine.EngineFixture.get;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.polyqueue.engine.bulk.BulkAction;
+import dev.polyqueue.engine.bulk.BulkResult;
+import dev.polyqueue.engine.bulk.BulkTask;
+import dev.polyqueue.engine.bulk.BulkTask.Status;
+import dev.polyqueue.engine.bulk.BulkTaskService;
+import dev.polyqueue.engine.message.Delivery;
+import dev.polyqueue.engine.message.MessageCounts;
+import dev.polyqueue.engine.message.ReceiptRule;
+import dev.polyqueue.engine.message.Settled;
+import dev.polyqueue.engine.message.search.FoundMessage;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessageSearchService;
+import dev.polyqueue.engine.message.search.MessageState;
+import dev.polyqueue.engine.message.search.SearchCriteria;
+import dev.polyqueue.engine.message.search.SearchOrder;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.Queue.QueueKind;
+import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import dev.polyqueue.testing.PlainQueue;
+import dev.polyqueue.testing.TestServer;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Deleting, releasing and redriving messages that somebody has seen, without receiving them. */
+class BulkTasksIT {
+
+    private static final int HOUR = 3_600_000;
+
+    private final EngineFixture engine = new EngineFixture(TestServer.shared());
+    private final BulkTaskService tasks = TestServer.shared().bean(BulkTaskService.class);
+    private final MessageSearchService search = TestServer.shared().bean(MessageSearchService.class);
+
+    private List<MessagePosition> seen(Queue queue, ConsumerGroup group) {
+        SearchCriteria all = new SearchCriteria(
+                MessageState.ANY, SearchOrder.OLDEST_FIRST, "", List.of(), "", "", "", "", 0, Long.MAX_VALUE, 0);
+        return get(search.next(queue, group, all, null, 1_000)).messages().stream()
+                .map(FoundMessage::position)
+                .toList();
+    }
+
+    private BulkResult apply(Queue queue, BulkAction action, List<MessagePosition> messages) {
+        return tasks.apply(queue, queue.primary(), action, messages);
+    }
+
+    private List<Delivery> receive(Queue queue, int limit) {
+        return get(engine.receiving(queue, limit, HOUR, 0));
+    }
+
+    private Queue queue(QueueKind kind) {
+        return kind == QueueKind.FIFO ? engine.fifo() : engine.standard();
+    }
+
+    private void send(Queue queue, String... bodies) {
+        for (String body : bodies) {
+            if (queue.isFifo()) {
+                engine.sendFifo(queue, "g", body, body);
+            } else {
+                engine.send(queue, body);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(QueueKind.class)
+    void messagesThatWereReceivedDeletedOrReleasedMeanwhileAreLeftAlone(QueueKind kind) {
+        Queue queue = queue(kind);
+        send(queue, "received", "deleted", "released", "untouched");
+        List<MessagePosition> seen = seen(queue, queue.primary());
+        List<Delivery> received = receive(queue, 3);
+        engine.delete(queue, received.get(1).receipt(), ReceiptRule.IN_FLIGHT);
+        engine.change(queue, received.get(2).receipt(), 0, ReceiptRule.IN_FLIGHT);
+
+        assertThat(apply(queue, BulkAction.DELETE, seen)).isEqualTo(new BulkResult(1, 3, 0));
+
+        assertThat(engine.counts(queue)).isEqualTo(new MessageCounts(1, 1, 0));
+        assertThat(engine.delete(queue, received.get(0).receipt(), ReceiptRule.IN_FLIGHT))
+                .isEqualTo(Settled.Outcome.DONE);
+    }
+
+    @Test
+    void aReleasedMessageReachesAConsumerThatWaits() {
+        Queue queue = engine.standard();
+        engine.send(queue, "stuck");
+        receive(queue, 1);
+        CompletableFuture<List<Delivery>> waiting = engine.receiving(queue, 1, HOUR, 60_000);
+
+        assertThat(apply(queue, BulkAction.RELEASE, seen(queue, queue.primary())))
+                .isEqualTo(new BulkResult(1, 0, 0));
+
+        assertThat(get(waiting))
+                .singleElement()
+                .satisfies(delivery -> assertThat(delivery.receiveCount()).isEqualTo(2));
+    }
+
+    @Test
+    void afterTheFirstMessageOfAGroupIsSkippedTheNextOneReachesAConsumerThatWaits() {
+        Queue queue = engine.fifo();
+        send(queue, "stuck", "next");
+        receive(queue, 1);
+        CompletableFuture<List<Delivery>> waiting = engine.receiving(queue, 10, HOUR, 60_000);
+        assertThat(waiting).isNotDone();
+
+        apply(queue, BulkAction.DELETE, seen(queue, queue.primary()).subList(0, 1));
+
+        assertThat(bodies(get(waiting))).containsExactly("next");
+    }
+
+    @Test
+    void releasedMessagesOfAGroupAreReceivedInTheirOrder() {
+        Queue queue = engine.fifo();
+        send(queue, "1", "2", "3");
+        receive(queue, 2);
+        assertThat(receive(queue, 10)).isEmpty();
+
+        apply(queue, BulkAction.RELEASE, seen(queue, queue.primary()).subList(0, 2));
+
+        assertThat(bodies(receive(queue, 10))).containsExactly("1", "2", "3");
+    }
+
+    @ParameterizedTest
+    @EnumSource(QueueKind.class)
+    void onlyTheSelectedDeadLettersReturnAndThoseWithoutASourceStay(QueueKind kind) {
+        Queue dead = queue(kind);
+        Queue source = engine.create(
+                Dialect.SQS,
+                kind,
+                settings -> PlainQueue.withRedrive(new Redrive(dead.key().name(), 1)));
+        send(source, "1", "2", "3");
+        for (int i = 0; i < 3; i++) {
+            for (Delivery delivery : receive(source, 10)) {
+                engine.change(source, delivery.receipt(), 0, ReceiptRule.IN_FLIGHT);
+            }
+        }
+        await().until(() -> engine.counts(dead).visible() == 3);
+        send(dead, "sent here");
+        List<MessagePosition> seen = seen(dead, dead.primary());
+
+        assertThat(apply(dead, BulkAction.REDRIVE, List.of(seen.get(0), seen.get(2), seen.get(3))))
+                .isEqualTo(new BulkResult(2, 0, 1));
+
+        assertThat(bodies(receive(source, 10))).containsExactly("1", "3");
+        assertThat(bodies(receive(dead, 10))).containsExactly("2", "sent here");
+    }
+
+    @Test
+    void deadLettersBehindAMessageInFlightStayBecauseTheOrderWouldChange() {
+        Queue dead = engine.fifo();
+        send(dead, "held", "behind");
+        List<MessagePosition> seen = seen(dead, dead.primary());
+        receive(dead, 1);
+
+        assertThat(apply(dead, BulkAction.REDRIVE, seen)).isEqualTo(new BulkResult(0, 2, 0));
+    }
+
+    @Test
+    void deadLettersOfAConsumerGroupReturnToIt() {
+        Queue queue = engine.channelled(1);
+        engine.send(queue, "dead");
+        engine.change(queue, receive(queue, 1).get(0).receipt(), 0, ReceiptRule.LATEST);
+        ConsumerGroup deadLetters = queue.deadLetterGroup(queue.primary()).orElseThrow();
+        assertThat(get(engine.messages.deadLetterExhausted(queue, queue.primary())))
+                .isEqualTo(1);
+
+        assertThat(tasks.apply(queue, deadLetters, BulkAction.REDRIVE, seen(queue, deadLetters)))
+                .isEqualTo(new BulkResult(1, 0, 0));
+
+        Delivery back = receive(queue, 1).get(0);
+        assertThat(bodies(List.of(back))).containsExactly("dead");
+        assertThat(back.receiveCount()).isEqualTo(1);
+    }
+
+    @Test
+    void aTaskChangesAllSelectedMessagesInSteps() {
+        Queue queue = engine.standard();
+        for (int i = 0; i < 12; i++) {
+            engine.send(queue, "0", "1", "2", "3", "4", "5", "6", "7", "8", "9");
+        }
+        BulkTask task = tasks.create(queue, queue.primary(), BulkAction.DELETE, null);
+        List<MessagePosition> seen = seen(queue, queue.primary());
+        tasks.select(task, seen.subList(0, 50));
+        tasks.select(task, List.of());
+        tasks.select(task, seen.subList(50, 120));
+        assertThat(tasks.start(task.id(), null)).as("before all are selected").isFalse();
+        tasks.selected(task);
+        receive(queue, 1);
+
+        assertThat(tasks.start(task.id(), null)).isTrue();
+
+        assertThat(ended(task))
+                .returns(Status.COMPLETED, BulkTask::status)
+                .satisfies(done -> assertThat(done.result()).isEqualTo(new BulkResult(119, 1, 0)));
+        assertThat(engine.counts(queue)).isEqualTo(new MessageCounts(0, 1, 0));
+    }
+
+    @Test
+    void aTaskKeepsToItsRateAndWhatIsLeftAfterItsCancellationStays() {
+        Queue queue = engine.standard();
+        engine.send(queue, "1", "2", "3", "4", "5");
+        BulkTask task = tasks.create(queue, queue.primary(), BulkAction.DELETE, 1);
+        tasks.select(task, seen(queue, queue.primary()));
+        tasks.selected(task);
+        tasks.start(task.id(), null);
+        await().until(() -> tasks.find(task.id()).orElseThrow().result().done() > 0);
+
+        tasks.cancel(task.id());
+
+        BulkTask cancelled = ended(task);
+        assertThat(cancelled.status()).isEqualTo(Status.CANCELLED);
+        assertThat(engine.counts(queue).visible() + cancelled.result().done()).isEqualTo(5);
+    }
+
+    private BulkTask ended(BulkTask task) {
+        return await().atMost(60, TimeUnit.SECONDS)
+                .until(
+                        () -> tasks.find(task.id()).orElseThrow(),
+                        found -> !Set.of(Status.SELECTING, Status.SELECTED, Status.RUNNING)
+                                .contains(found.status()));
+    }
+}

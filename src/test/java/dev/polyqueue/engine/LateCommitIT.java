@@ -1,0 +1,126 @@
+package dev.polyqueue.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.polyqueue.engine.message.Attributes;
+import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.Receipt;
+import dev.polyqueue.engine.message.ReceiptRule;
+import dev.polyqueue.engine.message.VisibilityChange;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.testing.TestDatabase;
+import dev.polyqueue.testing.TestPostgres;
+import dev.polyqueue.testing.TestServer;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A change may have to wait for a lock of another server, while time passes. The next receive after its commit must find the message. */
+class LateCommitIT {
+
+    private static TestDatabase database;
+    private static TestServer server;
+    private static EngineFixture engine;
+
+    @BeforeAll
+    static void start() {
+        database = TestPostgres.newDatabase();
+        server = TestServer.on(database);
+        engine = new EngineFixture(server);
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSentMessageIsFoundRightAfterALateCommit(boolean fifo) throws SQLException {
+        Queue queue = fifo ? engine.fifo() : engine.standard();
+        byte[] body = EngineFixture.bytes("late");
+        NewMessage message = fifo
+                ? NewMessage.fifo(body, Attributes.NONE, 0, "group", "late")
+                : NewMessage.standard(body, Attributes.NONE, 0);
+
+        commitLate("LOCK TABLE queue", queue, () -> engine.messages.send(queue, List.of(message)));
+
+        assertThat(EngineFixture.bodies(engine.receive(queue, 1))).containsExactly("late");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReturnedMessageIsFoundRightAfterALateCommit(boolean fifo) throws SQLException {
+        Queue queue = fifo ? engine.fifo() : engine.standard();
+        send(queue, "returned");
+        Receipt receipt = engine.receive(queue, 1).get(0).receipt();
+
+        commitLate(
+                fifo ? "SELECT FROM fifo_delivery FOR UPDATE" : "SELECT FROM delivery FOR UPDATE",
+                queue,
+                () -> engine.messages.changeVisibility(
+                        queue,
+                        List.of(new VisibilityChange(receipt, 0)),
+                        fifo ? ReceiptRule.IN_FLIGHT : ReceiptRule.ANY));
+
+        assertThat(EngineFixture.bodies(engine.receive(queue, 1))).containsExactly("returned");
+    }
+
+    @Test
+    void theNextMessageOfAGroupIsFoundRightAfterALateCommit() throws SQLException {
+        Queue queue = engine.fifo();
+        send(queue, "first");
+        send(queue, "second");
+        Receipt receipt = engine.receive(queue, 1).get(0).receipt();
+
+        commitLate(
+                "SELECT FROM fifo_delivery FOR UPDATE",
+                queue,
+                () -> engine.messages.delete(queue, List.of(receipt), ReceiptRule.IN_FLIGHT));
+
+        assertThat(EngineFixture.bodies(engine.receive(queue, 1))).containsExactly("second");
+    }
+
+    private static void send(Queue queue, String body) {
+        if (queue.isFifo()) {
+            engine.sendFifo(queue, "group", body, body);
+        } else {
+            engine.send(queue, body);
+        }
+    }
+
+    /** Delays a change with a lock until ten seconds after it began, and after an empty receive has moved the watermark. */
+    private static void commitLate(String lock, Queue queue, Supplier<CompletableFuture<?>> change)
+            throws SQLException {
+        assertThat(engine.receive(queue, 1)).isEmpty();
+        CompletableFuture<?> changed;
+        try (Connection connection = database.connect();
+                Statement statement = connection.createStatement()) {
+            connection.setAutoCommit(false);
+            statement.execute(lock);
+            changed = change.get();
+            await().until(() -> isWaiting(statement));
+            engine.clock.advance(Duration.ofSeconds(10));
+            connection.rollback();
+        }
+        EngineFixture.get(changed);
+    }
+
+    private static boolean isWaiting(Statement statement) throws SQLException {
+        try (ResultSet waiting = statement.executeQuery(
+                "SELECT EXISTS (SELECT 1 FROM pg_locks WHERE pg_backend_pid() = ANY (pg_blocking_pids(pid)))")) {
+            return waiting.next() && waiting.getBoolean(1);
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package dev.polyqueue.engine;
+
+import static dev.polyqueue.engine.EngineFixture.get;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.engine.message.Delivery;
+import dev.polyqueue.engine.message.ReceiptRule;
+import dev.polyqueue.engine.message.Receive;
+import dev.polyqueue.engine.message.maintenance.MessageMaintenanceService;
+import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
+import dev.polyqueue.engine.queue.ConsumerGroup.GroupDraft;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.testing.TestServer;
+import java.time.Duration;
+import java.util.function.IntSupplier;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** Maintenance removes all rows that are no longer needed, and no others. */
+class MessageMaintenanceIT {
+
+    private static TestServer server;
+    private static EngineFixture engine;
+    private static MessageMaintenanceService maintenance;
+    private static JdbcTemplate jdbc;
+
+    @BeforeAll
+    static void start() {
+        server = TestServer.start();
+        engine = new EngineFixture(server);
+        maintenance = server.bean(MessageMaintenanceService.class);
+        jdbc = server.database().jdbc();
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    @Test
+    void expiredMessagesAndDeduplicationIdsAreRemoved() {
+        Queue standard = engine.standard();
+        Queue fifo = engine.fifo();
+        engine.send(standard, "a", "b");
+        engine.sendFifo(fifo, "g", "d1", "a");
+        engine.clock.advance(Duration.ofDays(3));
+        engine.send(standard, "young");
+        engine.sendFifo(fifo, "g", "d2", "young");
+        removeAll(maintenance::removeExpired);
+        removeAll(maintenance::removeOldWindows);
+        assertThat(rows("fifo_deduplication", fifo))
+                .as("kept until all accounts have reached their time")
+                .isEqualTo(2);
+        assertThat(rows("delivery", standard)).isEqualTo(3);
+        assertThat(rows("fifo_delivery", fifo)).isEqualTo(2);
+
+        engine.clock.advance(Duration.ofDays(1).plusSeconds(1));
+        removeAll(maintenance::removeExpired);
+
+        assertThat(rows("delivery", standard)).isEqualTo(1);
+        assertThat(rows("fifo_delivery", fifo)).isEqualTo(1);
+        assertThat(EngineFixture.bodies(engine.receive(fifo, 10))).containsExactly("young");
+        jdbc.update(
+                "UPDATE fifo_deduplication SET expires_at = ? WHERE deduplication = 'd1'",
+                System.currentTimeMillis() - 1_000);
+        removeAll(maintenance::removeOldWindows);
+        assertThat(rows("fifo_deduplication", fifo)).isEqualTo(1);
+    }
+
+    @Test
+    void messagesOfPurgedAndDeletedQueuesAreRemoved() {
+        Queue purged = engine.standard();
+        Queue deleted = engine.fifo();
+        engine.send(purged, "a");
+        engine.sendFifo(deleted, "g", "d", "a");
+        engine.queues.purge(purged.key());
+        engine.queues.delete(deleted.key());
+        assertThat(rows("delivery", purged) + rows("fifo_delivery", deleted)).isEqualTo(2);
+
+        jdbc.update("UPDATE discarded_group SET since = since - 11000");
+        removeAll(maintenance::removeDiscarded);
+
+        assertThat(rows("delivery", purged)).isZero();
+        for (String table : new String[] {"fifo_delivery", "fifo_group", "fifo_deduplication"}) {
+            assertThat(rows(table, deleted)).isZero();
+        }
+        assertThat(jdbc.queryForObject("SELECT count(*) FROM discarded_group", Integer.class))
+                .isZero();
+    }
+
+    @Test
+    void recordsOfVisibilityChangesAreRemovedAfterTheirMessages() {
+        Queue queue = engine.standard();
+        engine.send(queue, "a", "b");
+        for (Delivery delivery : engine.receive(queue, 2)) {
+            engine.change(queue, delivery.receipt(), 60_000, ReceiptRule.ANY);
+        }
+        jdbc.update("DELETE FROM delivery WHERE id = (SELECT min(id) FROM delivery WHERE group_id = ?)", group(queue));
+        removeAll(maintenance::removeOldMoves);
+        assertThat(rows("moved_delivery", queue)).isEqualTo(1);
+    }
+
+    @Test
+    void bodiesAreRemovedWhenAllConsumerGroupsHaveDeletedTheMessage() {
+        Queue queue = engine.standard();
+        queue = engine.addGroup(queue, new GroupDraft("second", false, GroupDefinition.ALL))
+                .orElseThrow();
+        engine.send(queue, "a", "b");
+        Queue both = queue;
+        var first = get(engine.messages.receive(new Receive(both, both.primary(), 2, 30_000, 0, () -> true, null)));
+        first.forEach(delivery -> engine.delete(both, delivery.receipt(), ReceiptRule.ANY));
+        var second = get(engine.messages.receive(
+                new Receive(both, both.group("second").orElseThrow(), 1, 30_000, 0, () -> true, null)));
+        second.forEach(delivery -> engine.delete(both, delivery.receipt(), ReceiptRule.ANY));
+
+        removeAll(maintenance::removeSettledPayloads);
+
+        assertThat(jdbc.queryForObject("SELECT count(*) FROM payload WHERE queue_id = ?", Integer.class, both.id()))
+                .isEqualTo(1);
+    }
+
+    private static void removeAll(IntSupplier sweep) {
+
+        for (int idle = 0; idle < 2; ) {
+            idle = sweep.getAsInt() == 0 ? idle + 1 : 0;
+        }
+    }
+
+    private static int group(Queue queue) {
+        return queue.primary().id();
+    }
+
+    private static int rows(String table, Queue queue) {
+        Integer count = jdbc.queryForObject(
+                "SELECT count(*) FROM " + table + " WHERE group_id = ?", Integer.class, group(queue));
+        return count == null ? 0 : count;
+    }
+}

@@ -1,0 +1,203 @@
+package dev.polyqueue.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaField;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import dev.polyqueue.engine.database.TransactionExecutor;
+import dev.polyqueue.testing.TestServer;
+import java.lang.reflect.Field;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * How PostgreSQL executes the statements on messages. A request must cost the same however many messages there are, so hot
+ * statements find their rows by the primary key, and none reads a whole table.
+ */
+class PlansIT {
+
+    private static TestServer server;
+
+    /** As they are most of the time: PostgreSQL has counted the rows when there were no messages. */
+    @BeforeAll
+    static void analyzeEmptyTables() throws SQLException {
+        server = TestServer.start();
+        try (Connection connection = server.database().connect();
+                Statement analyze = connection.createStatement()) {
+            analyze.execute("VACUUM ANALYZE");
+        }
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    private static final Pattern PARAMETER = Pattern.compile("(?<!:):([a-zA-Z]+)");
+
+    /** Those of move tasks have positional parameters, and do not touch messages. */
+    private static final Pattern STATEMENT = Pattern.compile("(?s)(SELECT|WITH|INSERT|UPDATE|DELETE)\\b(?!.*\\?)");
+
+    /** Statements that are asked to count or list everything. */
+    private static final Set<String> READ_ALL = Set.of("PushRepository.COUNT");
+
+    /** The index and the columns by which each hot statement finds its rows. */
+    private static final Map<String, List<String>> HOT = Map.ofEntries(
+            Map.entry(
+                    "DeliveryRepository.LOCK_VISIBLE",
+                    List.of("delivery_pkey", "group_id = bucket = ROW(visible_at, id) >=")),
+            Map.entry(
+                    "MessageQueryRepository.COUNT_IN_FLIGHT",
+                    List.of("delivery_pkey", "group_id = bucket = visible_at >")),
+            Map.entry("DeliveryRepository.DELETE", List.of("delivery_pkey", "group_id = bucket = visible_at = id =")),
+            Map.entry("DeliveryRepository.HIDE", List.of("delivery_pkey", "group_id = bucket = visible_at = id =")),
+            Map.entry("DeliveryRepository.FIND_MOVED", List.of("moved_delivery_pkey", "group_id = id =")),
+            Map.entry("MessageGroupRepository.LOCK", List.of("fifo_group_pkey", "group_id = message_group =")),
+            Map.entry("MessageGroupRepository.UPDATE_HEADS", List.of("fifo_group_pkey", "group_id = message_group =")),
+            Map.entry("MessageGroupRepository.LOCK_READY", List.of("fifo_group_ready", "group_id = ready_at")),
+            Map.entry(
+                    "FifoDeliveryRepository.HEADS",
+                    List.of("fifo_delivery_pkey", "group_id = message_group = sequence")),
+            Map.entry(
+                    "FifoDeliveryRepository.CLAIM",
+                    List.of("fifo_delivery_pkey", "group_id = message_group = sequence")),
+            Map.entry(
+                    "FifoDeliveryRepository.DELETE_IN_FLIGHT",
+                    List.of("fifo_delivery_pkey", "group_id = message_group = sequence")),
+            Map.entry(
+                    "FifoDeliveryRepository.HIDE_IN_FLIGHT",
+                    List.of("fifo_delivery_pkey", "group_id = message_group = sequence")),
+            Map.entry(
+                    "FifoDeliveryRepository.REMOVE",
+                    List.of("fifo_delivery_pkey", "group_id = message_group = sequence")),
+            Map.entry(
+                    "FifoDeliveryRepository.EXISTING",
+                    List.of("fifo_delivery_pkey", "group_id = message_group = sequence")),
+            Map.entry(
+                    "ReceiveAttemptRepository.READ",
+                    List.of("fifo_delivery_pkey", "group_id = message_group = sequence")),
+            Map.entry("DeliveryRepository.CLAIM", List.of("delivery_pkey", "group_id = bucket = visible_at = id =")),
+            Map.entry("MessageTransfer.REMOVE", List.of("delivery_pkey", "group_id = bucket = visible_at = id =")),
+            Map.entry(
+                    "MessageSearchRepository.OLDEST_FIRST",
+                    List.of("delivery_pkey", "group_id = bucket = ROW(visible_at, id) >")),
+            Map.entry(
+                    "MessageSearchRepository.NEWEST_FIRST",
+                    List.of("delivery_pkey", "group_id = bucket = ROW(visible_at, id) <")),
+            Map.entry(
+                    "MessageSearchRepository.FIFO",
+                    List.of("fifo_delivery_pkey", "group_id = ROW(message_group, sequence) >")),
+            Map.entry(
+                    "MessageSearchRepository.FIND", List.of("delivery_pkey", "group_id = bucket = visible_at = id =")),
+            Map.entry("PushRepository.LEASE", List.of("push_due", "topic_id = subscription_id = due_at")));
+
+    private static final Map<String, Field> STATEMENTS = new ClassFileImporter()
+            .withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("dev.polyqueue.engine").stream()
+                    .flatMap(type -> type.getFields().stream())
+                    .filter(field -> field.getRawType().isEquivalentTo(String.class)
+                            && field.getModifiers().contains(JavaModifier.STATIC))
+                    .map(JavaField::reflect)
+                    .filter(field -> STATEMENT.matcher(text(field)).lookingAt())
+                    .collect(Collectors.toMap(
+                            field -> field.getDeclaringClass().getSimpleName() + "." + field.getName(),
+                            Function.identity()));
+
+    static Set<String> statements() {
+        return STATEMENTS.keySet();
+    }
+
+    @ParameterizedTest
+    @MethodSource("statements")
+    void noStatementReadsAWholeTable(String statement) throws Exception {
+        String plan = plan(statement);
+        if (!READ_ALL.contains(statement)) {
+            assertThat(plan)
+                    .doesNotContainPattern("Seq Scan on (delivery|moved_delivery|payload|fifo_|push|publication)");
+        }
+        List<String> wanted = HOT.get(statement);
+        if (wanted != null) {
+            String columns = Arrays.stream(wanted.get(1).split(" (?=[a-zR])"))
+                    .map(Pattern::quote)
+                    .reduce((first, next) -> first + ".*" + next)
+                    .orElseThrow();
+            assertThat(plan).containsPattern("using " + wanted.get(0) + " on .*\\n\\s*Index Cond: .*" + columns);
+        }
+    }
+
+    @Test
+    void allHotStatementsExist() {
+        assertThat(statements()).containsAll(HOT.keySet()).containsAll(READ_ALL);
+    }
+
+    private static String plan(String statement) throws Exception {
+        StringBuilder plans = new StringBuilder();
+        for (String text : text(STATEMENTS.get(statement)).split(";\n")) {
+            plans.append(explain(text));
+        }
+        return plans.toString();
+    }
+
+    private static String explain(String text) throws SQLException {
+        List<String> names = PARAMETER
+                .matcher(text)
+                .results()
+                .map(name -> name.group(1))
+                .distinct()
+                .toList();
+        String numbered = PARAMETER.matcher(text).replaceAll(name -> "\\$" + (names.indexOf(name.group(1)) + 1));
+        try (Connection connection = connect();
+                Statement explain = connection.createStatement();
+                ResultSet lines = explain.executeQuery("EXPLAIN (GENERIC_PLAN, COSTS OFF) " + numbered)) {
+            StringBuilder plan = new StringBuilder();
+            while (lines.next()) {
+                plan.append(lines.getString(1)).append('\n');
+            }
+            return plan.toString();
+        }
+    }
+
+    /** A connection with the settings of the server's, but without its protocol, which asks for the parameters. */
+    private static Connection connect() throws SQLException {
+        JdbcConnectionDetails details = server.bean(JdbcConnectionDetails.class);
+        String url = details.getJdbcUrl() + (details.getJdbcUrl().contains("?") ? "&" : "?") + "preferQueryMode=simple";
+        Connection connection = DriverManager.getConnection(url, details.getUsername(), details.getPassword());
+        List<String> settings = server.bean("shortTransactions", TransactionExecutor.class)
+                .submit(() -> server.bean(JdbcClient.class)
+                        .sql(
+                                "SELECT format('SET %I = %L', name, setting) FROM pg_settings WHERE source = 'session' AND category LIKE 'Query Tuning%'")
+                        .query(String.class)
+                        .list())
+                .join();
+        try (Statement write = connection.createStatement()) {
+            for (String setting : settings) {
+                write.execute(setting);
+            }
+        }
+        return connection;
+    }
+
+    private static String text(Field field) {
+        ReflectionUtils.makeAccessible(field);
+        return String.valueOf(ReflectionUtils.getField(field, null));
+    }
+}

@@ -1,3 +1,0 @@
-/** Tests of the SDK for Java before version 2. They run separately, because both versions have the same class names. */
-@org.jspecify.annotations.NullMarked
-package dev.polyqueue.mns.conformance.older;

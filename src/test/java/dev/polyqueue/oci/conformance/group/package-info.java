@@ -1,8 +1,0 @@
-/**
- * Tests of the OCI Queue contract that need the newer SDK, mainly because of consumer groups. That SDK is a bundle with
- * the same class names as the older SDK, so these classes run separately, in the second run of Surefire.
- */
-@NullMarked
-package dev.polyqueue.oci.conformance.group;
-
-import org.jspecify.annotations.NullMarked;

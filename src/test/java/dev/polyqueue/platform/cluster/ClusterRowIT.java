@@ -1,0 +1,54 @@
+package dev.polyqueue.platform.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.engine.database.ChangeCounter;
+import dev.polyqueue.platform.postgres.EmbeddedPostgres;
+import dev.polyqueue.testing.DataDirectory;
+import dev.polyqueue.testing.TestDatabase;
+import dev.polyqueue.testing.TestPostgres;
+import dev.polyqueue.testing.TestServer;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+
+/** A standby that takes over may lack the last changes that the nodes have seen on the primary. */
+class ClusterRowIT {
+
+    @Test
+    void nodeNumbersAreNotReusedAfterAFailover() throws SQLException {
+        try (Connection connection = TestServer.shared().database().connect()) {
+            connection.setAutoCommit(false);
+            SingleConnectionDataSource database = new SingleConnectionDataSource(connection, true);
+            int known = ClusterRow.join(JdbcClient.create(database)).node();
+            assertThat(ClusterRow.join(JdbcClient.create(database)).node()).isEqualTo(known + 1);
+
+            JdbcClient.create(database)
+                    .sql("UPDATE cluster SET next_node = ?, server_started = server_started - interval '1 day'")
+                    .param(known)
+                    .update();
+
+            assertThat(ClusterRow.join(JdbcClient.create(database)).node()).isGreaterThan(known + 1);
+            connection.rollback();
+        }
+    }
+
+    @Test
+    void changeNumbersDifferBetweenDatabaseServers() throws SQLException {
+        TestDatabase one = TestPostgres.newDatabase();
+        try (EmbeddedPostgres other = EmbeddedPostgres.start(DataDirectory.fresh());
+                Connection here = one.connect();
+                Connection there = DriverManager.getConnection(other.url(), other.username(), other.password())) {
+            assertThat(changeNumber(here)).isNotEqualTo(changeNumber(there));
+        }
+    }
+
+    private static long changeNumber(Connection connection) {
+        JdbcClient jdbc = JdbcClient.create(new SingleConnectionDataSource(connection, true));
+        jdbc.sql("CREATE TABLE change_counter AS SELECT 7 AS changes").update();
+        return new ChangeCounter(jdbc).read();
+    }
+}

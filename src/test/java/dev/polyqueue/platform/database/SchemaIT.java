@@ -1,0 +1,167 @@
+package dev.polyqueue.platform.database;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.polyqueue.testing.TestDatabase;
+import dev.polyqueue.testing.TestPostgres;
+import dev.polyqueue.testing.TestServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import org.junit.jupiter.api.Test;
+
+class SchemaIT {
+
+    private final TestDatabase database = TestPostgres.newDatabase();
+    private final Database target = new Database(database.url(), database.user(), database.password());
+
+    @Test
+    void migrationScriptsRunInOrder() throws SQLException {
+        new Schema("db/schema-test", "2").bringUpToDate(target);
+        assertThat(tables(database)).containsExactly("first", "flyway_schema_history", "second");
+    }
+
+    @Test
+    void aCurrentSchemaIsNotMigratedAgain() throws SQLException {
+        Schema schema = new Schema("db/schema-test", "2");
+        schema.bringUpToDate(target);
+        execute("UPDATE flyway_schema_history SET checksum = 1"); // Flyway itself would fail on this
+        schema.bringUpToDate(target);
+        assertThat(tables(database)).contains("first", "second");
+    }
+
+    @Test
+    void theErrorNamesTheMigrationScriptThatFailed() {
+        assertThatThrownBy(() -> new Schema("db/schema-test-broken", "1").bringUpToDate(target))
+                .isInstanceOf(DatabaseFailure.class)
+                .hasMessageContaining("V1__broken.sql")
+                .hasMessageContaining("TABEL")
+                .satisfies(failure -> assertThat(failure.getMessage().lines()).hasSize(1));
+    }
+
+    @Test
+    void databasesWithTablesOfOtherApplicationsAreRefused() throws SQLException {
+        execute("CREATE TABLE theirs (x int)");
+        assertThatThrownBy(() -> new Schema("db/schema-test", "2").bringUpToDate(target))
+                .isInstanceOf(DatabaseFailure.class)
+                .hasMessage("The database " + target.jdbcUrl() + " contains tables of another application. "
+                        + "Set POLYQUEUE_DATABASE_URL to an empty database that only Polyqueue uses.");
+        assertThat(tables(database)).containsExactly("theirs");
+    }
+
+    @Test
+    void schemasOfIncompatibleVersionsAreRefused() throws SQLException {
+        Schema schema = new Schema("db/schema-test", "2");
+        schema.bringUpToDate(target);
+        execute("UPDATE flyway_schema_history SET checksum = 1; DELETE FROM flyway_schema_history WHERE version = '2'");
+        assertThatThrownBy(() -> schema.bringUpToDate(target))
+                .isInstanceOf(DatabaseFailure.class)
+                .hasMessage(
+                        "The tables in the database " + target.jdbcUrl() + " were created by a version of Polyqueue "
+                                + "that this one cannot continue from. Start that version again, or use an empty database.");
+    }
+
+    @Test
+    void aDatabaseFromBeforeTheBaselineIsRefusedAndLeftUntouched() throws SQLException {
+        new Schema("db/schema-test", "2").bringUpToDate(target);
+        List<Map<String, Object>> history = database.jdbc().queryForList("TABLE flyway_schema_history");
+
+        assertThatThrownBy(() -> TestServer.on(database))
+                .hasStackTraceContaining("Start that version again, or use an empty database.");
+
+        assertThat(tables(database)).containsExactly("first", "flyway_schema_history", "second");
+        assertThat(database.jdbc().queryForList("TABLE flyway_schema_history")).isEqualTo(history);
+    }
+
+    @Test
+    void missingDatabasePermissionsAreReportedWithTheGrantToRun() throws SQLException {
+        Database guest = guest("schema_guest_1");
+        assertThatThrownBy(() -> new Schema("db/schema-test", "2").bringUpToDate(guest))
+                .isInstanceOf(DatabaseFailure.class)
+                .hasMessage(
+                        "The user schema_guest_1 has no permission to create tables in the database " + guest.jdbcUrl()
+                                + ". Run this as the owner of the database: GRANT USAGE, CREATE ON SCHEMA \"public\" TO \"schema_guest_1\".");
+
+        execute("GRANT USAGE, CREATE ON SCHEMA public TO schema_guest_1");
+        new Schema("db/schema-test", "2").bringUpToDate(guest);
+        assertThat(tables(database)).contains("first");
+    }
+
+    @Test
+    void tablesThatBelongToAnotherUserAreReported() throws SQLException {
+        new Schema("db/schema-test", "2").bringUpToDate(target);
+        Database guest = guest("schema_guest_2");
+        assertThatThrownBy(() -> new Schema("db/schema-test", "2").bringUpToDate(guest))
+                .isInstanceOf(DatabaseFailure.class)
+                .hasMessageContaining("permission denied")
+                .hasMessageContaining("belong to another user")
+                .hasMessageNotContaining("Exception");
+    }
+
+    /** Creates the user unless an earlier test run has: roles belong to the server, not to the database. */
+    private Database guest(String name) throws SQLException {
+        execute("DO $$ BEGIN IF NOT EXISTS (SELECT FROM pg_roles WHERE rolname = '" + name + "') THEN CREATE ROLE "
+                + name + " LOGIN PASSWORD 'guest'; END IF; END $$");
+        return new Database(database.url(), name, "guest");
+    }
+
+    @Test
+    void theServerCreatesItsTablesWhenItStarts() throws SQLException {
+        assertThat(tables(TestServer.shared().database()))
+                .contains("flyway_schema_history")
+                .hasSizeGreaterThan(1);
+    }
+
+    /** Otherwise servers would not run a new script on an existing database. */
+    @Test
+    void theServerKnowsItsNewestMigrationScript() {
+        assertThat(Path.of("db/migration").toFile().list())
+                .anyMatch(name -> name.startsWith("V" + DatabaseInitializer.NEWEST_MIGRATION + "__"))
+                .hasSize(Integer.parseInt(DatabaseInitializer.NEWEST_MIGRATION));
+    }
+
+    /** Existing databases would lack what is added to a script that they have run. Write a new one, and add it here. */
+    @Test
+    void migrationScriptsDoNotChange() throws IOException {
+        Map<String, String> checksums = new TreeMap<>();
+        try (Stream<Path> scripts = Files.list(Path.of("db/migration"))) {
+            for (Path script : scripts.toList()) {
+                CRC32 checksum = new CRC32();
+                checksum.update(Files.readAllBytes(script));
+                checksums.put(script.getFileName().toString(), "%08x".formatted(checksum.getValue()));
+            }
+        }
+        assertThat(checksums).containsExactlyInAnyOrderEntriesOf(Map.of("V1__baseline.sql", "46ed67e8"));
+    }
+
+    private void execute(String sql) throws SQLException {
+        try (Connection connection = database.connect();
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    private static List<String> tables(TestDatabase database) throws SQLException {
+        String sql = "SELECT tablename FROM pg_tables WHERE schemaname = 'public' ORDER BY tablename";
+        try (Connection connection = database.connect();
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(sql)) {
+            List<String> names = new ArrayList<>();
+            while (rows.next()) {
+                names.add(rows.getString(1));
+            }
+            return names;
+        }
+    }
+}

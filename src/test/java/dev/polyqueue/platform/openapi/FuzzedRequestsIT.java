@@ -1,0 +1,59 @@
+package dev.polyqueue.platform.openapi;
+
+import dev.polyqueue.testing.TestServer;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Sends hostile requests like those of {@link RequestFuzzer}. */
+class FuzzedRequestsIT {
+
+    private static final Pattern JSON_TEXT = Pattern.compile("\"[^\"\\\\]*\"");
+
+    /** Of its own, because the client resets it. */
+    private static final TestServer SERVER = TestServer.start();
+
+    private final FuzzClient client = new FuzzClient(SERVER);
+
+    @AfterAll
+    static void stop() {
+        SERVER.close();
+    }
+
+    @BeforeEach
+    void createQueues() {
+        client.createQueues();
+    }
+
+    @Test
+    void requestsThatOnceShowedABugAreAnswered() throws IOException {
+        for (Path input : inputs()) {
+            client.send(Files.readString(input, StandardCharsets.ISO_8859_1));
+        }
+    }
+
+    private static List<Path> inputs() throws IOException {
+        try (Stream<Path> inputs = Files.list(Path.of("src/test/resources/fuzz"))) {
+            return inputs.toList();
+        }
+    }
+
+    /** PostgreSQL accepts no text that contains one. */
+    @Test
+    void anyTextMayContainANullCharacter() {
+        for (String example : FuzzClient.examples(ApiDocument.values())) {
+            Matcher text = JSON_TEXT.matcher(example);
+            while (text.find()) {
+                client.send(example.substring(0, text.end() - 1) + "\\u0000" + example.substring(text.end() - 1));
+            }
+        }
+    }
+}

@@ -1,0 +1,264 @@
+package dev.polyqueue.platform.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.TestDatabase;
+import dev.polyqueue.testing.TestPostgres;
+import dev.polyqueue.testing.TestServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The server keeps no socket for a client that has left or says nothing, however far the client had got. */
+class AbandonedConnectionsIT {
+
+    private static final int CONNECTIONS = 30;
+
+    /** Shorter than the default idle timeout, which must not be what closes the sockets of clients that have left. */
+    private static final Duration MAX_WAIT = Duration.ofSeconds(30);
+
+    private static final String SEND = "/000000000000/q?Action=SendMessage&MessageBody=x";
+    private static final String PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
+    private static final String SETTINGS = "\0\0\0\4\0\0\0\0\0";
+
+    /** The headers of {@code POST /} on stream 1, whose body is still to come. */
+    private static final String HEADERS = "\0\0\6\1\4\0\0\0\1" + "\203\206\204\1\1x";
+
+    private enum Transport {
+        PLAIN,
+        /** On the port for TLS, without a handshake. */
+        BEFORE_TLS,
+        TLS
+    }
+
+    /** What a client sends before it leaves or falls silent. */
+    private enum Beginning {
+        NOTHING(""),
+        ONE_BYTE("P"),
+        PART_OF_THE_HEADERS("GET / HTTP/1.1\r\nHo"),
+        PART_OF_THE_BODY("POST / HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9\r\n\r\nAct"),
+        A_REQUEST("GET /?Action=ListQueues HTTP/1.1\r\nHost: localhost\r\n\r\n"),
+        HTTP_2_PREFACE(PREFACE + SETTINGS),
+        HTTP_2_HEADERS(PREFACE + SETTINGS + HEADERS),
+        PART_OF_A_TLS_HEADER("\26\3"),
+        PART_OF_A_TLS_HELLO("\26\3\1\2\0\1");
+
+        private final byte[] bytes;
+
+        Beginning(String text) {
+            bytes = text.getBytes(StandardCharsets.ISO_8859_1);
+        }
+
+        boolean fits(Transport transport) {
+            return this == NOTHING || name().contains("TLS") == (transport == Transport.BEFORE_TLS);
+        }
+    }
+
+    @TempDir
+    static Path directory;
+
+    private static TestCertificate certificate;
+    private static ServerProcess plain;
+    private static ServerProcess encrypted;
+
+    @BeforeAll
+    static void start() throws Exception {
+        certificate = TestCertificate.create(directory, "EC");
+        certificate.write(directory.resolve("tls.crt"), directory.resolve("tls.key"));
+        plain = start(Map.of("POLYQUEUE_TEST_TOOLS", "true"));
+        encrypted = start(Map.of(
+                "POLYQUEUE_TLS_CERTIFICATE", directory.resolve("tls.crt").toString(),
+                "POLYQUEUE_TLS_KEY", directory.resolve("tls.key").toString()));
+    }
+
+    private static ServerProcess start(Map<String, String> settings) {
+        TestDatabase database = TestPostgres.newDatabase();
+        Map<String, String> environment = new HashMap<>(settings);
+        environment.put("POLYQUEUE_DATABASE_URL", database.url());
+        environment.put("POLYQUEUE_DATABASE_USER", database.user());
+        environment.put("POLYQUEUE_DATABASE_PASSWORD", database.password());
+        return ServerProcess.start(directory, environment);
+    }
+
+    @AfterAll
+    static void stop() {
+        Stream.of(plain, encrypted).flatMap(Stream::ofNullable).forEach(ServerProcess::close);
+    }
+
+    static Stream<Arguments> beginnings() {
+        return Stream.of(Transport.values())
+                .flatMap(transport -> Stream.of(Beginning.values())
+                        .filter(beginning -> beginning.fits(transport))
+                        .map(beginning -> Arguments.of(transport, beginning)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("beginnings")
+    void aConnectionThatIsClosedOrResetLeavesNoSocket(Transport transport, Beginning beginning) throws Exception {
+        ServerProcess server = transport == Transport.PLAIN ? plain : encrypted;
+        for (boolean reset : List.of(false, true)) {
+            Set<String> before = ProcessSockets.of(server.pid());
+            List<Socket> clients = new ArrayList<>();
+            for (int i = 0; i < CONNECTIONS; i++) {
+                clients.add(connect(URI.create(server.url()).getPort(), transport, beginning));
+            }
+            await().until(() -> socketsSince(before, server) >= CONNECTIONS);
+
+            for (Socket client : clients) {
+                client.setSoLinger(reset, 0);
+                client.close();
+            }
+
+            awaitNoClientsSince(before, server);
+        }
+    }
+
+    /** Each message makes the server write to the clients, and so notice that they have left. */
+    @Test
+    void aStreamOfEventsThatIsClosedLeavesNoSocket() throws Exception {
+        HttpClient http = HttpClient.newHttpClient();
+        get(http, plain.url() + "/?Action=CreateQueue&QueueName=q");
+        get(http, plain.url() + SEND);
+        Set<String> before = ProcessSockets.of(plain.pid());
+        for (int i = 0; i < CONNECTIONS; i++) {
+            try (Socket client = requestEvents(URI.create(plain.url()).getPort())) {
+                assertThat(client.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 200");
+            }
+        }
+
+        await().atMost(MAX_WAIT).untilAsserted(() -> {
+            get(http, plain.url() + SEND);
+            assertThat(socketsSince(before, plain)).isLessThan(CONNECTIONS / 2);
+        });
+    }
+
+    @Test
+    void aClientThatLeavesBeforeTheFirstEventIsDisconnected() throws Exception {
+        try (TestServer server = TestServer.start("polyqueue.idle-timeout=3s")) {
+            Socket client = requestEvents(server.port());
+
+            client.shutdownOutput();
+
+            assertThat(isClosedByServer(client)).isTrue();
+        }
+    }
+
+    private static Socket requestEvents(int port) throws Exception {
+        Socket client = connect(port, Transport.PLAIN, Beginning.NOTHING);
+        String request = "GET /_polyqueue/events?account=000000000000 HTTP/1.1\r\nHost: localhost\r\n"
+                + "Accept: text/event-stream\r\n\r\n";
+        client.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+        return client;
+    }
+
+    /** The server may have opened a few sockets to its database meanwhile. */
+    private static void awaitNoClientsSince(Set<String> before, ServerProcess server) {
+        await().atMost(MAX_WAIT)
+                .untilAsserted(() -> assertThat(socketsSince(before, server)).isLessThan(CONNECTIONS / 2));
+    }
+
+    private static int socketsSince(Set<String> before, ServerProcess server) throws IOException {
+        Set<String> sockets = ProcessSockets.of(server.pid());
+        sockets.removeAll(before);
+        return sockets.size();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void silentConnectionsAreClosedButLongPollsAreNot(boolean tls) throws Exception {
+        List<String> settings = new ArrayList<>(List.of("polyqueue.idle-timeout=3s"));
+        if (tls) {
+            settings.add("polyqueue.tls.certificate=" + directory.resolve("tls.crt"));
+            settings.add("polyqueue.tls.key=" + directory.resolve("tls.key"));
+        }
+        try (TestServer server = TestServer.start(settings.toArray(String[]::new))) {
+            Map<String, Socket> clients = new HashMap<>();
+            for (Transport transport : tls ? List.of(Transport.BEFORE_TLS, Transport.TLS) : List.of(Transport.PLAIN)) {
+                for (Beginning beginning : Beginning.values()) {
+                    if (beginning.fits(transport)) {
+                        clients.put(transport + " " + beginning, connect(server.port(), transport, beginning));
+                    }
+                }
+            }
+            String url = (tls ? "https" : "http") + "://localhost:" + server.port();
+            HttpClient http = HttpClient.newBuilder()
+                    .sslContext(certificate.client())
+                    .version(tls ? HttpClient.Version.HTTP_2 : HttpClient.Version.HTTP_1_1)
+                    .build();
+            get(http, url + "/?Action=CreateQueue&QueueName=q");
+
+            get(http, url + "/000000000000/q?Action=ReceiveMessage&WaitTimeSeconds=5");
+
+            assertThat(clients)
+                    .allSatisfy((name, client) ->
+                            assertThat(isClosedByServer(client)).as(name).isTrue());
+        }
+    }
+
+    private static void get(HttpClient http, String url) throws Exception {
+        HttpResponse<String> response =
+                http.send(HttpRequest.newBuilder(URI.create(url)).build(), BodyHandlers.ofString());
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+    }
+
+    private static boolean isClosedByServer(Socket client) {
+        try (client) {
+            client.getInputStream().readAllBytes();
+            return true;
+        } catch (SocketTimeoutException open) {
+            return false;
+        } catch (SocketException reset) {
+            return true;
+        } catch (IOException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    /** Returns the TCP socket, so that closing it says no goodbye in TLS. */
+    private static Socket connect(int port, Transport transport, Beginning beginning) throws Exception {
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        socket.setSoTimeout((int) MAX_WAIT.toMillis());
+        socket.setTcpNoDelay(true);
+        if (transport == Transport.TLS) {
+            SSLSocket tls =
+                    (SSLSocket) certificate.client().getSocketFactory().createSocket(socket, "localhost", port, false);
+            SSLParameters parameters = tls.getSSLParameters();
+            parameters.setApplicationProtocols(
+                    new String[] {beginning.name().startsWith("HTTP_2") ? "h2" : "http/1.1"});
+            tls.setSSLParameters(parameters);
+            tls.startHandshake();
+            tls.getOutputStream().write(beginning.bytes);
+        } else {
+            socket.getOutputStream().write(beginning.bytes);
+        }
+        return socket;
+    }
+}

@@ -1,0 +1,217 @@
+package dev.polyqueue.platform.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.polyqueue.platform.settings.BadSetting;
+import dev.polyqueue.platform.settings.TlsSettings;
+import dev.polyqueue.testing.TestServer;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpClient.Version;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManager;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.sqs.SqsClient;
+
+/** A server with a certificate. */
+class TlsIT {
+
+    @TempDir
+    private static Path directory;
+
+    private static TestCertificate certificate;
+    private static TestServer server;
+
+    private static Path certificateFile() {
+        return directory.resolve("tls.crt");
+    }
+
+    private static Path keyFile() {
+        return directory.resolve("tls.key");
+    }
+
+    @BeforeAll
+    static void start() throws Exception {
+        certificate = TestCertificate.create(directory, "RSA");
+        certificate.write(certificateFile(), keyFile());
+        server = TestServer.start("polyqueue.tls.certificate=" + certificateFile(), "polyqueue.tls.key=" + keyFile());
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    private static HttpResponse<String> get(SSLContext tls, String scheme, String path)
+            throws IOException, InterruptedException {
+        return HttpClient.newBuilder()
+                .sslContext(tls)
+                .build()
+                .send(
+                        HttpRequest.newBuilder(URI.create(scheme + "://localhost:" + server.port() + path))
+                                .build(),
+                        BodyHandlers.ofString());
+    }
+
+    @Test
+    void clientsGetQueueUrlsWithHttps() {
+        try (SqsClient sqs = SqsClient.builder()
+                .endpointOverride(URI.create("https://localhost:" + server.port()))
+                .region(Region.US_EAST_1)
+                .credentialsProvider(AnonymousCredentialsProvider.create())
+                .httpClientBuilder(UrlConnectionHttpClient.builder().tlsTrustManagersProvider(() -> trust(certificate)))
+                .build()) {
+            String queue =
+                    sqs.createQueue(request -> request.queueName("encrypted")).queueUrl();
+            String body = "x".repeat(500_000);
+
+            sqs.sendMessage(request -> request.queueUrl(queue).messageBody(body));
+
+            assertThat(queue).startsWith("https://localhost:" + server.port() + "/");
+            assertThat(sqs.receiveMessage(request -> request.queueUrl(queue)).messages())
+                    .singleElement()
+                    .satisfies(message -> assertThat(message.body()).isEqualTo(body));
+        }
+    }
+
+    private static TrustManager[] trust(TestCertificate trusted) {
+        try {
+            return trusted.trust();
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @Test
+    void clientsThatKnowHttp2UseIt() throws Exception {
+        HttpResponse<String> list = get(certificate.client(), "https", "/?Action=ListQueues");
+
+        assertThat(list.statusCode()).isEqualTo(200);
+        assertThat(list.version()).isEqualTo(Version.HTTP_2);
+        assertThat(get(certificate.client(), "https", "/actuator/health/readiness")
+                        .statusCode())
+                .isEqualTo(200);
+    }
+
+    /** A container checks its own health without a certificate. */
+    @Test
+    void plainHttpIsForLocalHealthChecksOnly() throws Exception {
+        HttpResponse<String> refused = get(certificate.client(), "http", "/?Action=ListQueues");
+
+        assertThat(refused.statusCode()).isEqualTo(400);
+        assertThat(refused.body()).contains("HttpsRequired", "Begin the URL with https://");
+        assertThat(get(certificate.client(), "http", "/actuator/health/readiness")
+                        .statusCode())
+                .isEqualTo(200);
+    }
+
+    @Test
+    void theMetricsTellWhenTheCertificateExpires() throws Exception {
+        String name = "polyqueue_tls_certificate_expiry_timestamp_seconds ";
+        String metrics =
+                get(certificate.client(), "https", "/actuator/prometheus").body();
+
+        assertThat(metrics.lines().filter(line -> line.startsWith(name)))
+                .singleElement()
+                .extracting(line -> Double.valueOf(line.substring(name.length())))
+                .isEqualTo(((X509Certificate) certificate.certificate)
+                                .getNotAfter()
+                                .getTime()
+                        / 1_000.0);
+    }
+
+    @Test
+    void aNewCertificateIsUsedWithoutARestart() throws Exception {
+        Path other = Files.createDirectory(directory.resolve("renewed"));
+        Path file = other.resolve("tls.crt");
+        Path key = other.resolve("tls.key");
+        certificate.write(file, key);
+        Tls tls = new Tls(new TlsSettings(file.toString(), key.toString(), null));
+        try (TestServer renewed = TestServer.start("polyqueue.tls.certificate=" + file, "polyqueue.tls.key=" + key)) {
+            assertThat(certificateOf(renewed, certificate)).isEqualTo(certificate.certificate);
+
+            TestCertificate next = TestCertificate.create(directory, "EC");
+            next.write(file, key);
+
+            await().ignoreExceptions()
+                    .untilAsserted(
+                            () -> assertThat(certificateOf(renewed, next)).isEqualTo(next.certificate));
+            Files.writeString(file, "nothing");
+            tls.refresh();
+            tls.refresh();
+            assertThat(tls.isOn()).as("with a broken new certificate").isTrue();
+        }
+    }
+
+    private static Certificate certificateOf(TestServer asked, TestCertificate trusted) throws Exception {
+        try (SSLSocket socket =
+                (SSLSocket) trusted.client().getSocketFactory().createSocket("localhost", asked.port())) {
+            socket.startHandshake();
+            return socket.getSession().getPeerCertificates()[0];
+        }
+    }
+
+    @Test
+    void clientsNeedACertificateIfAnAuthorityIsSet() throws Exception {
+        TestCertificate client = TestCertificate.create(directory, "RSA");
+        Path authority = directory.resolve("clients.crt");
+        client.write(authority, directory.resolve("clients.key"));
+        try (TestServer strict = TestServer.start(
+                "polyqueue.tls.certificate=" + certificateFile(),
+                "polyqueue.tls.key=" + keyFile(),
+                "polyqueue.tls.client-ca=" + authority)) {
+            URI url = URI.create("https://localhost:" + strict.port() + "/?Action=ListQueues");
+            HttpRequest request = HttpRequest.newBuilder(url).build();
+
+            assertThat(HttpClient.newBuilder()
+                            .sslContext(client.clientOf(certificate))
+                            .build()
+                            .send(request, BodyHandlers.ofString())
+                            .statusCode())
+                    .isEqualTo(200);
+            HttpClient stranger =
+                    HttpClient.newBuilder().sslContext(certificate.client()).build();
+            assertThatThrownBy(() -> stranger.send(request, BodyHandlers.ofString()))
+                    .isInstanceOf(IOException.class);
+        }
+    }
+
+    @Test
+    void mistakesInTheSettingsAreNamed() throws Exception {
+        TestCertificate other = TestCertificate.create(directory, "EC");
+        Path otherKey = directory.resolve("other.key");
+        other.write(directory.resolve("other.crt"), otherKey);
+        String crt = certificateFile().toString();
+
+        refused(crt, null, "polyqueue.tls.key is missing. TLS needs both a certificate and its key");
+        refused(null, otherKey.toString(), "polyqueue.tls.certificate is missing.");
+        refused(crt, "none.key", "polyqueue.tls.key is none.key, but there is no such file");
+        refused(crt, crt, "which contains no unencrypted private key in PEM format");
+        refused(otherKey.toString(), otherKey.toString(), "which contains no certificate in PEM format");
+        refused(crt, otherKey.toString(), "which is not the key of the first certificate in " + crt);
+    }
+
+    private static void refused(String crt, String key, String message) {
+        assertThatThrownBy(() -> new TlsSettings(crt, key, null).read())
+                .isInstanceOf(BadSetting.class)
+                .hasMessageContaining(message);
+    }
+}

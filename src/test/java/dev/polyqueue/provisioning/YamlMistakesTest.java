@@ -1,0 +1,133 @@
+package dev.polyqueue.provisioning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.polyqueue.platform.settings.BadSetting;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Mistakes in queue files that do not depend on the dialect. */
+class YamlMistakesTest {
+
+    @TempDir
+    private Path folder;
+
+    private Path file(String text) {
+        return QueueFileFixture.file(folder, "q.yaml", text);
+    }
+
+    @Test
+    void theDocumentedQueueFileHasNoMistakes() {
+        assertThat(QueueFileFixture.mistakes(file(DocumentedExamples.yaml()))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ''                              | no text at all
+            '# nothing'                     | only a comment
+            'sqs:'                          | a part without anything
+            'sqs: {queues: }'               | a list without anything
+            '{"sqs": {"queues": []}}'       | JSON
+            """)
+    void emptyQueueFilesAndSectionsAreAccepted(String text, String why) {
+        assertThat(QueueFileFixture.mistakes(file(text))).as(why).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"q.yaml", "e.conf"})
+    void queueFilesThatAreNestedTooDeeplyAreRefused(String name) {
+        int depth = 100_000;
+        Path deep = QueueFileFixture.file(folder, name, "queues: " + "[".repeat(depth) + "]".repeat(depth));
+        assertThat(QueueFileFixture.mistakes(deep))
+                .singleElement()
+                .asString()
+                .startsWith(name + ": the file is nested too deeply");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            sqs: [a                       | q.yaml:1:8: not valid YAML: while parsing a flow sequence, expected ',' or ']'
+            sqs:\\n\\tqueues:              | q.yaml:2:1: not valid YAML: while scanning for the next token, found character
+            sqs: {}\\n---\\nmns: {}        | q.yaml:2:1: not valid YAML: expected a single document in the stream, but found another
+            sqs: {}\\nsqs: {}             | q.yaml:2:1: duplicate key "sqs", first used in line 1
+            - a                           | q.yaml:1:1: the file must be a mapping, not a list
+            hello                         | q.yaml:1:1: the file must be a mapping, not "hello"
+            sq: {}                        | q.yaml:1:1: unknown key "sq"; did you mean "sqs"?
+            rabbitmq: {}                  | q.yaml:1:1: unknown key "rabbitmq"; valid keys of the file are sqs, oci, mns
+            sqs: {queues: orders}         | q.yaml:1:15: queues must be a list, not "orders"
+            sqs: {queues: [orders]}       | q.yaml:1:16: an SQS queue must be a mapping, not "orders"
+            sqs: &a {queues: [*a]}        | q.yaml:1:6: this alias refers to itself
+            sqs: {[a]: b}                 | q.yaml:1:7: a key must be a single value
+            """)
+    void malformedQueueFilesAreReportedWithThePosition(String text, String mistake) {
+        assertThat(QueueFileFixture.mistakes(file(text.replace("\\n", "\n").replace("\\t", "\t"))))
+                .anySatisfy(line -> assertThat(line).startsWith(mistake));
+    }
+
+    @Test
+    void theMistakesOfSeveralQueueFilesAreReportedInOrder() {
+        Path one = QueueFileFixture.file(folder, "one.yaml", """
+                sqs:
+                  queues:
+                    - {name: a, DelaySeconds: 901}
+                    - {name: a b}
+                """);
+        Path two = QueueFileFixture.file(folder, "two.yaml", """
+                mns:
+                  queues:
+                    - {name: a, PollingWaitSeconds: 31}
+                sqs:
+                  queues:
+                    - {name: a}
+                """);
+        assertThat(QueueFileFixture.mistakes(one, two))
+                .containsExactly(
+                        "one.yaml:3:31: DelaySeconds must be a whole number of seconds from 0 to 900, not \"901\"",
+                        "one.yaml:4:14: the name \"a b\" must consist of at most 80 letters, digits, hyphens and underscores",
+                        "two.yaml:3:37: PollingWaitSeconds must be a number from 0 to 30",
+                        "two.yaml:6:7: the queue a of this account and region is already declared at one.yaml:3:7");
+    }
+
+    @Test
+    void yamlAliasesCanRepeatValues() {
+        assertThat(QueueFileFixture.mistakes(file("""
+                sqs:
+                  queues:
+                    - {name: a, tags: &tags {team: shop}}
+                    - {name: b, tags: *tags}
+                """))).isEmpty();
+    }
+
+    @Test
+    void queueFilesThatAreNotInUtf8AreRefused() throws IOException {
+        Path file = Files.write(folder.resolve("q.yaml"), new byte[] {(byte) 0xff, (byte) 0xfe, 0});
+        assertThat(QueueFileFixture.mistakes(file)).containsExactly("q.yaml: the file is not in UTF-8");
+    }
+
+    @Test
+    void queueFilesMustExistUnlessTheyAreOptional() {
+        Path missing = folder.resolve("missing.yaml");
+        assertThatThrownBy(() -> QueueFileFixture.read(missing.toString()))
+                .isInstanceOf(BadSetting.class)
+                .hasMessageStartingWith("polyqueue.queues contains " + missing + ", but there is no such file. ")
+                .hasMessageEndingWith("If the file is optional, put optional: before its name");
+        assertThatThrownBy(() -> QueueFileFixture.read("optional:" + folder))
+                .isInstanceOf(BadSetting.class)
+                .hasMessage("polyqueue.queues must contain files, but " + folder + " is a directory");
+        assertThatThrownBy(() -> QueueFileFixture.read("optional:"))
+                .hasStackTraceContaining("must be the path of a file");
+        Path other = file("sqs: {queues: [{name: here}]}");
+        assertThat(QueueFileFixture.read("optional:" + missing + ", " + other).containsBean(QueueFiles.BEAN))
+                .isTrue();
+        assertThat(QueueFileFixture.read("optional:" + missing).containsBean(QueueFiles.BEAN))
+                .isFalse();
+        assertThat(QueueFileFixture.read("").containsBean(QueueFiles.BEAN)).isFalse();
+    }
+}

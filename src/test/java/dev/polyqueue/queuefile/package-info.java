@@ -1,5 +1,0 @@
-/** Tests of queues from files: what is read, what is refused, and which queues a server creates. */
-@NullMarked
-package dev.polyqueue.queuefile;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,125 @@
+package dev.polyqueue.resilience;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.aliyun.mns.client.CloudTopic;
+import com.aliyun.mns.client.MNSClient;
+import com.aliyun.mns.common.ServiceException;
+import com.aliyun.mns.common.auth.SignVersion;
+import com.aliyun.mns.model.SubscriptionMeta;
+import com.aliyun.mns.model.TopicMeta;
+import dev.polyqueue.api.mns.conformance.Mns;
+import dev.polyqueue.api.oci.conformance.Http;
+import dev.polyqueue.testing.TestServer;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.JdbcTemplate;
+import software.amazon.awssdk.services.sqs.SqsClient;
+import software.amazon.awssdk.services.sqs.model.QueueDoesNotExistException;
+import software.amazon.awssdk.services.sqs.model.SqsException;
+
+/** A change of what is managed that fails after its writes leaves nothing behind, neither in the database nor in a cache. */
+class AtomicManagementIT {
+
+    private static final String OCI_QUEUE = """
+        {"displayName":"q","compartmentId":"c","capabilities":[{"type":"CONSUMER_GROUPS"}]}""";
+
+    private static TestServer server;
+    private static JdbcTemplate jdbc;
+    private static Http oci;
+
+    @BeforeAll
+    static void start() {
+        server = TestServer.start();
+        jdbc = server.database().jdbc();
+        oci = new Http(server.url());
+        jdbc.execute("CREATE FUNCTION fail() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE 'injected'; END $$");
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    @Test
+    void createQueueOfSqs() {
+        try (SqsClient sqs = Clients.sqs(server.url())) {
+            assertLeavesNoRow(() -> assertThatThrownBy(() -> sqs.createQueue(queue -> queue.queueName("half")))
+                    .isInstanceOfSatisfying(
+                            SqsException.class,
+                            failure -> assertThat(failure.statusCode()).isEqualTo(500)));
+
+            assertThatThrownBy(() -> sqs.getQueueUrl(queue -> queue.queueName("half")))
+                    .isInstanceOf(QueueDoesNotExistException.class);
+        }
+    }
+
+    @Test
+    void createQueueOfOci() {
+        assertLeavesNoRow(
+                () -> assertThat(oci.post("/queues", OCI_QUEUE).status()).isEqualTo(500));
+    }
+
+    @Test
+    void createConsumerGroup() {
+        String queue = oci.get("/workRequests/" + oci.post("/queues", OCI_QUEUE).accepted())
+                .ok()
+                .at("/resources/0/identifier")
+                .stringValue();
+        String group = "{\"displayName\":\"half\",\"queueId\":\"" + queue + "\"}";
+
+        assertLeavesNoRow(
+                () -> assertThat(oci.post("/consumerGroups", group).status()).isEqualTo(500));
+
+        assertThat(oci.get("/consumerGroups?queueId=" + queue).items()).hasSize(1);
+        oci.post("/consumerGroups", group).accepted();
+    }
+
+    @Test
+    void subscribe() throws Exception {
+        MNSClient mns = Mns.client(server.url(), SignVersion.V2);
+        try {
+            TopicMeta name = new TopicMeta();
+            name.setTopicName("topic");
+            CloudTopic topic = mns.createTopic(name);
+            SubscriptionMeta subscription = new SubscriptionMeta();
+            subscription.setSubscriptionName("half");
+            subscription.setEndpoint("http://127.0.0.1:1/");
+
+            assertLeavesNoRow(() ->
+                    assertThatThrownBy(() -> topic.subscribe(subscription)).isInstanceOf(ServiceException.class));
+
+            assertThatThrownBy(() -> topic.getSubscriptionAttr("half"))
+                    .isInstanceOfSatisfying(
+                            ServiceException.class,
+                            failure -> assertThat(failure.getErrorCode()).isEqualTo("SubscriptionNotExist"));
+            topic.subscribe(subscription);
+        } finally {
+            mns.close();
+        }
+    }
+
+    /** Every change raises the change counter. A deferred trigger on it fails the commit, when everything has been written. */
+    private static void assertLeavesNoRow(Runnable failingRequest) {
+        List<List<Map<String, Object>>> before = rows();
+        jdbc.execute(
+                "CREATE CONSTRAINT TRIGGER fail AFTER UPDATE ON change_counter INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION fail()");
+        try {
+            failingRequest.run();
+        } finally {
+            jdbc.execute("DROP TRIGGER fail ON change_counter");
+        }
+        assertThat(rows()).isEqualTo(before);
+    }
+
+    private static List<List<Map<String, Object>>> rows() {
+        return Stream.of("queue", "consumer_group", "topic", "subscription", "work_request")
+                .map(table -> jdbc.queryForList("SELECT to_jsonb(t)::text FROM " + table + " t ORDER BY 1"))
+                .toList();
+    }
+}

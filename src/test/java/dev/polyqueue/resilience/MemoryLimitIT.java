@@ -1,0 +1,304 @@
+package dev.polyqueue.resilience;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.polyqueue.testing.DataDirectory;
+import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.TestPostgres;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.services.sqs.SqsClient;
+import software.amazon.awssdk.services.sqs.model.Message;
+import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
+import software.amazon.awssdk.services.sqs.model.SqsException;
+
+/** A server with 256 MB of heap and messages of the largest size. The test tools are on, because their history takes memory too. */
+@Order(1)
+class MemoryLimitIT {
+
+    private static final int MIB = 1 << 20;
+    private static final int CLIENTS = 20;
+    private static final int BATCH = 10;
+    private static final int SENDS_PER_CLIENT = 5;
+    private static final int MESSAGES = CLIENTS * SENDS_PER_CLIENT;
+    private static final Duration MAX_WAIT = Duration.ofMinutes(3);
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    /** Twice as long in JSON, and six times in XML. */
+    private static final String QUOTES = "\"".repeat(MIB);
+
+    private static ServerProcess server;
+    private static SqsClient sqs;
+
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final List<RawConnection> connections = new ArrayList<>();
+
+    @BeforeAll
+    static void start() {
+        server = ServerProcess.start(TestPostgres.newDatabase(), Map.of("POLYQUEUE_TEST_TOOLS", "true"), "-Xmx256m");
+        sqs = Clients.sqs(server.url());
+    }
+
+    @AfterAll
+    static void stop() {
+        sqs.close();
+        server.close();
+    }
+
+    @AfterEach
+    void theServerIsHealthyAndHoldsNothing() {
+        threads.shutdownNow();
+        connections.forEach(RawConnection::close);
+        assertThat(server.output()).doesNotContain("OutOfMemoryError", "ERROR");
+        await().until(MemoryLimitIT::usedBytes, used -> used == 0);
+        assertThat(server.ready()).isTrue();
+    }
+
+    @Test
+    void twentySendersAndConsumersOfTheLargestMessagesAreAtMostThrottled() {
+        String queueUrl = Clients.createQueue(sqs, "load");
+        Set<String> sent = ConcurrentHashMap.newKeySet();
+        Set<String> received = ConcurrentHashMap.newKeySet();
+        String plain = "x".repeat(MIB);
+
+        CompletableFuture<Void> senders = onEachClient(() -> {
+            for (int i = 0; i < SENDS_PER_CLIENT; i++) {
+                sent.add(send(sqs, queueUrl, i == 0 ? QUOTES : plain));
+            }
+        });
+        await("a backlog").atMost(MAX_WAIT).until(() -> sent.size() >= MESSAGES * 3 / 4 || senders.isDone());
+        CompletableFuture<Void> consumers = onEachClient(() -> {
+            while (received.size() < MESSAGES && !threads.isShutdown()) {
+                for (Message message : receive(queueUrl)) { // the SDK checks the digests
+                    assertThat(message.body().length()).isEqualTo(MIB);
+                    received.add(message.messageId());
+                    unthrottled(() -> sqs.deleteMessage(
+                            delete -> delete.queueUrl(queueUrl).receiptHandle(message.receiptHandle())));
+                }
+            }
+        });
+
+        assertThat(senders).succeedsWithin(MAX_WAIT);
+        assertThat(consumers).succeedsWithin(MAX_WAIT);
+        assertThat(received).isEqualTo(sent);
+        assertThat(Clients.messagesIn(sqs, queueUrl)).isZero();
+        assertThat(get("/_polyqueue/events?queue=load").statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void consumersThatNeverReadDoNotStopSmallMessages() {
+        String large = fill(sqs, "unread");
+        String small = Clients.createQueue(sqs, "small");
+
+        neverRead(server, receiveAsXml(large));
+        await("responses that fill the budget")
+                .failFast(() -> assertThat(server.output()).doesNotContain("OutOfMemoryError"))
+                .until(() -> usedBytes() > gauge("limit") / 2);
+
+        // A response counts twice while it is rendered, which can throttle even a small message for that moment.
+        // The large requests below show that the unread responses still fill the budget afterwards.
+        for (int i = 0; i < BATCH; i++) {
+            send(sqs, small, "small");
+            assertThat(receive(small)).hasSize(1);
+        }
+        String tooMuch = "x".repeat(MIB);
+        assertThat(post(json("SendMessage"), "{\"QueueUrl\":\"" + small + "\",\"MessageBody\":\"" + tooMuch + "\"}"))
+                .contains("RequestThrottled");
+        assertThat(post(request("/"), "Action=SendMessage&QueueUrl=" + small + "&MessageBody=" + tooMuch))
+                .contains("<Code>RequestThrottled</Code>");
+        assertThat(post(request("/20210201/queues/q/messages"), tooMuch)).contains("TooManyRequests");
+        assertThat(post(request("/queues/q/messages").header("x-mns-version", "2015-06-06"), tooMuch))
+                .contains("<Code>QpsLimitExceeded</Code>");
+        assertThat(post(request("/_polyqueue/queues/small/import"), tooMuch)).contains("TooManyRequests");
+
+        connections.forEach(RawConnection::close);
+        Set<String> received = ConcurrentHashMap.newKeySet();
+        await("the large messages").until(() -> {
+            receive(large).forEach(message -> received.add(message.messageId()));
+            return received.size() == BATCH;
+        });
+    }
+
+    @Test
+    void peeksAndExportsFitIntoTheHeap() {
+        String queueUrl = fill(sqs, "shown");
+        MessageAttributeValue attribute = MessageAttributeValue.builder()
+                .dataType("String")
+                .stringValue(QUOTES.substring(100))
+                .build();
+        for (int i = 0; i < BATCH; i++) {
+            unthrottled(() -> sqs.sendMessage(
+                    send -> send.queueUrl(queueUrl).messageBody("small").messageAttributes(Map.of("a", attribute))));
+        }
+        String peek = "/_aws/sqs/messages?QueueUrl=" + queueUrl;
+        String export = "/_polyqueue/queues/shown/export";
+        assertThat(get(peek).body()).contains("&quot;");
+        await().until(() -> usedBytes() == 0);
+        assertThat(get(export).body().lines().count()).isEqualTo(2 * BATCH);
+
+        neverRead(server, peek);
+        neverRead(server, export);
+
+        await("the beginning of all responses").until(() -> connections.stream().allMatch(RawConnection::hasResponded));
+    }
+
+    @Test
+    void requestsThatGrowWhenTheyAreParsedAreRefused() throws IOException {
+        assertThat(post(json("ListQueues"), "{\"a\":[" + "{},".repeat(5 * MIB) + "{}]}"))
+                .contains("SerializationException");
+
+        ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+        try (OutputStream out = new GZIPOutputStream(compressed)) {
+            out.write(("{\"QueueUrl\":\"none\",\"MessageBody\":\"" + "x".repeat(15 * MIB) + "\"}")
+                    .getBytes(StandardCharsets.UTF_8));
+        }
+        HttpRequest request = json("SendMessage")
+                .header("Content-Encoding", "gzip")
+                .POST(BodyPublishers.ofByteArray(compressed.toByteArray()))
+                .build();
+        assertThat(onEachClient(() -> assertThat(call(request).statusCode()).isBetween(400, 403)))
+                .succeedsWithin(MAX_WAIT);
+    }
+
+    @Test
+    void anOutOfMemoryErrorEndsTheProcessAndItsDatabase() {
+        Map<String, String> tooGenerous = Map.of("POLYQUEUE_MEMORY_BUDGET", "100GB", "_JAVA_OPTIONS", "-Xmx256m");
+        try (ServerProcess doomed = ServerProcess.start(DataDirectory.fresh(), tooGenerous);
+                SqsClient client = Clients.sqs(doomed.url())) {
+            ProcessHandle postgres = ProcessHandle.of(doomed.postgresPid()).orElseThrow();
+
+            neverRead(doomed, receiveAsXml(fill(client, "unread")));
+
+            await("the end of the server").until(() -> !doomed.isAlive());
+            assertThat(doomed.awaitExit()).isEqualTo(3);
+            assertThat(doomed.output()).contains("Exiting, because Java is out of memory");
+            // Without a command, it has ended and only waits for a parent to collect its status
+            await("the end of PostgreSQL").until(() -> postgres.info().command().isEmpty());
+        }
+    }
+
+    private CompletableFuture<Void> onEachClient(Runnable client) {
+        return CompletableFuture.allOf(Stream.generate(() -> CompletableFuture.runAsync(client, threads))
+                .limit(CLIENTS)
+                .toArray(CompletableFuture[]::new));
+    }
+
+    /** Creates a queue with a full batch of messages that escape badly, and returns its URL. */
+    private static String fill(SqsClient client, String name) {
+        String queueUrl = Clients.createQueue(client, name);
+        for (int i = 0; i < BATCH; i++) {
+            send(client, queueUrl, QUOTES);
+        }
+        return queueUrl;
+    }
+
+    private static String send(SqsClient client, String queueUrl, String body) {
+        return unthrottled(
+                        () -> client.sendMessage(send -> send.queueUrl(queueUrl).messageBody(body)))
+                .messageId();
+    }
+
+    private static List<Message> receive(String queueUrl) {
+        return unthrottled(() -> sqs.receiveMessage(receive -> receive.queueUrl(queueUrl)
+                        .maxNumberOfMessages(BATCH)
+                        .visibilityTimeout(600)
+                        .waitTimeSeconds(1)))
+                .messages();
+    }
+
+    /** Repeats a call while the SDK regards its error as throttling. Any other error fails the test. */
+    private static <T> T unthrottled(Supplier<T> call) {
+        return await().atMost(MAX_WAIT)
+                .pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(250))
+                .ignoreExceptionsMatching(
+                        failure -> failure instanceof SqsException error && error.isThrottlingException())
+                .until(call::get, result -> true);
+    }
+
+    /** The messages stay visible, so that every consumer gets them. */
+    private static String receiveAsXml(String queueUrl) {
+        return "/?Action=ReceiveMessage&MaxNumberOfMessages=10&VisibilityTimeout=0&WaitTimeSeconds=20&QueueUrl="
+                + queueUrl;
+    }
+
+    /** Connects first, because the server may not live long. */
+    private void neverRead(ServerProcess target, String path) {
+        List<RawConnection> added = Stream.generate(() -> new RawConnection(target.url()))
+                .limit(CLIENTS)
+                .toList();
+        connections.addAll(added);
+        added.forEach(connection -> connection.send("GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n"));
+    }
+
+    private static double usedBytes() {
+        return gauge("used");
+    }
+
+    private static double gauge(String name) {
+        return get("/actuator/prometheus")
+                .body()
+                .lines()
+                .filter(line -> line.startsWith("polyqueue_memory_budget_" + name + "_bytes"))
+                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                .findFirst()
+                .orElse(Double.NaN);
+    }
+
+    private static HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(URI.create(server.url() + path)).timeout(MAX_WAIT);
+    }
+
+    private static HttpRequest.Builder json(String action) {
+        return request("/")
+                .header("Content-Type", "application/x-amz-json-1.0")
+                .header("X-Amz-Target", "AmazonSQS." + action);
+    }
+
+    private static HttpResponse<String> get(String path) {
+        return call(request(path).build());
+    }
+
+    private static String post(HttpRequest.Builder request, String body) {
+        return call(request.POST(BodyPublishers.ofString(body)).build()).body();
+    }
+
+    private static HttpResponse<String> call(HttpRequest request) {
+        try {
+            return HTTP.send(request, BodyHandlers.ofString());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

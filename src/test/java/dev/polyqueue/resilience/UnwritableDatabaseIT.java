@@ -1,0 +1,226 @@
+package dev.polyqueue.resilience;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.TestDatabase;
+import dev.polyqueue.testing.TestPostgres;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.services.sqs.SqsClient;
+import software.amazon.awssdk.services.sqs.model.Message;
+import software.amazon.awssdk.services.sqs.model.SqsException;
+
+/** A database that responds but stores nothing: the log and the readiness say why, and the server recovers by itself. */
+@Order(1)
+class UnwritableDatabaseIT {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final String BODY = "x".repeat(100_000);
+
+    private static final TestDatabase DATABASE = TestPostgres.newDatabase();
+    private static final TestDatabase ANOTHER = TestPostgres.newDatabase();
+
+    @TempDir(cleanup = CleanupMode.NEVER)
+    private static Path disk;
+
+    private static boolean hasOwnDisk;
+    private static ServerProcess server;
+    private static SqsClient sqs;
+
+    /** Where the output of the current test begins. */
+    private int outputBefore;
+
+    private String queueUrl;
+
+    /** Gives the database a small disk of its own, which requires root rights. */
+    @BeforeAll
+    static void start() throws Exception {
+        hasOwnDisk = Files.isDirectory(dataDirectory())
+                && run("mount", "-t", "tmpfs", "-o", "size=64m", "tmpfs", disk.toString()) == 0;
+        if (hasOwnDisk) {
+            moveDatabaseToDisk();
+        }
+        server = ServerProcess.start(DATABASE);
+        sqs = Clients.sqs(server.url());
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        sqs.close();
+        server.close();
+        if (hasOwnDisk) {
+            execute(ANOTHER, "DROP DATABASE " + DATABASE.name() + " WITH (FORCE)");
+            execute(ANOTHER, "DROP TABLESPACE " + DATABASE.name());
+            run("umount", disk.toString());
+        }
+    }
+
+    @BeforeEach
+    void send(TestInfo test) {
+        outputBefore = server.output().length();
+        queueUrl = Clients.createQueue(sqs, test.getTestMethod().orElseThrow().getName());
+        sqs.sendMessage(send -> send.queueUrl(queueUrl).messageBody("before"));
+    }
+
+    /** Without root rights, a trigger reports a full disk instead of a real one. */
+    @Test
+    void sendsFailOnAFullDiskUntilThereIsSpaceAgain() throws Exception {
+        Path filler = disk.resolve("filler");
+        if (hasOwnDisk) {
+            run("dd", "if=/dev/zero", "of=" + filler, "bs=64k"); // ends with an error when the disk is full
+        } else {
+            execute(DATABASE, """
+                    CREATE FUNCTION full_disk() RETURNS trigger LANGUAGE plpgsql AS
+                    $$ BEGIN RAISE 'No space left on device' USING ERRCODE = 'disk_full'; END $$;
+                    CREATE TRIGGER full_disk BEFORE INSERT ON delivery EXECUTE FUNCTION full_disk()
+                    """);
+        }
+        assertSendsFail("The database has no disk space left");
+        assertReceivesAndDeletes();
+        if (hasOwnDisk) {
+            Files.delete(filler);
+        } else {
+            execute(DATABASE, "DROP TRIGGER full_disk ON delivery");
+        }
+        assertRecovers();
+    }
+
+    @Test
+    void sendsFailWhileTheDatabaseIsReadOnly() throws Exception {
+        execute(DATABASE, "ALTER DATABASE " + DATABASE.name() + " SET default_transaction_read_only = on");
+        execute(
+                DATABASE,
+                "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = current_database() "
+                        + "AND pid <> pg_backend_pid()");
+        assertSendsFail("The database is read-only");
+        assertNoServerStarts(DATABASE);
+        execute(DATABASE, "ALTER DATABASE " + DATABASE.name() + " RESET default_transaction_read_only");
+        assertRecovers();
+    }
+
+    @Test
+    void theServerDoesNotStartOnAnEmptyReadOnlyDatabase() throws Exception {
+        execute(ANOTHER, "ALTER DATABASE " + ANOTHER.name() + " SET default_transaction_read_only = on");
+        assertNoServerStarts(ANOTHER);
+    }
+
+    private static void assertNoServerStarts(TestDatabase readOnly) {
+        try (ServerProcess refused = ServerProcess.launch(readOnly)) {
+            assertThat(refused.awaitExit()).isOne();
+            assertThat(refused.output().strip().lines())
+                    .singleElement()
+                    .asString()
+                    .contains("Cannot start. The database is read-only");
+        }
+    }
+
+    private void assertSendsFail(String reason) throws IOException, InterruptedException {
+        await("failure of sends").atMost(PATIENCE).until(() -> !sends());
+        await("loss of readiness").atMost(PATIENCE).until(() -> !server.ready());
+        for (int i = 0; i < 20; i++) {
+            assertThat(sends()).isFalse();
+        }
+        HttpResponse<String> health = readiness();
+        assertThat(health.statusCode()).isEqualTo(503);
+        assertThat(health.body()).contains(reason);
+        await("warning in the log").atMost(PATIENCE).until(() -> !warnings().isEmpty());
+        assertThat(warnings()).singleElement().asString().contains(reason);
+    }
+
+    private String output() {
+        return server.output().substring(outputBefore);
+    }
+
+    private List<String> warnings() {
+        return output().lines()
+                .filter(line -> line.contains(" WARN ") || line.contains(" ERROR "))
+                .toList();
+    }
+
+    private void assertReceivesAndDeletes() {
+        sqs.receiveMessage(receive -> receive.queueUrl(queueUrl).visibilityTimeout(0));
+        List<Message> messages =
+                sqs.receiveMessage(receive -> receive.queueUrl(queueUrl)).messages();
+        assertThat(messages).extracting(Message::body).containsExactly("before");
+        sqs.deleteMessage(delete ->
+                delete.queueUrl(queueUrl).receiptHandle(messages.get(0).receiptHandle()));
+        sqs.purgeQueue(purge -> purge.queueUrl(queueUrl));
+    }
+
+    private void assertRecovers() {
+        await("readiness").atMost(PATIENCE).until(server::ready);
+        await("success of sends").atMost(PATIENCE).until(this::sends);
+        assertThat(output()).contains("The database works again");
+    }
+
+    private boolean sends() {
+        try {
+            sqs.sendMessage(send -> send.queueUrl(queueUrl).messageBody(BODY));
+            return true;
+        } catch (SqsException e) {
+            assertThat(e.statusCode()).isEqualTo(503);
+            return false;
+        }
+    }
+
+    private HttpResponse<String> readiness() throws IOException, InterruptedException {
+        URI url = URI.create(server.url() + "/actuator/health/readiness");
+        return HttpClient.newHttpClient().send(HttpRequest.newBuilder(url).build(), BodyHandlers.ofString());
+    }
+
+    private static void moveDatabaseToDisk() throws Exception {
+        Path space = Files.createDirectory(disk.resolve("space"));
+        Files.setOwner(space, Files.getOwner(dataDirectory()));
+        run("chmod", "a+x", disk.toString());
+        execute(ANOTHER, "CREATE TABLESPACE " + DATABASE.name() + " LOCATION '" + space + "'");
+        execute(ANOTHER, "ALTER DATABASE " + DATABASE.name() + " SET TABLESPACE " + DATABASE.name());
+    }
+
+    /** The directory does not exist here if PostgreSQL runs in a container. */
+    private static Path dataDirectory() throws SQLException {
+        try (Connection connection = ANOTHER.connect();
+                Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("SHOW data_directory")) {
+            row.next();
+            return Path.of(row.getString(1));
+        }
+    }
+
+    private static int run(String... command) throws IOException, InterruptedException {
+        return new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start()
+                .waitFor();
+    }
+
+    private static void execute(TestDatabase on, String sql) throws SQLException {
+        try (Connection connection = on.connect();
+                Statement statement = connection.createStatement()) {
+            statement.execute("SET default_transaction_read_only = off");
+            statement.execute(sql);
+        }
+    }
+}

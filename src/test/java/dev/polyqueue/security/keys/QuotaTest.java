@@ -1,0 +1,29 @@
+package dev.polyqueue.security.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class QuotaTest {
+
+    private final Quota quota = new Quota(10, null);
+
+    /** Returns how many of 20 requests are allowed at a time in milliseconds. */
+    private int allowedAt(long millis) {
+        int allowed = 0;
+        for (int i = 0; i < 20; i++) {
+            allowed += quota.takeToken(TimeUnit.MILLISECONDS.toNanos(millis)) ? 1 : 0;
+        }
+        return allowed;
+    }
+
+    @Test
+    void requestsOfOneSecondCanComeAtOnceAndThenAtTheirRate() {
+        assertThat(allowedAt(0)).isEqualTo(10);
+        assertThat(allowedAt(99)).isZero();
+        assertThat(allowedAt(100)).isEqualTo(1);
+        assertThat(allowedAt(600)).isEqualTo(5);
+        assertThat(allowedAt(60_000)).isEqualTo(10);
+    }
+}

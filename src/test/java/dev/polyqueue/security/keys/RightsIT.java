@@ -1,0 +1,394 @@
+package dev.polyqueue.security.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.awaitility.Awaitility.await;
+
+import com.aliyun.mns.client.MNSClient;
+import com.aliyun.mns.common.ServiceException;
+import com.aliyun.mns.common.auth.SignVersion;
+import com.aliyun.mns.model.Message;
+import com.aliyun.mns.model.QueueMeta;
+import com.oracle.bmc.auth.SimpleAuthenticationDetailsProvider;
+import com.oracle.bmc.auth.StringPrivateKeySupplier;
+import com.oracle.bmc.model.BmcException;
+import com.oracle.bmc.queue.QueueAdminClient;
+import com.oracle.bmc.queue.model.CreateQueueDetails;
+import com.oracle.bmc.queue.model.PurgeQueueDetails;
+import com.oracle.bmc.queue.model.QueueSummary;
+import com.oracle.bmc.queue.requests.CreateQueueRequest;
+import com.oracle.bmc.queue.requests.GetQueueRequest;
+import com.oracle.bmc.queue.requests.ListQueuesRequest;
+import com.oracle.bmc.queue.requests.PurgeQueueRequest;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.api.mns.conformance.Mns;
+import dev.polyqueue.api.oci.conformance.Clients;
+import dev.polyqueue.testing.TestServer;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.sqs.SqsClient;
+import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
+import software.amazon.awssdk.services.sqs.model.SqsException;
+
+/** What callers may do with the queues of their account and of others, in all three APIs. */
+class RightsIT {
+
+    private static final String KEYS = """
+            sqs:
+              - {id: OWNER, secret: one, name: owner, account: "111122223333"}
+              - {id: TEAM, secret: two, account: "111122223333", queues: [team-*]}
+              - {id: SENDER, secret: three, account: "111122223333", actions: [SendMessage, GetQueueUrl]}
+              - {id: GUEST, secret: four, name: guest, account: "444455556666"}
+              - {id: SLOW, secret: five, requestsPerSecond: 1}
+              - {id: CREW, secret: six, account: "222233334444", queues: [crew-*]}
+              - {id: SMALL, secret: hush-hush, account: "777788889999", maxMessages: 2}
+            oci:
+              - {id: t/owner/f, publicKeyFile: oci.pem}
+              - {id: t/team/f, publicKeyFile: oci.pem, queues: [team-*], actions: [Get*, List*, CreateQueue]}
+              - {id: t/slow/f, publicKeyFile: oci.pem, requestsPerSecond: 1}
+            mns:
+              - {id: OWNER, secret: one, account: 42}
+              - {id: SLOW, secret: one, requestsPerSecond: 1}
+              - {id: TEAM, secret: two, account: 42, queues: [team-*], actions: [Get*, List*, SendMessage, CreateQueue]}
+            """;
+
+    @TempDir
+    private static Path directory;
+
+    private static TestServer server;
+    private static SqsClient owner;
+    private static SqsClient guest;
+
+    @BeforeAll
+    static void start() throws IOException {
+        Files.writeString(directory.resolve("oci.pem"), Clients.PUBLIC_KEY);
+        Path file = Files.writeString(directory.resolve("keys.yaml"), KEYS);
+        server = TestServer.start("polyqueue.keys-file=" + file);
+        owner = sqs("OWNER", "one");
+        guest = sqs("GUEST", "four");
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    private static SqsClient sqs(String key, String secret) {
+        return SqsClient.builder()
+                .endpointOverride(URI.create(server.url()))
+                .region(Region.EU_WEST_1)
+                .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(key, secret)))
+                .httpClientBuilder(UrlConnectionHttpClient.builder())
+                .overrideConfiguration(configuration -> configuration.retryStrategy(AwsRetryStrategy.doNotRetry()))
+                .build();
+    }
+
+    private static String create(SqsClient client, String name) {
+        return client.createQueue(request -> request.queueName(name)).queueUrl();
+    }
+
+    private static void send(SqsClient client, String queue) {
+        client.sendMessage(request -> request.queueUrl(queue).messageBody("Hello"));
+    }
+
+    private static void refused(String reason, ThrowingCallable call) {
+        SqsException refused = catchThrowableOfType(SqsException.class, call);
+        assertThat(refused).as("a refusal " + reason).isNotNull();
+        assertThat(refused.awsErrorDetails().errorCode()).isEqualTo("AccessDenied");
+        assertThat(refused.statusCode()).isEqualTo(403);
+        assertThat(refused.awsErrorDetails().errorMessage()).contains(reason);
+    }
+
+    @Test
+    void aKeyCanUseOnlyTheQueuesOfItsEntry() {
+        String bills = create(owner, "bills");
+        try (SqsClient team = sqs("TEAM", "two")) {
+            String orders = create(team, "team-orders");
+            send(team, orders);
+
+            assertThat(orders).endsWith("/111122223333/team-orders");
+            assertThat(team.listQueues().queueUrls()).containsExactly(orders);
+            assertThat(owner.listQueues().queueUrls()).contains(orders, bills);
+            String reason = "because no identity-based policy allows the sqs:";
+            refused(reason + "createqueue action", () -> create(team, "bills-2"));
+            refused(reason + "sendmessage action", () -> send(team, bills));
+            refused(reason + "deletequeue action", () -> team.deleteQueue(request -> request.queueUrl(bills)));
+            refused(reason + "getqueueurl action", () -> team.getQueueUrl(request -> request.queueName("bills")));
+        }
+    }
+
+    @Test
+    void aKeyCannotReachOtherQueuesThroughADeadLetterQueue() {
+        try (SqsClient crew = sqs("CREW", "six")) {
+            String queue = create(crew, "crew-orders");
+            create(crew, "crew-failed");
+
+            refused(
+                    "because no identity-based policy allows the sqs:createqueue action",
+                    () -> crew.createQueue(
+                            request -> request.queueName("crew-trap").attributes(deadLettersTo("hidden"))));
+            refused(
+                    "because no identity-based policy allows the sqs:setqueueattributes action",
+                    () -> crew.setQueueAttributes(
+                            request -> request.queueUrl(queue).attributes(deadLettersTo("hidden"))));
+            crew.setQueueAttributes(request -> request.queueUrl(queue).attributes(deadLettersTo("crew-failed")));
+        }
+    }
+
+    private static Map<QueueAttributeName, String> deadLettersTo(String queue) {
+        return Map.of(
+                QueueAttributeName.REDRIVE_POLICY,
+                "{\"deadLetterTargetArn\":\"arn:aws:sqs:eu-west-1:222233334444:" + queue + "\",\"maxReceiveCount\":1}");
+    }
+
+    @Test
+    void aKeyCanUseOnlyTheActionsOfItsEntryAndTheirBatches() {
+        String queue = create(owner, "sent");
+        try (SqsClient sender = sqs("SENDER", "three")) {
+            send(sender, queue);
+            sender.sendMessageBatch(request ->
+                    request.queueUrl(queue).entries(entry -> entry.id("a").messageBody("Hello")));
+
+            refused(
+                    "User: arn:aws:iam::111122223333:user/SENDER is not authorized to perform: sqs:receivemessage on resource:"
+                            + " arn:aws:sqs:eu-west-1:111122223333:sent",
+                    () -> sender.receiveMessage(request -> request.queueUrl(queue)));
+            refused("sqs:listqueues", sender::listQueues);
+        }
+    }
+
+    @Test
+    void otherAccountsCanDoWhatThePolicyGrants() {
+        String queue = create(owner, "granted");
+        refused("because no resource-based policy allows the sqs:sendmessage action", () -> send(guest, queue));
+
+        owner.addPermission(request -> request.queueUrl(queue)
+                .label("guests")
+                .awsAccountIds("444455556666")
+                .actions("SendMessage", "GetQueueUrl"));
+
+        send(guest, queue);
+        assertThat(guest.getQueueUrl(request -> request.queueName("granted").queueOwnerAWSAccountId("111122223333"))
+                        .queueUrl())
+                .isEqualTo(queue);
+        refused("sqs:receivemessage", () -> guest.receiveMessage(request -> request.queueUrl(queue)));
+        owner.removePermission(request -> request.queueUrl(queue).label("guests"));
+        refused("sqs:sendmessage", () -> send(guest, queue));
+    }
+
+    @Test
+    void aPolicyCannotGrantWhatOnlyOwnersCanDo() {
+        String queue = create(owner, "wildcard");
+        setPolicy(queue, statement("Allow", "*", "sqs:*"));
+
+        send(guest, queue);
+        guest.purgeQueue(request -> request.queueUrl(queue));
+        refused("sqs:deletequeue", () -> guest.deleteQueue(request -> request.queueUrl(queue)));
+        refused(
+                "sqs:setqueueattributes",
+                () -> guest.setQueueAttributes(
+                        request -> request.queueUrl(queue).attributes(Map.of(QueueAttributeName.POLICY, ""))));
+    }
+
+    @Test
+    void aDenialWinsAndTheOwnerCanRepairThePolicy() {
+        String queue = create(owner, "denied");
+        setPolicy(queue, statement("Allow", "*", "sqs:*"), statement("Deny", "*", "sqs:*"));
+
+        refused("with an explicit deny in a resource-based policy", () -> send(guest, queue));
+        refused("with an explicit deny in a resource-based policy", () -> send(owner, queue));
+        owner.setQueueAttributes(request -> request.queueUrl(queue).attributes(Map.of(QueueAttributeName.POLICY, "")));
+        send(owner, queue);
+    }
+
+    private static void setPolicy(String queue, String... statements) {
+        String policy = "{\"Version\":\"2012-10-17\",\"Statement\":[" + String.join(",", statements) + "]}";
+        owner.setQueueAttributes(
+                request -> request.queueUrl(queue).attributes(Map.of(QueueAttributeName.POLICY, policy)));
+    }
+
+    private static String statement(String effect, String principal, String action) {
+        return "{\"Effect\":\"%s\",\"Principal\":\"%s\",\"Action\":\"%s\",\"Resource\":\"*\"}"
+                .formatted(effect, principal, action);
+    }
+
+    @Test
+    void keysOfOciQueueAreRestrictedByTheNamesOfQueues() {
+        try (QueueAdminClient all = oci("owner");
+                QueueAdminClient team = oci("team")) {
+            create(all, "bills");
+            create(team, "team-orders");
+
+            assertThat(list(team)).extracting(QueueSummary::getDisplayName).containsExactly("team-orders");
+            List<QueueSummary> queues = list(all);
+            assertThat(queues).hasSize(2);
+            for (QueueSummary queue : queues) {
+                if (queue.getDisplayName().equals("bills")) {
+                    refusedByOci(() -> team.getQueue(
+                            GetQueueRequest.builder().queueId(queue.getId()).build()));
+                } else {
+                    refusedByOci(() -> team.purgeQueue(PurgeQueueRequest.builder()
+                            .queueId(queue.getId())
+                            .purgeQueueDetails(PurgeQueueDetails.builder()
+                                    .purgeType(PurgeQueueDetails.PurgeType.Normal)
+                                    .build())
+                            .build()));
+                }
+            }
+            refusedByOci(() -> create(team, "bills-2"));
+        }
+    }
+
+    private static QueueAdminClient oci(String user) {
+        return Clients.admin(
+                server.url(),
+                SimpleAuthenticationDetailsProvider.builder()
+                        .tenantId("t")
+                        .userId(user)
+                        .fingerprint("f")
+                        .privateKeySupplier(new StringPrivateKeySupplier(Clients.KEY))
+                        .build());
+    }
+
+    private static void create(QueueAdminClient client, String name) {
+        client.createQueue(CreateQueueRequest.builder()
+                .createQueueDetails(CreateQueueDetails.builder()
+                        .compartmentId("c")
+                        .displayName(name)
+                        .build())
+                .build());
+    }
+
+    private static List<QueueSummary> list(QueueAdminClient client) {
+        return client.listQueues(ListQueuesRequest.builder().compartmentId("c").build())
+                .getQueueCollection()
+                .getItems();
+    }
+
+    private static void refusedByOci(ThrowingCallable call) {
+        BmcException refused = catchThrowableOfType(BmcException.class, call);
+        assertThat(refused).isNotNull();
+        assertThat(refused.getStatusCode()).isEqualTo(404);
+        assertThat(refused.getServiceCode()).isEqualTo("NotAuthorizedOrNotFound");
+        assertThat(refused.getMessage()).contains("this key may not use ");
+    }
+
+    @Test
+    void keysOfMnsAreRestrictedToTheirAccountQueuesAndOperations() throws Exception {
+        MNSClient all = Mns.client(server.url(), SignVersion.V4, "OWNER", "one");
+        MNSClient team = Mns.client(server.url(), SignVersion.V2, "TEAM", "two");
+        try {
+            all.createQueue(queue("bills"));
+            team.createQueue(queue("team-orders")).batchPutMessage(List.of(new Message("Hello")));
+
+            assertThat(team.listQueue("", "", 10).getResult())
+                    .extracting(QueueMeta::getQueueName)
+                    .containsExactly("team-orders");
+            refusedByMns(() -> team.getQueueRef("bills").putMessage(new Message("Hello")));
+            refusedByMns(() -> team.getQueueRef("team-orders").popMessage(0));
+            assertThat(all.getQueueRef("team-orders").popMessage(0)).isNotNull();
+            assertThat(server.bean(QueueService.class).ofAccount("42"))
+                    .extracting(queue -> queue.key().name())
+                    .containsExactlyInAnyOrder("bills", "team-orders");
+        } finally {
+            all.close();
+            team.close();
+        }
+    }
+
+    private static QueueMeta queue(String name) {
+        QueueMeta meta = new QueueMeta();
+        meta.setQueueName(name);
+        return meta;
+    }
+
+    private static void refusedByMns(ThrowingCallable call) {
+        assertThatThrownBy(call).asString().contains("[Error Code]:AccessDenied");
+    }
+
+    @Test
+    void tooManyRequestsASecondAreThrottled() {
+        try (SqsClient slow = sqs("SLOW", "five");
+                QueueAdminClient slowOci = oci("slow")) {
+            SqsException sqs = firstFailure(SqsException.class, slow::listQueues);
+            assertThat(sqs.awsErrorDetails().errorCode()).isEqualTo("RequestThrottled");
+            assertThat(sqs.awsErrorDetails().errorMessage()).contains("The key SLOW may make 1 requests a second");
+
+            BmcException oci = firstFailure(BmcException.class, () -> list(slowOci));
+            assertThat(oci.getServiceCode()).isEqualTo("TooManyRequests");
+            assertThat(oci.getStatusCode()).isEqualTo(429);
+        }
+        MNSClient slowMns = Mns.client(server.url(), SignVersion.V4, "SLOW", "one");
+        try {
+            ServiceException mns = firstFailure(ServiceException.class, () -> slowMns.listQueue("", "", 10));
+            assertThat(mns.getErrorCode()).isEqualTo("QpsLimitExceeded");
+        } finally {
+            slowMns.close();
+        }
+    }
+
+    private static <E extends Exception> E firstFailure(Class<E> type, ThrowingCallable call) {
+        return Stream.generate(() -> catchThrowableOfType(type, call))
+                .limit(100)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void aKeyCanStoreOnlyItsNumberOfMessages() {
+        try (SqsClient small = sqs("SMALL", "hush-hush")) {
+            String queue = create(small, "small");
+            send(small, queue);
+            send(small, queue);
+
+            await().untilAsserted(() -> assertThat(catchThrowableOfType(SqsException.class, () -> send(small, queue)))
+                    .isNotNull()
+                    .hasMessageContaining("The key SMALL may store 2 messages, and "));
+            small.purgeQueue(request -> request.queueUrl(queue));
+            await().ignoreExceptions().untilAsserted(() -> send(small, queue));
+        }
+    }
+
+    @Test
+    void noPageOfTheServerShowsASecret() throws Exception {
+        String links = get("/actuator");
+        List<String> pages = Pattern.compile("\"href\":\"[^\"]*(/actuator[^\"{]*)\"")
+                .matcher(links)
+                .results()
+                .map(link -> link.group(1))
+                .toList();
+
+        assertThat(pages).contains("/actuator/health", "/actuator/prometheus");
+        for (String page : pages) {
+            assertThat(get(page)).as(page).doesNotContain("hush-hush");
+        }
+    }
+
+    private static String get(String path) throws IOException, InterruptedException {
+        return HttpClient.newHttpClient()
+                .send(HttpRequest.newBuilder(URI.create(server.url() + path)).build(), BodyHandlers.ofString())
+                .body();
+    }
+}

@@ -1,5 +1,0 @@
-/** Tests of the test tools, through the SDKs and plain HTTP. */
-@NullMarked
-package dev.polyqueue.testtools;
-
-import org.jspecify.annotations.NullMarked;
