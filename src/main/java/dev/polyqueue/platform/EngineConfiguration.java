@@ -25,7 +25,6 @@ import org.springframework.context.annotation.Import;
 
 /** Wires the engine to its store and clock. The imported classes get what their constructors need. */
 @Configuration(proxyBeanMethods = false)
-@ComponentScan("dev.polyqueue.engine")
 @Import({Clocks.class, Alarms.class, Receivers.class, Publisher.class})
 public class EngineConfiguration {
 

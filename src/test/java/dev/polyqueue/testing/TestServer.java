@@ -4,7 +4,10 @@ import dev.polyqueue.PolyqueueApplication;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -39,7 +42,15 @@ public final class TestServer implements AutoCloseable {
 
     /** Starts an application. Synchronized because all share one logging system, which cannot be set up concurrently. */
     public static synchronized ConfigurableApplicationContext run(SpringApplication application, String... arguments) {
+        application.setDefaultProperties(Map.of("spring.autoconfigure.exclude", autoConfigurationsOfTestLibraries()));
         return application.run(arguments);
+    }
+
+    /** They are on the class path of the tests, but not on that of the server. */
+    private static String autoConfigurationsOfTestLibraries() {
+        return ImportCandidates.load(AutoConfiguration.class, null).getCandidates().stream()
+                .filter(name -> name.startsWith("io.awspring.") || name.contains(".testcontainers."))
+                .collect(Collectors.joining(","));
     }
 
     /** The server that tests share. It runs until all tests have ended. */

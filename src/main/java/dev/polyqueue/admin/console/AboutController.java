@@ -12,10 +12,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Tells what there is on this server to choose from. */
 @RestController
+@Conditional(ConsoleServlets.Enabled.class)
 @RequestMapping("/_polyqueue")
 class AboutController {
 

@@ -9,10 +9,12 @@ import dev.polyqueue.engine.queue.Queue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Shows what happens in a queue. */
 @RestController
+@Conditional(ConsoleServlets.Enabled.class)
 class ActivityController {
 
     private static final int MAX_WAITING = 100;

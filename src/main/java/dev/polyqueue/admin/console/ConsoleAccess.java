@@ -18,14 +18,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides who may use the console, and forwards their requests to its servlets before an API can take them for its own. */
-public final class ConsoleAccess implements HttpApi {
+public final class ConsoleAccess {
 
     /** Where the console's pages are. */
     public static final String PAGE = "/console/";
 
-    /** The paths of this package. All others below {@code /_polyqueue/} belong to the test tools. */
-    private static final Pattern REQUESTS =
-            Pattern.compile("/_polyqueue/(console|apis|accounts|server|topics(/.+)?|queues(/[^/]+(/(?!idle$).+)?)?)");
 
     /** Those that change nothing. */
     private static final Set<String> READING = Set.of("GET", "HEAD");
@@ -57,21 +54,6 @@ public final class ConsoleAccess implements HttpApi {
         return password == null || password.isEmpty() ? null : password;
     }
 
-    /** Protects nothing, because it sees only the usual spelling of paths. {@link ConsoleServlets} does that. */
-    @Override
-    public boolean serve(ApiRequest request, ApiResponse response) {
-        String path = request.path();
-        boolean isPage = path.startsWith(PAGE) || path.equals("/console");
-        if (!isPage && !REQUESTS.matcher(path).matches()) {
-            return false;
-        }
-        if (isOn()) {
-            request.forward(response);
-        } else {
-            response.send(whyOff());
-        }
-        return true;
-    }
 
     /** The error for a request that may not use the console; null if it may. */
     @Nullable

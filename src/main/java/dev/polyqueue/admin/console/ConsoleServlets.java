@@ -128,7 +128,7 @@ public class ConsoleServlets {
             DatabaseStatistics database,
             DatabaseStatus status,
             Clock clock) {
-        long startedAt = Objects.requireNonNull(servlets.getParent()).getStartupDate();
+        long startedAt = servlets.getStartupDate();
         return new ServerController(version, startedAt, receivers, meters, database, status, clock);
     }
 

@@ -38,10 +38,12 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Shows queues, empties and deletes them, and returns dead letters. */
 @RestController
+@Conditional(ConsoleServlets.Enabled.class)
 @RequestMapping(QueuesController.PATH)
 class QueuesController {
 

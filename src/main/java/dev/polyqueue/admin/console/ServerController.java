@@ -16,10 +16,12 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Shows how the server and its database are, and warns if something needs attention. */
 @RestController
+@Conditional(ConsoleServlets.Enabled.class)
 class ServerController {
 
     private static final String BATCH = "polyqueue.batch.";

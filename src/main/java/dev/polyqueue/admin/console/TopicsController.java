@@ -34,10 +34,12 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Shows and manages topics. Only MNS has them. */
 @RestController
+@Conditional(ConsoleServlets.Enabled.class)
 @RequestMapping(TopicsController.PATH)
 class TopicsController {
 

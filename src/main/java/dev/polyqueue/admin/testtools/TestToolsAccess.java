@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether the test tools may be used, and forwards their requests before an API can take them for its own. */
-final class TestToolsAccess implements HttpApi {
+final class TestToolsAccess {
 
     private final PolyqueueSettings settings;
     private final Supplier<Stream<ApiDescription>> apis;
@@ -22,20 +22,6 @@ final class TestToolsAccess implements HttpApi {
         this.apis = apis;
     }
 
-    /** Protects nothing, because it sees only the usual spelling of paths. {@link TestToolsServlets} does that. */
-    @Override
-    public boolean serve(ApiRequest request, ApiResponse response) {
-        if (!request.path().startsWith(TestToolsConfiguration.PATH + "/")) {
-            return false;
-        }
-        Report off = whyOff();
-        if (off == null) {
-            request.forward(response);
-        } else {
-            response.send(off);
-        }
-        return true;
-    }
 
     /** Null if they are on. That can change, because the keys can. */
     @Nullable

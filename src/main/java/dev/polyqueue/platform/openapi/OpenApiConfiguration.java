@@ -1,5 +1,10 @@
 package dev.polyqueue.platform.openapi;
 
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.http.MediaType;
+import org.springframework.web.servlet.function.RouterFunction;
+import org.springframework.web.servlet.function.RouterFunctions;
+import org.springframework.web.servlet.function.ServerResponse;
 import dev.polyqueue.platform.web.HttpApi;
 import java.util.List;
 import org.springframework.context.annotation.Bean;
@@ -11,17 +16,18 @@ public class OpenApiConfiguration {
 
     public static final String PAGE = "/swagger-ui.html";
 
-    static final List<String> FOLDERS = List.of("/swagger-ui/", ApiDocument.FOLDER, SwaggerUiContext.SPRINGDOC + "/");
 
-    /** Keeps the APIs from answering requests for the pages, such as those of browsers on other sites. */
+
     @Bean
-    HttpApi swaggerUi() {
-        return (request, response) -> {
-            boolean isPage = request.path().equals(PAGE) || FOLDERS.stream().anyMatch(request.path()::startsWith);
-            if (isPage) {
-                request.forward(response);
-            }
-            return isPage;
-        };
+    RouterFunction<ServerResponse> documents() {
+        RouterFunctions.Builder documents = RouterFunctions.route();
+        for (ApiDocument document : ApiDocument.values()) {
+            documents.GET(
+                    document.path(),
+                    request -> ServerResponse.ok()
+                            .contentType(MediaType.APPLICATION_YAML)
+                            .body(new ClassPathResource(document.path())));
+        }
+        return documents.build();
     }
 }

@@ -26,7 +26,6 @@ final class GivenSettings {
 
     private static final String SERVICE_ADDRESS = "(tcp|udp|sctp)://.*";
 
-    private static final List<String> SUPPORTED_SERVER_SETTINGS = List.of("server.address", "server.port");
 
     private final Supplier<List<KnownSetting>> known;
 
@@ -53,9 +52,7 @@ final class GivenSettings {
     /** @throws BadSetting if a variable looks like a setting of Polyqueue but is not */
     void refuseUnknownVariables(Map<String, ?> environment) {
         environment.forEach((name, value) -> {
-            if (name.startsWith("SERVER_SSL_")) { // other SERVER_ variables may belong to other programs
-                refuseUnsupported("server.ssl", () -> "environment variable " + name);
-            } else if (isOurs(name)) { // Docker allows dots in names
+            if (isOurs(name)) { // Docker allows dots in names
                 refuseUnknown(name, () -> "environment variable", "");
             } else if (isOurs(name, '_')
                     && known.get().stream().noneMatch(setting -> setting.matchesVariable(name))
@@ -74,7 +71,6 @@ final class GivenSettings {
      * @throws BadSetting if it does not exist, or has no effect here
      */
     void refuseUnknown(String name, Supplier<String> place, String prefix) {
-        refuseUnsupported(name, place);
         if (isOurs(name)) {
             ConfigurationPropertyName given = ConfigurationPropertyName.adapt(name, '.');
             if (known.get().stream().noneMatch(setting -> setting.matches(given))) {
@@ -83,17 +79,6 @@ final class GivenSettings {
         }
     }
 
-    /** Someone who asks for TLS must not get plain HTTP. */
-    private static void refuseUnsupported(String name, Supplier<String> place) {
-        if (name.startsWith("server.") && !SUPPORTED_SERVER_SETTINGS.contains(name)) {
-            throw new BadSetting("Polyqueue does not support the setting " + name + " (" + place.get()
-                    + "). Of Spring Boot's server.* settings, it supports only "
-                    + String.join(" and ", SUPPORTED_SERVER_SETTINGS)
-                    + (name.startsWith("server.ssl")
-                            ? ". For TLS, set polyqueue.tls.certificate and polyqueue.tls.key"
-                            : ""));
-        }
-    }
 
     private static BadSetting unknown(String name, String place, String nearest) {
         return new BadSetting("Unknown setting " + name + " (" + place + "). Did you mean " + nearest

@@ -29,8 +29,9 @@ import org.springframework.util.unit.DataSize;
  *     subdomains, or {@code *} for all. Always allowed are IP addresses, names without a dot, the machine's own name, the hosts of
  *     public URLs, and names that end in {@code .localhost}, {@code .local}, {@code .internal}, {@code .test} or {@code .home.arpa}.
  *     Programs may use any name
- * @param idleTimeout how long a connection may be silent before the server closes it, unless its client waits for a response. Keep it
+ * @param idleTimeout how long a connection may be silent between two requests before the server closes it. Keep it
  *     longer than clients and proxies keep idle connections, so that none sends a request while the server closes it
+ * @param transferTimeout how long a client may take to send a whole body, or to read a whole response
  * @param testTools whether the test tools below {@code /_polyqueue/} are on. Everyone who can reach the port can use them. By
  *     default, they are on with the bundled PostgreSQL, unless requests must be signed, and off with a database of your own
  * @param historySize memory for the history of messages, which the test tools show. The oldest events are dropped first. By
@@ -52,6 +53,9 @@ public record PolyqueueSettings(
 
         @DefaultValue("75s") @DurationMin(seconds = 1, message = "must be at least 1s")
         Duration idleTimeout,
+
+        @DefaultValue("60s") @DurationMin(seconds = 1, message = "must be at least 1s")
+        Duration transferTimeout,
 
         @Nullable Boolean testTools,
         @Nullable DataSize historySize,

@@ -2,6 +2,10 @@ package dev.polyqueue.platform.settings;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
+import org.springframework.core.type.filter.AnnotationTypeFilter;
+import org.springframework.util.ClassUtils;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -20,7 +24,14 @@ record SettingsRecord(String prefix, Class<?> type) {
      */
     static List<SettingsRecord> of(Class<?> application) {
         List<SettingsRecord> found = new ArrayList<>();
-        collect(application, application.getPackageName(), found);
+        ClassPathScanningCandidateComponentProvider scanner = new ClassPathScanningCandidateComponentProvider(false);
+        scanner.addIncludeFilter(new AnnotationTypeFilter(ConfigurationProperties.class));
+        for (BeanDefinition candidate : scanner.findCandidateComponents(application.getPackageName())) {
+            Class<?> type = ClassUtils.resolveClassName(String.valueOf(candidate.getBeanClassName()), application.getClassLoader());
+            if (type.getProtectionDomain().equals(application.getProtectionDomain())) {
+                found.add(new SettingsRecord(prefix(type), type));
+            }
+        }
         return found;
     }
 
@@ -28,22 +39,6 @@ record SettingsRecord(String prefix, Class<?> type) {
         return KnownSetting.of(prefix, type);
     }
 
-    private static void collect(Class<?> configuration, String basePackage, List<SettingsRecord> found) {
-        EnableConfigurationProperties enabled = configuration.getAnnotation(EnableConfigurationProperties.class);
-        if (enabled != null) {
-            for (Class<?> type : enabled.value()) {
-                found.add(new SettingsRecord(prefix(type), type));
-            }
-        }
-        Import imported = configuration.getAnnotation(Import.class);
-        if (imported != null) {
-            for (Class<?> next : imported.value()) {
-                if (next.getPackageName().startsWith(basePackage)) {
-                    collect(next, basePackage, found);
-                }
-            }
-        }
-    }
 
     private static String prefix(Class<?> type) {
         ConfigurationProperties properties = type.getAnnotation(ConfigurationProperties.class);

@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
 
 /** The names that each API uses for queues and messages. */
+@Component
 public final class ApiNames {
 
     private final Map<Dialect, ApiDescription> byDialect;

@@ -2,91 +2,119 @@ package dev.polyqueue.platform.web;
 
 import dev.polyqueue.engine.message.Caller;
 import dev.polyqueue.engine.message.MemoryBudget.Reservation;
-import io.netty.handler.codec.http.HttpRequest;
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.ArrayList;
+import java.util.Enumeration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.util.StringUtils;
 
-/** A request that has arrived completely. */
+/**
+ * A request as it came over the wire, for detecting its API and checking its signature. Unlike the servlet request, any thread can
+ * read it, even after the response.
+ */
 public final class ApiRequest implements Caller {
 
-    /** Longer bodies are not read. */
+    /** Longer bodies are not kept. */
     public static final int MAX_BODY_BYTES = 16 * 1024 * 1024;
 
-    /** What has become of a body. */
-    enum Body {
-        READ,
-        /** Dropped, because it is longer than {@link #MAX_BODY_BYTES}. */
-        TOO_LONG,
-        /** Dropped, because the memory budget had no room for it. */
-        THROTTLED
-    }
-
-    private final HttpRequest head;
+    private final Exchange exchange;
+    private final AllowedHosts hosts;
+    private final String method;
+    private final String contextPath;
+    private final String path;
+    private final @Nullable String query;
+    private final boolean secure;
+    private final String remoteHost;
+    private final int remotePort;
+    private final String localHost;
+    private final int localPort;
     private final byte[] body;
-    private final Body state;
-    private final HttpConnection connection;
-    private final int pathStart;
-    private final int pathEnd;
 
-    ApiRequest(HttpRequest head, byte[] body, Body state, HttpConnection connection) {
-        this.head = head;
-        this.body = body;
-        this.state = state;
-        this.connection = connection;
-        String uri = head.uri();
-        this.pathStart = startOfPath(uri);
-        int question = uri.indexOf('?', pathStart);
-        this.pathEnd = question < 0 ? uri.length() : question;
-    }
+    /** Names and values in turn. */
+    private final List<String> headers = new ArrayList<>(32);
 
-    /** Clients that take the server for a proxy send a whole URL. */
-    private static int startOfPath(String uri) {
-        if (uri.startsWith("/")) {
-            return 0;
+    ApiRequest(Exchange exchange, AllowedHosts hosts) {
+        HttpServletRequest request = exchange.request();
+        this.exchange = exchange;
+        this.hosts = hosts;
+        this.method = request.getMethod();
+        this.contextPath = request.getContextPath();
+        this.path = request.getRequestURI();
+        this.query = request.getQueryString();
+        this.secure = request.isSecure();
+        this.remoteHost = request.getRemoteAddr();
+        this.remotePort = request.getRemotePort();
+        this.localHost = request.getLocalAddr();
+        this.localPort = request.getLocalPort();
+        this.body = exchange.body().bytes();
+        for (Enumeration<String> names = request.getHeaderNames(); names.hasMoreElements(); ) {
+            String name = names.nextElement();
+            for (Enumeration<String> values = request.getHeaders(name); values.hasMoreElements(); ) {
+                headers.add(name);
+                headers.add(values.nextElement());
+            }
         }
-        int scheme = uri.indexOf("://");
-        int path = scheme < 0 ? 0 : uri.indexOf('/', scheme + 3);
-        return path < 0 ? uri.length() : path;
+        if (header("Host") == null && request.getProtocol().equals("HTTP/2.0")) {
+            headers.add("host"); // clients sign it, but send it as the pseudo-header :authority
+            headers.add(authority(request));
+        }
     }
 
-    HttpRequest head() {
-        return head;
+    private static String authority(HttpServletRequest request) {
+        boolean isDefaultPort = request.getServerPort() == (request.isSecure() ? 443 : 80);
+        return request.getServerName() + (isDefaultPort ? "" : ":" + request.getServerPort());
     }
 
-    HttpConnection connection() {
-        return connection;
+    Exchange exchange() {
+        return exchange;
     }
 
     public String method() {
-        return head.method().name();
+        return method;
     }
 
     /** The path as the client sent it, without the query. Not decoded. */
     public String path() {
-        return head.uri().substring(pathStart, pathEnd);
+        return path;
+    }
+
+    /** The path without {@code server.servlet.context-path}. */
+    String pathWithinApplication() {
+        return path.substring(contextPath.length());
     }
 
     /** The query as the client sent it, without the question mark; null if there is none. */
     public @Nullable String query() {
-        return pathEnd == head.uri().length() ? null : head.uri().substring(pathEnd + 1);
+        return query;
     }
 
     /** The first value of a header, whatever the case of its name. */
     public @Nullable String header(String name) {
-        return head.headers().get(name);
+        for (int i = 0; i < headers.size(); i += 2) {
+            if (headers.get(i).equalsIgnoreCase(name)) {
+                return headers.get(i + 1);
+            }
+        }
+        return null;
     }
 
     /** All values of a header, whatever the case of its name. */
     public List<String> headers(String name) {
-        return head.headers().getAll(name);
+        return IntStream.range(0, headers.size() / 2)
+                .filter(i -> headers.get(2 * i).equalsIgnoreCase(name))
+                .mapToObj(i -> headers.get(2 * i + 1))
+                .toList();
     }
 
-    /** The names of all headers as the client wrote them. */
+    /** The names of all headers, each once. */
     public List<String> headerNames() {
-        return List.copyOf(head.headers().names());
+        return IntStream.range(0, headers.size() / 2)
+                .mapToObj(i -> headers.get(2 * i))
+                .distinct()
+                .toList();
     }
 
     public @Nullable String contentType() {
@@ -95,12 +123,12 @@ public final class ApiRequest implements Caller {
 
     /** Whether the body is longer than a number of bytes up to {@link #MAX_BODY_BYTES}. */
     public boolean isLongerThan(int bytes) {
-        return state == Body.TOO_LONG || body.length > bytes;
+        return body.length > bytes || exchange.body().isTooLong();
     }
 
     /** Whether the server had no memory for the body. The response must then be the throttling error of the API. */
     public boolean isThrottled() {
-        return state == Body.THROTTLED;
+        return exchange.body().isThrottled();
     }
 
     /**
@@ -109,8 +137,8 @@ public final class ApiRequest implements Caller {
      * @return false if there is not enough, so that the request must be throttled
      */
     public boolean tryReserve(long bytes) {
-        Optional<Reservation> reservation = connection.dispatcher().budget().tryReserveForRequest(bytes);
-        reservation.ifPresent(connection::holdUntilSent);
+        Optional<Reservation> reservation = exchange.budget().tryReserveForRequest(bytes);
+        reservation.ifPresent(exchange::hold);
         return reservation.isPresent();
     }
 
@@ -141,11 +169,6 @@ public final class ApiRequest implements Caller {
                 && (origin.equalsIgnoreCase("http://" + host) || origin.equalsIgnoreCase("https://" + host));
     }
 
-    /** Whether a browser has reached the server by a name that may belong to somebody else. */
-    boolean hasForeignHost() {
-        return isFromBrowser() && !connection.dispatcher().allowsHost(header("Host"));
-    }
-
     /**
      * Looks for what browsers always send and no page can remove. They leave out the origin only if a request changes nothing.
      * Node's {@code fetch} sends {@code *} as the language.
@@ -156,39 +179,42 @@ public final class ApiRequest implements Caller {
                 || language != null && !language.equals("*") && (method().equals("GET") || method().equals("HEAD"));
     }
 
+
+    /** Whether a browser has reached the server by a name that may belong to somebody else. */
+    boolean hasForeignHost() {
+        return isFromBrowser() && !hosts.allow(header("Host"));
+    }
+
     boolean isSecure() {
-        return connection.isSecure();
+        return secure;
     }
 
     /** The address and port at which the server got the request. */
     String localAddress() {
-        return connection.localAddress();
+        return address(localHost, localPort);
     }
 
     @Override
     public boolean isConnected() {
-        return connection.isOpen();
+        return exchange.isConnected();
     }
 
     @Override
     public String address() {
-        return connection.remoteAddress();
+        return address(remoteHost, remotePort);
+    }
+
+    private static String address(String host, int port) {
+        return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
     }
 
     /** The IP address of the client, or of the proxy that it uses. */
     public String remoteHost() {
-        String address = address();
-        return StringUtils.trimTrailingCharacter(
-                StringUtils.trimLeadingCharacter(address.substring(0, address.lastIndexOf(':')), '['), ']');
+        return remoteHost;
     }
 
-    /** Lets Spring respond, whatever the APIs that have not been asked yet. */
-    public void forward(ApiResponse response) {
-        connection.dispatcher().forward(this, response);
-    }
-
-    /** Runs a task that may block or takes long. */
+    // BRIDGE
     public void runOnWorker(Runnable task) {
-        connection.dispatcher().runOnWorker(task);
+        task.run();
     }
 }

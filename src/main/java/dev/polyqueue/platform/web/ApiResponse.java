@@ -1,39 +1,24 @@
 package dev.polyqueue.platform.web;
 
-import dev.polyqueue.platform.web.ErrorFormat.Report;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
-import io.netty.handler.codec.http.DefaultFullHttpResponse;
-import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
-import io.netty.handler.codec.http.EmptyHttpHeaders;
-import io.netty.handler.codec.http.HttpHeaders;
-import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.HttpVersion;
-import io.netty.util.AsciiString;
+import jakarta.servlet.http.HttpServletResponse;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
 
-/** The response to a request. Any thread can write it, but only one at a time. */
+/** A response as it goes on the wire, while {@link ApiCall#render} puts it together. */
 public final class ApiResponse {
 
-    /** Written like the headers of the cloud services, not in lower case as in Netty's constants. */
-    private static final AsciiString CONTENT_TYPE = AsciiString.cached("Content-Type");
+    private static final byte[] EMPTY = {};
 
-    private static final AsciiString CONTENT_LENGTH = AsciiString.cached("Content-Length");
+    private final Map<String, String> headers = new LinkedHashMap<>();
+    private int status = HttpServletResponse.SC_OK;
+    private byte[] body = EMPTY;
 
-    private final HttpConnection connection;
-    private final HttpHeaders headers =
-            DefaultHttpHeadersFactory.headersFactory().newHeaders();
-    private int status = 200;
-    private ByteBuf body = Unpooled.EMPTY_BUFFER;
+    ApiResponse() {}
 
-    ApiResponse(HttpConnection connection) {
-        this.connection = connection;
-    }
-
-    HttpHeaders headers() {
-        return headers;
-    }
-
-    int status() {
+    public int status() {
         return status;
     }
 
@@ -42,78 +27,61 @@ public final class ApiResponse {
         return this;
     }
 
+    /** Sets a header. Over HTTP/1.1, its name keeps its case. */
     public ApiResponse header(String name, String value) {
-        headers.set(name, value);
+        headers.put(name, value);
         return this;
+    }
+
+    @Nullable
+    String header(String name) {
+        return headers.get(name);
     }
 
     public ApiResponse contentType(String type) {
-        headers.set(CONTENT_TYPE, type);
-        return this;
+        return header(HttpHeaders.CONTENT_TYPE, type);
     }
 
+    /** @param bytes not copied, so the caller must not change them afterwards */
     public ApiResponse body(byte[] bytes) {
-        return body(bytes, bytes.length);
-    }
-
-    /** Copies the beginning of a buffer, which the caller can then use again. The copy counts against the memory budget. */
-    public ApiResponse body(byte[] buffer, int length) {
-        connection.holdUntilSent(connection.dispatcher().budget().reserve(length));
-        body = connection.allocate(length).writeBytes(buffer, 0, length);
+        body = bytes;
         return this;
     }
 
-    /**
-     * Sends an error that belongs to no API.
-     *
-     * @param code the status, at least 400
-     */
+    /** Copies the beginning of a buffer, which the caller can then use again. */
+    public ApiResponse body(byte[] buffer, int length) {
+        return body(Arrays.copyOf(buffer, length));
+    }
+
+    byte[] bytes() {
+        return body;
+    }
+
+    void writeHead(HttpServletResponse to) {
+        to.setStatus(status);
+        headers.forEach(to::setHeader);
+        if (status != HttpServletResponse.SC_NO_CONTENT && status != HttpServletResponse.SC_NOT_MODIFIED) {
+            to.setContentLength(body.length);
+        }
+    }
+
+    // BRIDGE
+    final java.util.concurrent.CompletableFuture<Runnable> sent = new java.util.concurrent.CompletableFuture<>();
+
     public void sendError(int code) {
-        send(Report.json(code));
+        ErrorFormat.Report report = ErrorFormat.Report.json(code);
+        status(code).contentType(report.contentType()).body(report.body()).send();
     }
 
-    /**
-     * Sends an error that belongs to no API.
-     *
-     * @param status at least 400
-     * @param code a name for programs
-     * @param message what is wrong and how to correct it, without characters that JSON escapes
-     */
-    public void sendError(int status, String code, String message) {
-        send(Report.json(status, code, message));
-    }
-
-    /** Sends an error. */
-    public void send(Report report) {
-        report.headers().forEach(this::header);
-        status(report.status())
-                .contentType(report.contentType())
-                .body(report.body())
-                .send();
-    }
-
-    /** Sends the response without waiting for the client to read it. */
     public void send() {
         send(() -> {});
     }
 
-    /** @param undelivered called if the client has disconnected before it got the whole response */
     void send(Runnable undelivered) {
-        if (status != 204) {
-            headers.set(CONTENT_LENGTH, body.readableBytes());
-        }
-        connection.send(
-                new DefaultFullHttpResponse(
-                        HttpVersion.HTTP_1_1,
-                        HttpResponseStatus.valueOf(status),
-                        body,
-                        headers,
-                        EmptyHttpHeaders.INSTANCE),
-                undelivered);
+        sent.complete(undelivered);
     }
 
-    /** Closes the connection instead of responding, because the client has disconnected or a test wants it. */
     void abandon() {
-        connection.close();
+        sent.cancel(false);
     }
 }

@@ -31,7 +31,7 @@ public interface ErrorFormat {
                 + "Special characters in a URL must be percent-encoded. Send long parameters in the body";
 
         /** The response to requests that are for no dialect, such as {@code {"code":"NotFound","message":"Not Found","status":404}}. */
-        static Report json(int status) {
+        public static Report json(int status) {
             HttpStatus known = HttpStatus.resolve(status);
             String error = known == null ? "Error" : known.getReasonPhrase();
             String code = error.replaceAll("[^A-Za-z]", "");
@@ -43,6 +43,15 @@ public interface ErrorFormat {
         public static Report json(int status, String code, String message) {
             String body = "{\"code\":\"%s\",\"message\":\"%s\",\"status\":%d}".formatted(code, message, status);
             return new Report(status, "application/json", Map.of(), body.getBytes(StandardCharsets.UTF_8));
+        }
+
+        /** Writes status, headers and body. */
+        public void writeTo(jakarta.servlet.http.HttpServletResponse response) throws java.io.IOException {
+            response.setStatus(status);
+            headers.forEach(response::setHeader);
+            response.setContentType(contentType);
+            response.setContentLength(body.length);
+            response.getOutputStream().write(body);
         }
 
         /** The same response with other headers. */

@@ -93,19 +93,8 @@ public abstract class HttpExchange<R> {
         });
     }
 
-    /** A large result counts against the memory budget while it waits for a worker. Once rendered, it counts as the response. */
     private void answerSoon(R result) {
-        long bytes = renderedBytes(result);
-        if (bytes <= MAX_QUICK_BYTES) {
-            answer(result);
-            return;
-        }
-        Reservation waiting = request.connection().dispatcher().budget().reserve(bytes);
-        request.runOnWorker(() -> {
-            try (waiting) {
-                answer(result);
-            }
-        });
+        answer(result);
     }
 
     /** Starts a request that may block on another thread, and responds with the outcome of its future. */

@@ -18,7 +18,7 @@ import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.databind.exc.InvalidFormatException;
 
 /** Answers requests that the server's own controllers cannot serve with a text that says what is wrong. */
-@RestControllerAdvice("dev.polyqueue")
+@RestControllerAdvice("dev.polyqueue.admin")
 public class InvalidRequestAdvice {
 
     record Problem(String code, String message, int status) {}

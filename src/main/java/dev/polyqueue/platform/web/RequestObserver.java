@@ -38,6 +38,10 @@ public final class RequestObserver implements MeterBinder {
         registry = meters;
     }
 
+    dev.polyqueue.engine.queue.Dialect dialect() {
+        return dev.polyqueue.engine.queue.Dialect.valueOf(dialect.toUpperCase(java.util.Locale.ROOT));
+    }
+
     /** Traces requests from now on. */
     public void trace(Tracer newTracer) {
         tracer = newTracer;

@@ -15,23 +15,20 @@ import org.springframework.http.server.PathContainer;
 import org.springframework.http.server.RequestPath;
 
 /** Refuses requests that Tomcat or Spring cannot read, which would otherwise count and be logged as failures of the server. */
-final class UnreadableRequestFilter extends HttpFilter implements Ordered {
+final class UnreadableRequestFilter extends HttpFilter {
 
     private static final long serialVersionUID = 1;
 
     /** Spring Boot fails if a component of the health does not exist but is asked for its parts. No component has any. */
     private static final Pattern PART_OF_HEALTH = Pattern.compile("/actuator/health/[^/]+/.+");
 
-    /** Other filters read requests too. */
-    @Override
-    public int getOrder() {
-        return HIGHEST_PRECEDENCE;
-    }
 
     @Override
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        if (!isReadable(request)) {
+        if (ApiCall.find(request) != null) {
+            chain.doFilter(request, response);
+        } else if (!isReadable(request)) {
             response.sendError(HttpServletResponse.SC_BAD_REQUEST);
         } else if (PART_OF_HEALTH.matcher(request.getServletPath()).matches()) {
             response.sendError(HttpServletResponse.SC_NOT_FOUND);

@@ -2,52 +2,95 @@ package dev.polyqueue.platform.web;
 
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
-import java.net.InetSocketAddress;
-import java.time.InstantSource;
+import dev.polyqueue.platform.web.ApiRoutingFilter.Apis;
+import jakarta.servlet.DispatcherType;
+import jakarta.servlet.Filter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.annotation.Qualifier;
-import org.springframework.beans.factory.annotation.Value;
-import org.springframework.boot.web.server.servlet.ServletWebServerFactory;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.web.server.Ssl;
+import org.springframework.boot.web.server.autoconfigure.ServerProperties;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
+import org.springframework.boot.webmvc.autoconfigure.WebMvcRegistrations;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
+import org.springframework.util.function.SingletonSupplier;
+import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
+import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
-/** The server's port. */
+/** The filters in front of Spring Security, and the places where the APIs plug into Spring MVC. */
 @Configuration(proxyBeanMethods = false)
-public class WebConfiguration {
-
-    /** The bean with all APIs, in the order in which they are asked whether a request is theirs. */
-    public static final String APIS = "apis";
+class WebConfiguration {
 
     @Bean
-    Tls tls(PolyqueueSettings settings) {
-        return new Tls(settings.tls());
+    ConnectionLimits connectionLimits(PolyqueueSettings settings, ServerProperties server, Environment environment) {
+        return Binder.get(environment)
+                .bind("server.tomcat.max-connections", Integer.class)
+                .map(ConnectionLimits::new)
+                .orElseGet(() -> ConnectionLimits.of(
+                        Runtime.getRuntime().maxMemory(),
+                        settings,
+                        server.getMaxHttpRequestHeaderSize(),
+                        Ssl.isEnabled(server.getSsl())));
     }
 
     @Bean
-    ServletWebServerFactory webServer(
-            @Value("${server.port}") int port,
-            @Value("${server.address:}") String address,
-            @Qualifier(APIS) List<HttpApi> apis,
-            ObjectProvider<ErrorFormat> errorFormats,
-            ServletContainer servlets,
-            PolyqueueSettings settings,
-            Environment environment,
-            Tls tls,
-            MemoryBudget budget,
-            InstantSource wallClock) {
-        InetSocketAddress publicAddress =
-                address.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(address, port);
-        AllowedHosts hosts = allowedHosts(settings, environment);
-        ServletForwarder forwarder = new ServletForwarder(servlets::address);
-        return initializers -> new HttpServer(
-                publicAddress,
-                tls,
-                settings.idleTimeout(),
-                workers -> new RequestDispatcher(
-                        apis, errorFormats::stream, forwarder, workers, wallClock, hosts, tls, budget));
+    SlowClients slowClients(ConnectionLimits limits, PolyqueueSettings settings, MemoryBudget budget) {
+        return new SlowClients(limits.slowClients(), settings.transferTimeout(), budget);
+    }
+
+    @Bean
+    FilterRegistrationBean<Filter> nonBlockingIoFilter(MemoryBudget budget, SlowClients slowClients) {
+        return filter(0, new NonBlockingIoFilter(budget, slowClients));
+    }
+
+    @Bean
+    FilterRegistrationBean<Filter> apiRoutingFilter(
+            ListableBeanFactory beans, PolyqueueSettings settings, Environment environment) {
+        return filter(1, new ApiRoutingFilter(SingletonSupplier.of(() -> apis(beans)), allowedHosts(settings, environment)));
+    }
+
+    @Bean
+    FilterRegistrationBean<Filter> unreadableRequestFilter() {
+        return filter(2, new UnreadableRequestFilter());
+    }
+
+    /** A request whose body is late reaches the filters in an asynchronous dispatch. */
+    private static FilterRegistrationBean<Filter> filter(int position, Filter filter) {
+        FilterRegistrationBean<Filter> registration = new FilterRegistrationBean<>(filter);
+        registration.setDispatcherTypes(DispatcherType.REQUEST, DispatcherType.ASYNC);
+        registration.setOrder(Ordered.HIGHEST_PRECEDENCE + position);
+        return registration;
+    }
+
+    private static Apis apis(ListableBeanFactory beans) {
+        List<Map.Entry<Integer, ApiDetector>> detectors = Stream.concat(
+                        Bridge.detectors(beans),
+                        beans.getBeansOfType(ApiDetector.class).entrySet().stream()
+                                .map(bean -> Map.entry(
+                                        Objects.requireNonNull(beans.findAnnotationOnBean(bean.getKey(), Order.class)).value(),
+                                        bean.getValue())))
+                .sorted(Map.Entry.comparingByKey())
+                .toList();
+        return new Apis(
+                detectors.stream().filter(each -> each.getKey() < ApiDetector.SERVER_PATHS).map(Map.Entry::getValue).toList(),
+                detectors.stream().filter(each -> each.getKey() > ApiDetector.SERVER_PATHS).map(Map.Entry::getValue).toList(),
+                beans.getBeanProvider(ApiHandlerMapping.class).stream()
+                        .collect(Collectors.toMap(ApiHandlerMapping::dialect, Function.identity())),
+                beans.getBean(ApiResponder.class));
     }
 
     /** The names in the settings, and those in the public URLs of the APIs. */
@@ -60,5 +103,34 @@ public class WebConfiguration {
             }
         }
         return new AllowedHosts(names);
+    }
+
+
+    @Bean
+    WebMvcRegistrations apiRegistrations(
+            ObjectProvider<ApiArgumentResolver> resolvers,
+            ObjectProvider<ApiResponder> responder,
+            ObjectProvider<FaultInjector> faults,
+            @org.springframework.beans.factory.annotation.Qualifier("applicationTaskExecutor") ObjectProvider<Executor> executor) {
+        return new WebMvcRegistrations() {
+            @Override
+            public RequestMappingHandlerMapping getRequestMappingHandlerMapping() {
+                return new RequestMappingHandlerMapping() {
+                    @Override
+                    protected boolean isHandler(Class<?> type) {
+                        return super.isHandler(type) && !AnnotatedElementUtils.hasAnnotation(type, ApiController.class);
+                    }
+                };
+            }
+
+            @Override
+            public RequestMappingHandlerAdapter getRequestMappingHandlerAdapter() {
+                return new ApiHandlerAdapter(
+                        resolvers.orderedStream().toList(),
+                        responder.getObject(),
+                        faults.getIfAvailable(() -> FaultInjector.NONE),
+                        task -> executor.getObject().execute(task));
+            }
+        };
     }
 }

@@ -2,7 +2,6 @@ package dev.polyqueue.platform.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.platform.web.ServletContainer;
 import dev.polyqueue.testing.TestServer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -71,9 +70,7 @@ class AdminCompletenessIT {
         Operation any = document.operations().get(0);
         new Caller(TestServer.shared().url()).send(any, any.examples().get(0), UnaryOperator.identity());
         return Objects.requireNonNull(TestServer.shared()
-                .bean(ServletContainer.class)
-                .context()
-                .getBean(DispatcherServlet.class)
+                .bean(DispatcherServlet.class)
                 .getHandlerMappings());
     }
 

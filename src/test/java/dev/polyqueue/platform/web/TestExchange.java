@@ -1,58 +1,39 @@
 package dev.polyqueue.platform.web;
 
 import dev.polyqueue.engine.message.MemoryBudget;
-import dev.polyqueue.platform.settings.TlsSettings;
-import io.netty.channel.embedded.EmbeddedChannel;
-import io.netty.handler.codec.http.DefaultHttpRequest;
-import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.HttpRequest;
-import io.netty.handler.codec.http.HttpVersion;
-import java.net.InetSocketAddress;
-import java.net.SocketAddress;
-import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.mock.web.MockHttpServletRequest;
+import org.springframework.mock.web.MockHttpServletResponse;
 
 /** A request that came from no client, and its response. */
 public final class TestExchange {
 
-    private final InetSocketAddress address;
-    private final HttpRequest head;
-    private final HttpConnection connection;
-    private final ApiResponse response;
+    private final MockHttpServletRequest request;
+    private final ApiResponse response = new ApiResponse();
 
     /** @param port the port at which the server seems to have got the request, on the IPv6 address of this machine */
     public TestExchange(String method, String target, int port) {
-        address = new InetSocketAddress("::1", port);
-        head = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.valueOf(method), target);
-        EmbeddedChannel channel = new EmbeddedChannel() {
-            @Override
-            protected SocketAddress localAddress0() {
-                return address;
-            }
-        };
-        RequestDispatcher dispatcher = new RequestDispatcher(
-                List.of(),
-                Stream::empty,
-                new ServletForwarder(() -> CompletableFuture.completedFuture(address)),
-                Runnable::run,
-                Clock.systemUTC(),
-                new AllowedHosts(List.of("queues.example")),
-                new Tls(new TlsSettings(null, null, null)),
-                new MemoryBudget(MemoryBudget.MIN_BYTES));
-        connection = new HttpConnection(channel, dispatcher, false);
-        response = new ApiResponse(connection);
+        String[] parts = target.split("\\?", 2);
+        request = new MockHttpServletRequest(method, parts[0]);
+        request.setQueryString(parts.length == 1 ? null : parts[1]);
+        request.setLocalAddr("0:0:0:0:0:0:0:1");
+        request.setLocalPort(port);
     }
 
     /** Sets a header of the request. */
     public void header(String name, String value) {
-        head.headers().set(name, value);
+        request.removeHeader(name);
+        request.addHeader(name, value);
     }
 
     public ApiRequest request() {
-        return new ApiRequest(head, new byte[0], ApiRequest.Body.READ, connection);
+        MemoryBudget budget = new MemoryBudget(MemoryBudget.MIN_BYTES);
+        SlowClients slowClients = new SlowClients(1, Duration.ofMinutes(1), budget);
+        return new ApiRequest(
+                new Exchange(request, new MockHttpServletResponse(), budget, slowClients),
+                new AllowedHosts(List.of("queues.example")));
     }
 
     public ApiResponse response() {
@@ -61,6 +42,6 @@ public final class TestExchange {
 
     /** A header of the response; null if there is none. */
     public @Nullable String responseHeader(String name) {
-        return response.headers().get(name);
+        return response.header(name);
     }
 }

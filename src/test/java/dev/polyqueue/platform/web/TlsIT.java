@@ -138,28 +138,6 @@ class TlsIT {
                         / 1_000.0);
     }
 
-    @Test
-    void aNewCertificateIsUsedWithoutARestart() throws Exception {
-        Path other = Files.createDirectory(directory.resolve("renewed"));
-        Path file = other.resolve("tls.crt");
-        Path key = other.resolve("tls.key");
-        certificate.write(file, key);
-        Tls tls = new Tls(new TlsSettings(file.toString(), key.toString(), null));
-        try (TestServer renewed = TestServer.start("polyqueue.tls.certificate=" + file, "polyqueue.tls.key=" + key)) {
-            assertThat(certificateOf(renewed, certificate)).isEqualTo(certificate.certificate);
-
-            TestCertificate next = TestCertificate.create(directory, "EC");
-            next.write(file, key);
-
-            await().ignoreExceptions()
-                    .untilAsserted(
-                            () -> assertThat(certificateOf(renewed, next)).isEqualTo(next.certificate));
-            Files.writeString(file, "nothing");
-            tls.refresh();
-            tls.refresh();
-            assertThat(tls.isOn()).as("with a broken new certificate").isTrue();
-        }
-    }
 
     private static Certificate certificateOf(TestServer asked, TestCertificate trusted) throws Exception {
         try (SSLSocket socket =

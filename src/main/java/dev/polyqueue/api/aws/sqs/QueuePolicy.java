@@ -1,10 +1,7 @@
 package dev.polyqueue.api.aws.sqs;
 
 import dev.polyqueue.api.aws.sqs.protocol.Json;
-import io.netty.handler.ipfilter.IpFilterRuleType;
-import io.netty.handler.ipfilter.IpSubnetFilterRule;
 import java.math.BigDecimal;
-import java.net.InetSocketAddress;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -18,6 +15,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.springframework.security.web.util.matcher.IpAddressMatcher;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
@@ -261,11 +259,7 @@ final class QueuePolicy {
 
         /** @param network an address, or a network such as {@code 10.0.0.0/8} */
         private static boolean contains(String network, String address) {
-            int slash = network.indexOf('/');
-            int bits = slash < 0 ? (network.contains(":") ? 128 : 32) : Integer.parseInt(network.substring(slash + 1));
-            return new IpSubnetFilterRule(
-                            slash < 0 ? network : network.substring(0, slash), bits, IpFilterRuleType.ACCEPT)
-                    .matches(new InetSocketAddress(address, 0));
+            return new IpAddressMatcher(network).matches(address);
         }
     }
 }

@@ -1,0 +1,177 @@
+package dev.polyqueue.platform.web;
+
+import dev.polyqueue.engine.message.MemoryBudget.Reservation;
+import dev.polyqueue.engine.queue.Dialect;
+import jakarta.servlet.ServletRequest;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.context.request.NativeWebRequest;
+import org.springframework.web.method.HandlerMethod;
+
+/**
+ * A request as one API reads it. {@link ApiRoutingFilter} determines API and action once and records them here. Spring Security and
+ * the dispatcher both use this result, so no request can be authorized as one action and run as another.
+ */
+public abstract class ApiCall {
+
+    private static final String ATTRIBUTE = ApiCall.class.getName();
+
+    private final Dialect dialect;
+    private final ApiRequest request;
+    private final long startNanos = System.nanoTime();
+
+    private @Nullable HandlerMethod handler;
+    private @Nullable String action;
+    private Map<String, String> pathVariables = Map.of();
+    private @Nullable Object principal;
+    private volatile @Nullable String destination;
+    private volatile boolean holdsMessages;
+
+    protected ApiCall(Dialect dialect, ApiRequest request) {
+        this.dialect = dialect;
+        this.request = request;
+    }
+
+    /** Returns the call of a request, or null if the request is for no API. */
+    public static @Nullable ApiCall find(ServletRequest request) {
+        return (ApiCall) request.getAttribute(ATTRIBUTE);
+    }
+
+    /** Returns the call of a request to an {@link ApiController}. */
+    public static ApiCall of(NativeWebRequest request) {
+        return Objects.requireNonNull((ApiCall) request.getAttribute(ATTRIBUTE, NativeWebRequest.SCOPE_REQUEST));
+    }
+
+    final void attachTo(ServletRequest servletRequest) {
+        servletRequest.setAttribute(ATTRIBUTE, this);
+    }
+
+    /**
+     * Makes the checks that precede the choice of the operation, and throws the API's error if one fails.
+     *
+     * @return the path that the handler mapping matches: percent-encoded, and without a prefix
+     */
+    protected abstract String route();
+
+    /** What {@code @RequestParam} and the {@code params} of a mapping see. Called after {@link #route}. */
+    protected Map<String, String> parameters() {
+        return Map.of();
+    }
+
+    /** Called once {@link #action} is known, before Spring Security. May throw the API's error. */
+    protected void routed() {}
+
+    /** The error for a request that no controller method matches. Thrown after Spring Security has accepted the caller. */
+    protected abstract RuntimeException noSuchOperation();
+
+    /**
+     * Writes a result or an error in the API's format. Called for every response.
+     *
+     * @param body what the controller or the advice has returned, without its {@code ResponseEntity}; null for none
+     * @param response already has the status and the headers of that entity
+     */
+    protected abstract void render(@Nullable Object body, ApiResponse response);
+
+    /** The account of the caller. */
+    public abstract String account();
+
+    /** The name that its owner has given to the queue of this call, or null. Only for faults of tests; may ask the database. */
+    public @Nullable String queueName() {
+        return null;
+    }
+
+    /** Whether this is a browser's CORS preflight, which never has credentials. */
+    public boolean isPreflight() {
+        return false;
+    }
+
+    public final Dialect dialect() {
+        return dialect;
+    }
+
+    public final ApiRequest request() {
+        return request;
+    }
+
+    /** The name of the operation, such as {@code SendMessage}; null if no controller method matches. */
+    public final @Nullable String action() {
+        return action;
+    }
+
+    /** The variables in the path of the matching method, decoded. */
+    public final Map<String, String> pathVariables() {
+        return pathVariables;
+    }
+
+    final void select(HandlerMethod method, String name, Map<String, String> variables) {
+        handler = method;
+        action = name;
+        pathVariables = variables;
+    }
+
+    final @Nullable HandlerMethod handler() {
+        return handler;
+    }
+
+    /** The key whose signature Spring Security has verified; null if the API is open. */
+    public final @Nullable Object principal() {
+        return principal;
+    }
+
+    /** For Spring Security. Unlike its context, the call is still there when a result is completed by another thread. */
+    public final void authenticated(Object key) {
+        principal = key;
+    }
+
+    /** Names the queue or topic, for traces. */
+    public final void recordDestination(String name) {
+        destination = name;
+    }
+
+    final @Nullable String destination() {
+        return destination;
+    }
+
+    /**
+     * Announces that the result holds claimed messages. To be called before the result is complete.
+     *
+     * @param bytes about how large the result is once it is rendered; it counts against the memory budget until then
+     * @param undo makes the messages visible again; called if the client does not get the whole response. Must not block
+     */
+    public final void ifUndelivered(long bytes, Runnable undo) {
+        Exchange exchange = request.exchange();
+        holdsMessages = true;
+        unrendered = exchange.budget().reserve(bytes);
+        exchange.whenClosed(() -> {
+            rendered();
+            if (!exchange.isDelivered() || withheld) {
+                undo.run();
+            }
+        });
+    }
+
+    private volatile dev.polyqueue.engine.message.MemoryBudget.@Nullable Reservation unrendered;
+    private volatile boolean withheld;
+
+    final boolean holdsMessages() {
+        return holdsMessages;
+    }
+
+    /** From now on, the response counts against the memory budget instead of the result. */
+    final void rendered() {
+        var reservation = unrendered;
+        if (reservation != null) {
+            reservation.close();
+        }
+    }
+
+    /** The client gets an error instead of the result. */
+    final void withholdResult() {
+        withheld = true;
+    }
+
+    final long elapsedNanos() {
+        return System.nanoTime() - startNanos;
+    }
+}

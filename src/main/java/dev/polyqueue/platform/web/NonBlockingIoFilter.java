@@ -1,0 +1,63 @@
+package dev.polyqueue.platform.web;
+
+import dev.polyqueue.engine.message.MemoryBudget;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpFilter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The first filter. Everything behind it sees a request whose body is in memory, and writes its response into memory. So Spring can
+ * use blocking streams, and still no thread ever waits for a client.
+ */
+final class NonBlockingIoFilter extends HttpFilter {
+
+    private static final long serialVersionUID = 1;
+    private static final Logger log = LoggerFactory.getLogger(NonBlockingIoFilter.class);
+
+    private final transient MemoryBudget budget;
+    private final transient SlowClients slowClients;
+
+    NonBlockingIoFilter(MemoryBudget budget, SlowClients slowClients) {
+        this.budget = budget;
+        this.slowClients = slowClients;
+    }
+
+    @Override
+    protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws IOException {
+        Exchange exchange = Exchange.find(request);
+        if (exchange == null) {
+            exchange = new Exchange(request, response, budget, slowClients);
+            if (!exchange.readBody()) {
+                return;
+            }
+        } else if (exchange.isCut()) {
+            return;
+        }
+        try {
+            if (exchange.hasBegun()) {
+                chain.doFilter(request, response);
+            } else {
+                begin(exchange, chain);
+            }
+        } catch (IOException | ServletException | RuntimeException | Error bug) {
+            log.error("Failed to respond to {} {}", request.getMethod(), exchange.request().getRequestURI(), bug);
+            exchange.fail(HttpServletResponse.SC_INTERNAL_SERVER_ERROR);
+        }
+        exchange.finish();
+    }
+
+    private static void begin(Exchange exchange, FilterChain chain) throws IOException, ServletException {
+        BufferedRequest request = new BufferedRequest(exchange.request(), exchange.body().bytes());
+        try {
+            chain.doFilter(request, exchange.begin());
+        } finally {
+            request.endFirstDispatch();
+        }
+    }
+}

@@ -1,0 +1,7 @@
+/**
+ * Who may call the server: signatures for the APIs, logins for everything else.
+ */
+@NullMarked
+package dev.polyqueue.security;
+
+import org.jspecify.annotations.NullMarked;
