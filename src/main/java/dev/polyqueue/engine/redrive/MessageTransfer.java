@@ -75,6 +75,11 @@ public class MessageTransfer {
                       channel, attributes, body
             """;
 
+    private static final String ORIGINS = """
+            SELECT source FROM delivery WHERE group_id = :groupId AND source IS NOT NULL
+            UNION SELECT source FROM fifo_delivery WHERE group_id = :groupId AND source IS NOT NULL
+            """;
+
     private final JdbcClient jdbc;
     private final DeliveryRepository standard;
     private final FifoDeliveryRepository fifo;
@@ -203,5 +208,10 @@ public class MessageTransfer {
         messageGroups.lock(rows.stream().map(NewFifoDelivery::group).toList());
         fifo.append(List.of(), rows);
         return moved;
+    }
+
+    /** The names of the queues that the messages of a queue were dead-lettered from. Reads all its messages. */
+    List<String> origins(Queue queue) {
+        return jdbc.sql(ORIGINS).param("groupId", queue.primary().id()).query((row, n) -> row.getString(1)).list();
     }
 }

@@ -85,6 +85,12 @@ public class MoveTaskService {
         return repository.findById(id).map(MoveTaskEntity::toMoveTask);
     }
 
+    /** The names of the queues that a task without a destination would return the messages of a queue to. */
+    @Transactional(readOnly = true)
+    public List<String> origins(Queue source) {
+        return transfer.origins(source);
+    }
+
     /** The tasks of a queue, the newest first. */
     @Transactional(readOnly = true)
     public List<MoveTask> latest(Queue source, int limit) {

@@ -2,7 +2,7 @@ package dev.polyqueue.platform.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.api.aws.sqs.Actions;
+import dev.polyqueue.api.aws.AwsActionHandlerMapping;
 import dev.polyqueue.testing.TestServer;
 import org.junit.jupiter.api.Test;
 
@@ -14,7 +14,7 @@ class CompletenessIT {
         assertThat(Document.of(ApiDocument.SQS).operations())
                 .extracting(Operation::id)
                 .containsExactlyInAnyOrderElementsOf(
-                        TestServer.shared().bean(Actions.class).names());
+                        TestServer.shared().bean(AwsActionHandlerMapping.class).awsActions());
         assertThat(Document.of(ApiDocument.SQS).operations()).allSatisfy(operation -> {
             assertThat(operation.path()).isEqualTo("/#X-Amz-Target=AmazonSQS." + operation.id());
             assertThat(operation.method()).isEqualTo("post");

@@ -1,10 +1,10 @@
 package dev.polyqueue.api.aws.sqs;
 
+import dev.polyqueue.api.aws.auth.SigningSecret;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.security.keys.Key;
 import dev.polyqueue.security.keys.KeyFormat;
 import dev.polyqueue.security.keys.KeySetting;
-import dev.polyqueue.api.aws.sqs.auth.SigningSecret;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -15,12 +15,12 @@ import org.springframework.core.env.Environment;
 /** The keys of callers of SQS. */
 public final class SqsKeys implements KeyFormat<SigningSecret> {
 
-    static final String BEAN = "sqsKeys";
+    public static final String BEAN = "sqsKeys";
 
     private static final List<String> ACTIONS = Stream.of(
                     List.of("ChangeMessageVisibilityBatch", "DeleteMessageBatch", "SendMessageBatch"),
-                    Policy.GRANTABLE,
-                    Policy.OWNER_ONLY)
+                    SqsPermissions.GRANTABLE,
+                    SqsPermissions.OWNER_ONLY)
             .flatMap(Collection::stream)
             .sorted()
             .toList();

@@ -1,9 +1,10 @@
 package dev.polyqueue.api.aws.sqs;
 
-import dev.polyqueue.security.keys.KeySetting;
+import dev.polyqueue.platform.settings.BadSetting;
 import dev.polyqueue.platform.settings.PublicUrl;
 import dev.polyqueue.platform.web.ApiRequest;
 import dev.polyqueue.platform.web.CallerAddress;
+import dev.polyqueue.security.keys.KeySetting;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.Pattern;
 import java.net.URI;
@@ -61,11 +62,21 @@ public record SqsSettings(
 
     private static final String REGION = "[A-Za-z0-9-]{1,63}";
 
+    /** A keyword, or scheme, host and port without a trailing slash. Browsers send {@code null} for a page in a local file. */
+    private static final String ORIGIN = "|\\*|localhost|null|[a-z][a-z0-9+.-]*://[^\\s/?#@,]+";
+
     /** Rejects a base URL that would lead to unusable queue URLs, origins that no browser sends, and invalid keys. */
     public SqsSettings {
         publicBaseUrl = PublicUrl.of("polyqueue.sqs.public-base-url", publicBaseUrl);
-        corsOrigins.forEach(Cors::checkOrigin);
+        corsOrigins.forEach(SqsSettings::checkOrigin);
         SqsKeys.of(keys);
+    }
+
+    private static void checkOrigin(String origin) {
+        if (!origin.matches(ORIGIN)) {
+            throw new BadSetting("polyqueue.sqs.cors-origins must each be like https://app.example, or localhost, or *,"
+                    + " but one is \"" + origin + "\"");
+        }
     }
 
     /** Whether the text is a valid account id: 12 digits. */
@@ -82,7 +93,7 @@ public record SqsSettings(
     }
 
     /** The account of a caller whose access key has no other. */
-    String accountOf(String keyId) {
+    public String accountOf(String keyId) {
         return isAccount(keyId) ? keyId : account;
     }
 
@@ -92,22 +103,12 @@ public record SqsSettings(
     }
 
     /** The path of the public base URL, which a proxy may leave in the paths of requests. Empty if there is none. */
-    String pathPrefix() {
+    public String pathPrefix() {
         return publicBaseUrl == null ? "" : URI.create(publicBaseUrl).getRawPath();
     }
 
     /** The URL at which a client has reached this server, without a slash at its end. */
-    String urlOf(ApiRequest request) {
+    public String urlOf(ApiRequest request) {
         return publicBaseUrl != null ? publicBaseUrl : CallerAddress.of(request, forwardedHeaders);
-    }
-
-    /** The formats in which the server returns queue URLs. Requests may use any of them. */
-    public enum UrlStyle {
-        /** {@code http://host:port/<account>/<name>}. */
-        PATH,
-        /** {@code http://sqs.<region>.host:port/<account>/<name>}; the same as {@link #PATH} if the host is an IP address. */
-        DOMAIN,
-        /** {@code http://host:port/queue/<region>/<account>/<name>}. */
-        REGION
     }
 }

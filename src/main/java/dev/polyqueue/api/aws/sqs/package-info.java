@@ -1,7 +1,7 @@
 /**
- * Amazon SQS, API version 2012-11-05. {@link dev.polyqueue.api.aws.sqs.SqsEndpoint} receives requests, {@code protocol} converts
- * between bytes and typed values, {@link dev.polyqueue.api.aws.sqs.Actions} lists all actions and {@link
- * dev.polyqueue.api.aws.sqs.protocol.SqsError} all errors.
+ * Amazon SQS, API version 2012-11-05. Each action is a method of a controller in {@code queue}, {@code message}, {@code tag},
+ * {@code permission} or {@code redrive}, beside its records and its service. {@code web} connects them to Spring MVC and Spring
+ * Security. This package has what all of them need: settings, errors and validation.
  */
 @NullMarked
 package dev.polyqueue.api.aws.sqs;

@@ -1,16 +1,17 @@
 package dev.polyqueue.api.aws.sqs.provisioning;
 
+import dev.polyqueue.api.aws.error.AwsException;
+import dev.polyqueue.api.aws.sqs.queue.DeadLetterCandidate;
+import dev.polyqueue.api.aws.sqs.queue.Forwarding;
+import dev.polyqueue.api.aws.sqs.queue.QueueAttribute;
+import dev.polyqueue.api.aws.sqs.queue.QueueAttributes;
+import dev.polyqueue.api.aws.sqs.queue.RedrivePolicy;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueDraft;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.provisioning.DialectPart.Declared;
 import dev.polyqueue.provisioning.Place;
-import dev.polyqueue.api.aws.sqs.Forwarding;
-import dev.polyqueue.api.aws.sqs.QueueAttribute;
-import dev.polyqueue.api.aws.sqs.QueueAttributes;
-import dev.polyqueue.api.aws.sqs.RedrivePolicy;
-import dev.polyqueue.api.aws.sqs.RedrivePolicy.Target;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
@@ -63,8 +64,8 @@ record DeclaredQueue(
         return places;
     }
 
-    /** @throws dev.polyqueue.api.aws.sqs.protocol.SqsException if the queue may not use its dead-letter queue */
-    void checkDeadLetterQueue(Function<QueueKey, Optional<Target>> targets) {
+    /** @throws AwsException if the queue may not use its dead-letter queue */
+    void checkDeadLetterQueue(Function<QueueKey, Optional<DeadLetterCandidate>> targets) {
         String policy = attributes.getOrDefault(QueueAttribute.REDRIVE_POLICY, "");
         RedrivePolicy.check(Map.of(QueueAttribute.REDRIVE_POLICY.wireName(), policy), key, kind, targets);
     }
@@ -76,16 +77,16 @@ record DeclaredQueue(
         return names;
     }
 
-    /** @throws dev.polyqueue.api.aws.sqs.protocol.SqsException if the attributes contradict each other */
+    /** @throws AwsException if the attributes contradict each other */
     QueueDraft draft() {
         QueueDefinition definition = QueueAttributes.newQueue(kind, attributes, tags);
         return new QueueDraft(key, kind, Forwarding.changed(definition, destinationNames()));
     }
 
     /** This queue as a possible dead-letter queue of others. */
-    Target target() {
+    DeadLetterCandidate target() {
         String allowed = attributes.getOrDefault(QueueAttribute.REDRIVE_ALLOW_POLICY, "");
-        return new Target(
+        return new DeadLetterCandidate(
                 kind, allowed.isEmpty() ? Map.of() : Map.of(QueueAttribute.REDRIVE_ALLOW_POLICY.wireName(), allowed));
     }
 

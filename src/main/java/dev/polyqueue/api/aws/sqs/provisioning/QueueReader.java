@@ -1,5 +1,16 @@
 package dev.polyqueue.api.aws.sqs.provisioning;
 
+import dev.polyqueue.api.aws.error.AwsException;
+import dev.polyqueue.api.aws.protocol.Json;
+import dev.polyqueue.api.aws.sqs.SqsSettings;
+import dev.polyqueue.api.aws.sqs.policy.InvalidPolicyException;
+import dev.polyqueue.api.aws.sqs.provisioning.DeclaredQueue.Destination;
+import dev.polyqueue.api.aws.sqs.queue.Forwarding;
+import dev.polyqueue.api.aws.sqs.queue.QueueAttribute;
+import dev.polyqueue.api.aws.sqs.queue.QueueAttributes;
+import dev.polyqueue.api.aws.sqs.queue.QueueNames;
+import dev.polyqueue.api.aws.sqs.queue.RedrivePolicy;
+import dev.polyqueue.api.aws.sqs.queue.Tags;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueKey;
@@ -7,17 +18,6 @@ import dev.polyqueue.provisioning.Place;
 import dev.polyqueue.provisioning.Problems;
 import dev.polyqueue.provisioning.Section;
 import dev.polyqueue.provisioning.Value;
-import dev.polyqueue.api.aws.sqs.Forwarding;
-import dev.polyqueue.api.aws.sqs.Policy.InvalidPolicyException;
-import dev.polyqueue.api.aws.sqs.QueueAttribute;
-import dev.polyqueue.api.aws.sqs.QueueAttributes;
-import dev.polyqueue.api.aws.sqs.QueueNames;
-import dev.polyqueue.api.aws.sqs.RedrivePolicy;
-import dev.polyqueue.api.aws.sqs.SqsSettings;
-import dev.polyqueue.api.aws.sqs.Tags;
-import dev.polyqueue.api.aws.sqs.protocol.Json;
-import dev.polyqueue.api.aws.sqs.protocol.SqsException;
-import dev.polyqueue.api.aws.sqs.provisioning.DeclaredQueue.Destination;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +87,7 @@ final class QueueReader {
                 new DeclaredQueue(section.place(), redrivePlace, key, kind, attributes(), destinations(), tags());
         problems.check(
                 queue.place(),
-                SqsException.class,
+                AwsException.class,
                 () -> { // rules that involve several attributes
                     QueueAttributes.checkTogether(queue.attributes());
                     QueueAttributes.newQueue(kind, queue.attributes(), queue.tags());
@@ -105,7 +105,7 @@ final class QueueReader {
         } else {
             try {
                 QueueNames.check(name, kind);
-            } catch (SqsException refused) {
+            } catch (AwsException refused) {
                 mistake =
                         "the name \"" + name + "\" must consist of at most 80 letters, digits, hyphens and underscores";
             }
@@ -171,7 +171,7 @@ final class QueueReader {
             return text == null ? Map.of() : QueueAttributes.check(Map.of(name, text), kind);
         } catch (InvalidPolicyException wrong) {
             problems.add(place(value, wrong.path()), fileKey + wrong.explanation());
-        } catch (SqsException refused) {
+        } catch (AwsException refused) {
             problems.add(value.place(), fileKey + reason(attribute(name), value, String.valueOf(refused.getMessage())));
         }
         return Map.of();
@@ -232,12 +232,12 @@ final class QueueReader {
             problems.add(place, forwarding.key() + rule);
             return false;
         }
-        return problems.check(place, SqsException.class, () -> QueueNames.check(name, kind)) != null;
+        return problems.check(place, AwsException.class, () -> QueueNames.check(name, kind)) != null;
     }
 
     private Map<String, String> tags() {
         Map<String, String> tags = Objects.requireNonNullElse(section.texts(TAGS), Map.of());
-        problems.check(section.place(TAGS), SqsException.class, () -> Tags.check(tags, key.name()));
+        problems.check(section.place(TAGS), AwsException.class, () -> Tags.check(tags, key.name()));
         return tags;
     }
 }

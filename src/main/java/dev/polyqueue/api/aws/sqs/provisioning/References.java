@@ -1,12 +1,12 @@
 package dev.polyqueue.api.aws.sqs.provisioning;
 
+import dev.polyqueue.api.aws.error.AwsException;
+import dev.polyqueue.api.aws.sqs.queue.DeadLetterCandidate;
+import dev.polyqueue.api.aws.sqs.queue.Forwarding;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.provisioning.Place;
 import dev.polyqueue.provisioning.Problems;
-import dev.polyqueue.api.aws.sqs.Forwarding;
-import dev.polyqueue.api.aws.sqs.RedrivePolicy.Target;
-import dev.polyqueue.api.aws.sqs.protocol.SqsException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,7 +31,7 @@ record References(Map<QueueKey, DeclaredQueue> queues) {
     /** Checks without the server. Assumes that a dead-letter queue that is not in the files exists on the server. */
     void check(Problems problems) {
         for (DeclaredQueue queue : queues.values()) {
-            Target other = new Target(queue.kind(), Map.of());
+            DeadLetterCandidate other = new DeadLetterCandidate(queue.kind(), Map.of());
             checkDeadLetterQueue(queue, key -> declared(key).or(() -> Optional.of(other)), problems);
         }
         checkForCycles("the dead-letter queues", DeclaredQueue::deadLetterPlaces, this::deadLetterQueues, problems);
@@ -43,7 +43,7 @@ record References(Map<QueueKey, DeclaredQueue> queues) {
     void check(QueueService server, Problems problems) {
         for (DeclaredQueue queue : queues.values()) {
             checkDeadLetterQueue(
-                    queue, key -> declared(key).or(() -> Target.in(server).apply(key)), problems);
+                    queue, key -> declared(key).or(() -> DeadLetterCandidate.in(server).apply(key)), problems);
             queue.destinations().forEach((forwarding, destination) -> {
                 QueueKey key = queue.key().sibling(destination.name());
                 if (!destination.name().isEmpty()
@@ -62,12 +62,12 @@ record References(Map<QueueKey, DeclaredQueue> queues) {
         checkForCycles("copyTo and moveTo", DeclaredQueue::destinationPlaces, next, problems);
     }
 
-    private Optional<Target> declared(QueueKey key) {
+    private Optional<DeadLetterCandidate> declared(QueueKey key) {
         return Optional.ofNullable(queues.get(key)).map(DeclaredQueue::target);
     }
 
     private static void checkDeadLetterQueue(
-            DeclaredQueue queue, Function<QueueKey, Optional<Target>> targets, Problems problems) {
+            DeclaredQueue queue, Function<QueueKey, Optional<DeadLetterCandidate>> targets, Problems problems) {
         QueueKey target = queue.deadLetterQueue();
         if (target == null) {
             return;
@@ -81,7 +81,7 @@ record References(Map<QueueKey, DeclaredQueue> queues) {
         }
         try {
             queue.checkDeadLetterQueue(targets);
-        } catch (SqsException refused) { // its message repeats the whole policy
+        } catch (AwsException refused) { // its message repeats the whole policy
             String reason = String.valueOf(refused.getMessage())
                     .replaceFirst("^.*Reason: ", "")
                     .replaceFirst("\\.+$", "");

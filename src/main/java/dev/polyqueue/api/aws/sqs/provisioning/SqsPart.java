@@ -1,5 +1,13 @@
 package dev.polyqueue.api.aws.sqs.provisioning;
 
+import dev.polyqueue.api.aws.error.AwsError;
+import dev.polyqueue.api.aws.error.AwsException;
+import dev.polyqueue.api.aws.sqs.SqsSettings;
+import dev.polyqueue.api.aws.sqs.queue.DeadLetterCandidate;
+import dev.polyqueue.api.aws.sqs.queue.Forwarding;
+import dev.polyqueue.api.aws.sqs.queue.QueueAttribute;
+import dev.polyqueue.api.aws.sqs.queue.QueueAttributes;
+import dev.polyqueue.api.aws.sqs.queue.Tags;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.QueueKey;
@@ -10,14 +18,6 @@ import dev.polyqueue.provisioning.Report;
 import dev.polyqueue.provisioning.Report.Change;
 import dev.polyqueue.provisioning.Section;
 import dev.polyqueue.provisioning.Value;
-import dev.polyqueue.api.aws.sqs.Forwarding;
-import dev.polyqueue.api.aws.sqs.QueueAttribute;
-import dev.polyqueue.api.aws.sqs.QueueAttributes;
-import dev.polyqueue.api.aws.sqs.RedrivePolicy.Target;
-import dev.polyqueue.api.aws.sqs.SqsSettings;
-import dev.polyqueue.api.aws.sqs.Tags;
-import dev.polyqueue.api.aws.sqs.protocol.SqsError;
-import dev.polyqueue.api.aws.sqs.protocol.SqsException;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -69,7 +69,7 @@ public final class SqsPart implements DialectPart {
             for (DeclaredQueue queue : queues) {
                 engine.queues()
                         .find(queue.key())
-                        .ifPresent(present -> problems.check(queue.place(), SqsException.class, () -> {
+                        .ifPresent(present -> problems.check(queue.place(), AwsException.class, () -> {
                             Tags.added(queue.key(), present.definition(), queue.tags());
                             QueueAttributes.changed(present, present.definition(), queue.attributes());
                         }));
@@ -79,7 +79,7 @@ public final class SqsPart implements DialectPart {
         @Override
         public void apply(EngineParts engine, Report report, Problems problems) {
             for (DeclaredQueue queue : queues) {
-                problems.check(queue.place(), SqsException.class, () -> apply(queue, engine.queues(), report));
+                problems.check(queue.place(), AwsException.class, () -> apply(queue, engine.queues(), report));
             }
         }
 
@@ -88,11 +88,11 @@ public final class SqsPart implements DialectPart {
                     queue,
                     () -> queues.find(queue.key()),
                     () -> {
-                        queue.checkDeadLetterQueue(Target.in(queues));
+                        queue.checkDeadLetterQueue(DeadLetterCandidate.in(queues));
                         return queues.create(queue.draft());
                     },
                     present -> change(queue, present, queues),
-                    SqsError.SERVICE_UNAVAILABLE::exception);
+                    AwsError.SERVICE_UNAVAILABLE::exception);
         }
 
         /** Differences are described like {@code VisibilityTimeout 30 -> 60}. */
@@ -121,7 +121,7 @@ public final class SqsPart implements DialectPart {
             tags.forEach((key, value) -> differences.add(difference("tag " + key, tagged.get(key), value)));
             return new Change<>(differences, () -> {
                 if (attributes.containsKey(QueueAttribute.REDRIVE_POLICY)) {
-                    queue.checkDeadLetterQueue(Target.in(queues));
+                    queue.checkDeadLetterQueue(DeadLetterCandidate.in(queues));
                 }
                 return queues.change(queue.key(), definition -> {
                     QueueDefinition changed = QueueAttributes.changed(present, definition, attributes);

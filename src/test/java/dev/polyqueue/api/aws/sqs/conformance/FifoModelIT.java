@@ -2,9 +2,9 @@ package dev.polyqueue.api.aws.sqs.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.api.aws.sqs.conformance.FifoModel.Entry;
 import dev.polyqueue.api.aws.sqs.conformance.Http.Answer;
+import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.time.Duration;

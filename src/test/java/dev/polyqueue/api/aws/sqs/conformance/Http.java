@@ -1,6 +1,6 @@
 package dev.polyqueue.api.aws.sqs.conformance;
 
-import dev.polyqueue.api.aws.sqs.protocol.Json;
+import dev.polyqueue.api.aws.protocol.Json;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.io.StringReader;

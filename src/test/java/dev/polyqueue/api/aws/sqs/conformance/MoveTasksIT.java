@@ -4,7 +4,7 @@ import static dev.polyqueue.api.aws.sqs.conformance.Sqs.assertError;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.api.aws.sqs.protocol.Json;
+import dev.polyqueue.api.aws.protocol.Json;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.time.Duration;

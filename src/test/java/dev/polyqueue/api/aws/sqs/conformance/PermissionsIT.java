@@ -3,8 +3,8 @@ package dev.polyqueue.api.aws.sqs.conformance;
 import static dev.polyqueue.api.aws.sqs.conformance.Sqs.assertError;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.api.aws.protocol.Json;
 import dev.polyqueue.api.aws.sqs.conformance.Http.Answer;
-import dev.polyqueue.api.aws.sqs.protocol.Json;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.util.Collections;

@@ -1,0 +1,120 @@
+package dev.polyqueue.api.aws;
+
+import dev.polyqueue.api.aws.auth.Signer;
+import dev.polyqueue.engine.message.Caller;
+import dev.polyqueue.platform.web.ApiCall;
+import dev.polyqueue.security.keys.Rights;
+import org.jspecify.annotations.Nullable;
+
+/** Who calls an action, for which region and how (SQS contract sections 1.8, 1.9). A controller method takes it as an argument. */
+public final class AwsCaller {
+
+    private final AwsCall call;
+    private final @Nullable Signer signer;
+    private final String account;
+    private final String region;
+    private final boolean signedForRegion;
+    private final @Nullable String resourcePath;
+
+    public AwsCaller(
+            AwsCall call,
+            @Nullable Signer signer,
+            String account,
+            String region,
+            boolean signedForRegion,
+            @Nullable String resourcePath) {
+        this.call = call;
+        this.signer = signer;
+        this.account = account;
+        this.region = region;
+        this.signedForRegion = signedForRegion;
+        this.resourcePath = resourcePath;
+    }
+
+    public String account() {
+        return account;
+    }
+
+    /** The region that the request is for. */
+    public String region() {
+        return region;
+    }
+
+    /** Whether the request's signature names a region. If not, the host in the URL of a resource can name one. */
+    public boolean signedForRegion() {
+        return signedForRegion;
+    }
+
+    /** The verified signer; null if requests need no signature, so that everybody may do everything. */
+    public @Nullable Signer signer() {
+        return signer;
+    }
+
+    /** What the entry of the caller's key allows. */
+    public Rights rights() {
+        return signer == null ? Rights.ALL : signer.key().rights();
+    }
+
+    /** The ARN of the caller as a user of IAM. */
+    public String arn() {
+        return "arn:aws:iam::" + account + ":user/" + (signer == null ? "" : signer.key().name());
+    }
+
+    /** The action for which the caller needs the right. */
+    public String action() {
+        return call.awsAction();
+    }
+
+    /** The URL at which the caller has reached this server, without a slash at its end. */
+    public String endpoint() {
+        return call.endpoint();
+    }
+
+    /** The path of the resource to whose URL the request was sent; null if it was sent to the endpoint itself. */
+    public @Nullable String resourcePath() {
+        return resourcePath;
+    }
+
+    /** The trace header of X-Ray, or null. */
+    public @Nullable String traceHeader() {
+        return call.request().header("X-Amzn-Trace-Id");
+    }
+
+    /** Tells the engine whether the caller is still waiting. */
+    public Caller connection() {
+        return call.request();
+    }
+
+    /** See {@link ApiCall#recordDestination}. */
+    public void recordDestination(String name) {
+        call.recordDestination(name);
+    }
+
+    /** See {@link ApiCall#ifUndelivered}. */
+    public void ifUndelivered(long bytes, Runnable undo) {
+        call.ifUndelivered(bytes, undo);
+    }
+
+    /** The value of a condition key in policies, whose name is in lower case; null if the request has none. */
+    public @Nullable String conditionKey(String name) {
+        if (signer == null) {
+            return null;
+        }
+        return switch (name) {
+            case "aws:currenttime" -> signer.time().toString();
+            case "aws:epochtime" -> Long.toString(signer.time().getEpochSecond());
+            case "aws:principalaccount" -> account;
+            case "aws:principalarn" -> arn();
+            case "aws:principaltype" -> "User";
+            case "aws:referer" -> call.request().header("Referer");
+            case "aws:requestedregion" -> region;
+            case "aws:securetransport" ->
+                Boolean.toString(endpoint().startsWith("https:"));
+            case "aws:sourceip" -> call.request().remoteHost();
+            case "aws:useragent" -> call.request().header("User-Agent");
+            case "aws:userid" -> signer.key().id();
+            case "aws:username" -> signer.key().name();
+            default -> null;
+        };
+    }
+}

@@ -1,0 +1,123 @@
+package dev.polyqueue.api.aws.auth;
+
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.util.UriUtils;
+
+/**
+ * The parts of a request that a signature covers, in the form in which they are signed. Every text has one character for each byte
+ * that was sent.
+ *
+ * @param method such as {@code GET}
+ * @param path as sent
+ * @param query as sent, without the question mark; null for none
+ * @param signedHeaders the names of the signed headers in lower case, in the order of the signature
+ * @param headers returns the values of a header
+ */
+record CanonicalRequest(
+        String method,
+        String path,
+        @Nullable String query,
+        List<String> signedHeaders,
+        Function<String, List<String>> headers,
+        byte[] body) {
+
+    private static final String SIGNATURE = "X-Amz-Signature=";
+
+    String text() {
+        StringBuilder text = new StringBuilder(512);
+        text.append(method).append('\n');
+        addPath(text);
+        text.append('\n').append(sortedQuery()).append('\n');
+        for (String name : signedHeaders) {
+            text.append(name).append(':');
+            addValues(headers.apply(name), text);
+            text.append('\n');
+        }
+        text.append('\n').append(String.join(";", signedHeaders)).append('\n');
+        return text.append(HexFormat.of().formatHex(SigningSecret.sha256(body))).toString();
+    }
+
+    /** Encodes the path, although it is encoded already: all services but S3 expect that. */
+    private void addPath(StringBuilder text) {
+        if (path.length() <= 1) {
+            text.append('/');
+            return;
+        }
+        List<String> parts = new ArrayList<>();
+        for (String part : path.split("/")) {
+            if (part.equals("..")) {
+                if (!parts.isEmpty()) {
+                    parts.remove(parts.size() - 1);
+                }
+            } else if (!part.isEmpty() && !part.equals(".")) {
+                parts.add(part);
+            }
+        }
+        for (String part : parts) {
+            text.append('/').append(encode(part));
+        }
+        if (path.endsWith("/") || parts.isEmpty()) {
+            text.append('/');
+        }
+    }
+
+    private String sortedQuery() {
+        if (query == null) {
+            return "";
+        }
+        return Stream.of(query.split("&"))
+                .filter(pair -> !pair.isEmpty() && !pair.startsWith(SIGNATURE))
+                .map(Parameter::of)
+                .sorted(Comparator.comparing(Parameter::name).thenComparing(Parameter::value))
+                .map(parameter -> parameter.name + "=" + parameter.value)
+                .collect(Collectors.joining("&"));
+    }
+
+    private record Parameter(String name, String value) {
+
+        /** Clients encode the same text in different ways, but sign it encoded in one way. */
+        static Parameter of(String pair) {
+            int equals = pair.indexOf('=');
+            return new Parameter(
+                    encode(decode(equals < 0 ? pair : pair.substring(0, equals))),
+                    encode(decode(equals < 0 ? "" : pair.substring(equals + 1))));
+        }
+    }
+
+    /** Adds values without white space around them, and with one space for several. */
+    private static void addValues(List<String> values, StringBuilder text) {
+        for (int i = 0; i < values.size(); i++) {
+            String value = values.get(i).strip();
+            text.append(i > 0 ? "," : "").append(value.contains("  ") ? value.replaceAll(" +", " ") : value);
+        }
+    }
+
+    /** Returns malformed text unchanged. */
+    static String decode(String text) {
+        try {
+            return URLDecoder.decode(text, StandardCharsets.ISO_8859_1);
+        } catch (IllegalArgumentException malformed) {
+            return text;
+        }
+    }
+
+    private static String encode(String text) {
+        return UriUtils.encode(text, StandardCharsets.ISO_8859_1);
+    }
+
+    /** The text that is signed: it contains the digest of the canonical request. */
+    static String stringToSign(String canonicalRequest, String timestamp, String scope) {
+        byte[] digest = SigningSecret.sha256(canonicalRequest.getBytes(StandardCharsets.ISO_8859_1));
+        return Authorization.ALGORITHM + "\n" + timestamp + "\n" + scope + "\n"
+                + HexFormat.of().formatHex(digest);
+    }
+}

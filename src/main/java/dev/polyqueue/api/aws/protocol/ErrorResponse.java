@@ -1,0 +1,12 @@
+package dev.polyqueue.api.aws.protocol;
+
+import dev.polyqueue.api.aws.error.ErrorShape;
+
+/** The body of an error, in any protocol. */
+public record ErrorResponse(ErrorShape shape, String message) {
+
+    /** Whose fault the error is, in the words of the query protocol. */
+    String fault() {
+        return shape.senderFault() ? "Sender" : "Receiver";
+    }
+}

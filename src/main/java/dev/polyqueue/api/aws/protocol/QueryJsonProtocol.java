@@ -1,0 +1,81 @@
+package dev.polyqueue.api.aws.protocol;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.ObjectUtils;
+
+/**
+ * The query protocol with responses in JSON, for clients that accept only that (SQS contract sections 1.6, 1.7). A map is a list
+ * of entries with a name and a value.
+ */
+public final class QueryJsonProtocol implements Protocol {
+
+    public static final String CONTENT_TYPE = "application/json";
+
+    private record ErrorBody(ErrorDetails error, String requestId) {}
+
+    private record ErrorDetails(String code, String message, String type) {}
+
+    private final boolean namedAsElements;
+
+    /**
+     * @param namedAsElements whether members have the names of the XML elements, as in emulators that convert their XML to
+     *     JSON: {@code Message} instead of {@code messages}
+     */
+    public QueryJsonProtocol(boolean namedAsElements) {
+        this.namedAsElements = namedAsElements;
+    }
+
+    @Override
+    public String contentType() {
+        return CONTENT_TYPE;
+    }
+
+    @Override
+    public byte[] result(String action, @Nullable Object result, String requestId) {
+        Map<String, Object> response = new LinkedHashMap<>();
+        if (result != null) {
+            response.put(action + "Result", converted(result));
+        }
+        response.put("ResponseMetadata", Map.of("RequestId", requestId));
+        return AwsJsonMapper.INSTANCE.writeValueAsBytes(Map.of(action + "Response", response));
+    }
+
+    @Override
+    public byte[] error(ErrorResponse error, String requestId) {
+        ErrorBody body = new ErrorBody(new ErrorDetails(error.shape().code(), error.message(), error.fault()), requestId);
+        return AwsJsonMapper.INSTANCE.writeValueAsBytes(namedAsElements ? Map.of("ErrorResponse", body) : body);
+    }
+
+    /** A record as a map with the names of this protocol; a scalar as it is. */
+    private Object converted(Object value) {
+        if (!(value instanceof Record) || value instanceof Utf8Bytes) {
+            return value;
+        }
+        Map<String, Object> members = new LinkedHashMap<>();
+        for (Member member : Structure.of(value.getClass()).members()) {
+            Object content = member.valueIn(value);
+            if (content != null && (member.required() || !ObjectUtils.isEmpty(content))) {
+                members.put(namedAsElements ? member.queryName() : member.queryJsonName(), converted(member, content));
+            }
+        }
+        return members;
+    }
+
+    private Object converted(Member member, Object content) {
+        return switch (member.kind()) {
+            case SINGLE -> converted(content);
+            case LIST -> ((List<?>) content).stream().map(this::converted).toList();
+            case MAP -> ((Map<?, ?>) content).entrySet().stream().map(entry -> entry(member, entry)).toList();
+        };
+    }
+
+    private Map<String, Object> entry(Member member, Map.Entry<?, ?> entry) {
+        Map<String, Object> converted = new LinkedHashMap<>();
+        converted.put(member.keyName(), entry.getKey());
+        converted.put("Value", converted(entry.getValue()));
+        return converted;
+    }
+}

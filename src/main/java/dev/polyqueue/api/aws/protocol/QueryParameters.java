@@ -1,0 +1,180 @@
+package dev.polyqueue.api.aws.protocol;
+
+import dev.polyqueue.api.aws.error.AwsError;
+import dev.polyqueue.api.aws.error.AwsException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parameters in a form or a query string (SQS contract section 1.5). Names are words and numbers separated by dots, so a request
+ * is a tree, and each node holds the parameters of a structure.
+ */
+public final class QueryParameters {
+
+    /** The maximum number of parameters: several times what the largest batch needs. */
+    private static final int MAX_PAIRS = 10_000;
+
+    /** The maximum number of parts in a name. A list value in a message attribute of a batch entry has that many. */
+    private static final int MAX_NAME_PARTS = 7;
+
+    private static final int MAX_DIGITS = 9;
+
+    private static final QueryParameters ABSENT = new QueryParameters();
+
+    private @Nullable String value;
+    private Map<String, QueryParameters> children = Map.of();
+
+    /** The number of parameters in the request, at the root of the tree. */
+    private int pairs;
+
+    private QueryParameters() {}
+
+    /** Reads the query string and the form. If both contain a parameter, the value in the form is used. */
+    public static QueryParameters of(@Nullable String query, byte[] form) {
+        QueryParameters root = new QueryParameters();
+        if (query != null) {
+            new FormDecoder(query.getBytes(StandardCharsets.ISO_8859_1)).decode(root::add);
+        }
+        new FormDecoder(form).decode(root::add);
+        return root;
+    }
+
+    private void add(String name, String text) {
+        if (++pairs > MAX_PAIRS) {
+            throw AwsError.NOT_A_FORM.exception();
+        }
+        QueryParameters node = this;
+        int start = 0;
+        for (int step = 0; start >= 0 && step < MAX_NAME_PARTS; step++) {
+            int dot = name.indexOf('.', start);
+            String part = dot < 0 ? name.substring(start) : name.substring(start, dot);
+            if (node.children.isEmpty()) {
+                node.children = new LinkedHashMap<>(4);
+            }
+            node = node.children.computeIfAbsent(part, absent -> new QueryParameters());
+            start = dot < 0 ? -1 : dot + 1;
+        }
+        if (start < 0) {
+            node.value = text;
+        }
+    }
+
+    /** The value of a parameter by its name; null if absent. */
+    public @Nullable String value(String name) {
+        QueryParameters child = children.get(name);
+        return child == null ? null : child.value;
+    }
+
+    /** The parameters whose names have only one part. */
+    public Map<String, String> scalars() {
+        Map<String, String> scalars = new LinkedHashMap<>();
+        children.forEach((name, child) -> {
+            if (child.value != null) {
+                scalars.put(name, child.value);
+            }
+        });
+        return scalars;
+    }
+
+    /**
+     * The parameters as a record. Those that it has no component for are ignored.
+     *
+     * @throws AwsException if a value has the wrong type
+     */
+    public <T> T bind(Class<T> type) {
+        Structure structure = Structure.of(type);
+        List<@Nullable Object> values = new ArrayList<>(structure.members().size());
+        for (Member member : structure.members()) {
+            values.add(
+                    switch (member.kind()) {
+                        case SINGLE -> single(member);
+                        case LIST -> list(member);
+                        case MAP -> map(member);
+                    });
+        }
+        return type.cast(structure.create(values));
+    }
+
+    private @Nullable Object single(Member member) {
+        QueryParameters child = children.get(member.queryName());
+        return child == null ? null : child.as(member);
+    }
+
+    private List<Object> list(Member member) {
+        List<Object> items = new ArrayList<>();
+        for (QueryParameters element : elements(member)) {
+            Object item = element.as(member);
+            if (item != null) {
+                items.add(item);
+            }
+        }
+        return items;
+    }
+
+    private Map<String, Object> map(Member member) {
+        Map<String, Object> entries = new LinkedHashMap<>();
+        for (QueryParameters entry : elements(member)) {
+            Object content = entry.children.getOrDefault("Value", ABSENT).as(member);
+            entries.put(entry.textOrEmpty(member.keyName()), content == null ? "" : content);
+        }
+        return entries;
+    }
+
+    /** This node as a value of the member; null if it is a scalar without a value. */
+    private @Nullable Object as(Member member) {
+        Class<?> type = member.valueType();
+        if (type.isRecord()) {
+            return bind(type);
+        }
+        if (value == null || type == String.class) {
+            return value;
+        }
+        return type == byte[].class ? Blobs.decode(value, member.name()) : integer(value);
+    }
+
+    private static Integer integer(String text) {
+        try {
+            return Integer.valueOf(text);
+        } catch (NumberFormatException notANumber) {
+            throw AwsError.NOT_CONVERTIBLE.exception("STRING_VALUE", "an Integer");
+        }
+    }
+
+    private String textOrEmpty(String name) {
+        String text = value(name);
+        return text == null ? "" : text;
+    }
+
+    /**
+     * The elements of a list, in the order of their numbers, which may have gaps; an element without a number comes first.
+     * Also accepts the list's JSON name, which version 1 of the Java SDK sends for the tags of TagQueue.
+     */
+    private List<QueryParameters> elements(Member member) {
+        QueryParameters node = children.getOrDefault(member.queryName(), children.get(member.name()));
+        if (node == null) {
+            return List.of();
+        }
+        Map<Integer, QueryParameters> numbered = new TreeMap<>();
+        node.children.forEach((name, child) -> {
+            if (isNumber(name)) {
+                numbered.put(Integer.valueOf(name), child);
+            }
+        });
+        List<QueryParameters> elements = new ArrayList<>(numbered.values());
+        if (node.value != null || node.children.containsKey(member.keyName())) {
+            elements.add(0, node);
+        }
+        return elements;
+    }
+
+    private static boolean isNumber(String name) {
+        return !name.isEmpty()
+                && name.length() <= MAX_DIGITS
+                && name.chars().allMatch(digit -> digit >= '0' && digit <= '9');
+    }
+}

@@ -1,0 +1,56 @@
+package dev.polyqueue.api.aws.sqs;
+
+import java.util.Collections;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The names of the permissions, which policies and the entries of keys grant (contract sections 1.9, 2.9). */
+public final class SqsPermissions {
+
+    /**
+     * The permissions that other accounts can have. Each includes the batch action, which has no permission of its own.
+     */
+    public static final Set<String> GRANTABLE = names(
+            "ChangeMessageVisibility",
+            "DeleteMessage",
+            "GetQueueAttributes",
+            "GetQueueUrl",
+            "ListDeadLetterSourceQueues",
+            "PurgeQueue",
+            "ReceiveMessage",
+            "SendMessage");
+
+    /** The permissions that only the owner's account can have (contract section 1.9). */
+    public static final Set<String> OWNER_ONLY = names(
+            "AddPermission",
+            "CancelMessageMoveTask",
+            "CreateQueue",
+            "DeleteQueue",
+            "ListMessageMoveTasks",
+            "ListQueues",
+            "ListQueueTags",
+            "RemovePermission",
+            "SetQueueAttributes",
+            "StartMessageMoveTask",
+            "TagQueue",
+            "UntagQueue");
+
+    private SqsPermissions() {}
+
+    /** Whether there is a permission of this name. */
+    public static boolean isPermission(String action) {
+        return GRANTABLE.contains(action) || isOwnerOnly(action);
+    }
+
+    /** Whether only the owner's account can have the permission. */
+    public static boolean isOwnerOnly(String action) {
+        return OWNER_ONLY.contains(action);
+    }
+
+    /** Returns a set that ignores case, as SQS does for the names of actions. */
+    private static Set<String> names(String... names) {
+        Set<String> anyCase = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        Collections.addAll(anyCase, names);
+        return Collections.unmodifiableSet(anyCase);
+    }
+}

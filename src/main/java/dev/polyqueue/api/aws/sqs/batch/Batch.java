@@ -1,0 +1,96 @@
+package dev.polyqueue.api.aws.sqs.batch;
+
+import dev.polyqueue.api.aws.error.AwsException;
+import dev.polyqueue.api.aws.sqs.SqsError;
+import dev.polyqueue.api.aws.sqs.SqsValidator;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * The entries of a batch request (contract section 2.12). An invalid entry does not affect the others, but a batch with an
+ * invalid entry ID fails as a whole. So entries are validated here, and not with their request.
+ */
+public final class Batch<E extends BatchRequestEntry> {
+
+    public static final int MAX_ENTRIES = 10;
+
+    private final List<E> entries;
+
+    /** The errors of the entries that violate a constraint, by ID. */
+    private final Map<String, AwsException> invalid = new HashMap<>();
+
+    /** @throws AwsException if the ID of an entry is missing, malformed or repeated */
+    public Batch(List<E> entries, SqsValidator validator) {
+        this.entries = entries;
+        for (int i = 0; i < entries.size(); i++) {
+            E entry = entries.get(i);
+            String prefix = entry.getClass().getSimpleName() + "." + (i + 1) + ".";
+            validator.firstViolation(entry, prefix).ifPresent(violation -> {
+                if (violation.parameter().equals("Id")) {
+                    throw violation.error();
+                }
+                invalid.put(entry.id(), violation.error());
+            });
+        }
+        Set<String> ids = new HashSet<>();
+        for (E entry : entries) {
+            if (!ids.add(entry.id())) {
+                throw SqsError.REPEATED_ENTRY_ID.exception(entry.id());
+            }
+        }
+    }
+
+    /** Makes the result of an entry, or throws an {@link AwsException} to let the entry fail. */
+    @FunctionalInterface
+    public interface ResultMapper<C, R, S> {
+        S map(String id, C command, R outcome);
+    }
+
+    /**
+     * Executes all valid entries in a single call.
+     *
+     * @param prepare converts an entry to a command, or throws an {@link AwsException} to let the entry fail
+     * @param execute returns the outcomes in the order of the commands
+     */
+    public <C, R, S> CompletableFuture<BatchOutcome<S>> run(
+            Function<E, C> prepare, Function<List<C>, CompletableFuture<List<R>>> execute, ResultMapper<C, R, S> result) {
+        BatchOutcome<S> outcome = new BatchOutcome<>(new ArrayList<>(entries.size()), new ArrayList<>());
+        List<String> ids = new ArrayList<>(entries.size());
+        List<C> commands = new ArrayList<>(entries.size());
+        for (E entry : entries) {
+            try {
+                commands.add(prepare.apply(valid(entry)));
+                ids.add(entry.id());
+            } catch (AwsException refused) {
+                outcome.failed().add(BatchResultErrorEntry.of(entry.id(), refused));
+            }
+        }
+        if (commands.isEmpty()) {
+            return CompletableFuture.completedFuture(outcome);
+        }
+        return execute.apply(commands).thenApply(outcomes -> {
+            for (int i = 0; i < outcomes.size(); i++) {
+                try {
+                    outcome.successful().add(result.map(ids.get(i), commands.get(i), outcomes.get(i)));
+                } catch (AwsException refused) {
+                    outcome.failed().add(BatchResultErrorEntry.of(ids.get(i), refused));
+                }
+            }
+            return outcome;
+        });
+    }
+
+    private E valid(E entry) {
+        AwsException error = invalid.get(entry.id());
+        if (error != null) {
+            throw error;
+        }
+        return entry;
+    }
+}

@@ -1,0 +1,11 @@
+package dev.polyqueue.api.aws.sqs.batch;
+
+import dev.polyqueue.api.aws.error.AwsException;
+
+/** An entry of a batch that has failed. */
+public record BatchResultErrorEntry(String id, boolean senderFault, String code, String message) {
+
+    static BatchResultErrorEntry of(String id, AwsException error) {
+        return new BatchResultErrorEntry(id, error.shape().senderFault(), error.shape().code(), error.getMessage());
+    }
+}

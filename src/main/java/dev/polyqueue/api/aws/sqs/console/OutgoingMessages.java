@@ -1,0 +1,57 @@
+package dev.polyqueue.api.aws.sqs.console;
+
+import dev.polyqueue.api.aws.error.AwsException;
+import dev.polyqueue.api.aws.protocol.Blobs;
+import dev.polyqueue.api.aws.sqs.message.MessageAttributeValue;
+import dev.polyqueue.api.aws.sqs.message.SendMessageRequest;
+import dev.polyqueue.platform.web.OutgoingMessage;
+import dev.polyqueue.platform.web.OutgoingMessage.Attribute;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Converts messages that do not come from clients of this API to requests of SendMessage. */
+final class OutgoingMessages {
+
+    static final List<String> TYPES = List.of("String", "Number", "Binary");
+
+    private OutgoingMessages() {}
+
+    /** @throws AwsException if a binary value is not Base64 */
+    static SendMessageRequest request(OutgoingMessage message) {
+        Map<String, MessageAttributeValue> attributes = new LinkedHashMap<>();
+        message.attributes().forEach(attribute -> attributes.put(Objects.toString(attribute.name(), ""), value(attribute)));
+        return new SendMessageRequest(
+                null,
+                Objects.toString(message.body(), ""),
+                message.delay(),
+                message.messageGroup(),
+                message.deduplicationId(),
+                attributes,
+                Map.of());
+    }
+
+    private static MessageAttributeValue value(Attribute attribute) {
+        String type = type(attribute.type());
+        String value = attribute.value();
+        return type.startsWith("Binary")
+                ? MessageAttributeValue.ofBinary(type, value == null ? null : Blobs.decode(value, "BinaryValue"))
+                : MessageAttributeValue.ofText(type, value);
+    }
+
+    /** Messages of other APIs have other types, or none. */
+    private static String type(@Nullable String type) {
+        if (type == null) {
+            return "String";
+        }
+        return switch (type) {
+            case "", "BOOLEAN" -> "String";
+            case "STRING", "NUMBER", "BINARY" ->
+                type.charAt(0) + type.substring(1).toLowerCase(Locale.ROOT);
+            default -> type;
+        };
+    }
+}

@@ -1,0 +1,172 @@
+package dev.polyqueue.api.aws.sqs.console;
+
+import dev.polyqueue.api.aws.AwsActionHandlerMapping;
+import dev.polyqueue.api.aws.auth.SigningSecret;
+import dev.polyqueue.api.aws.error.AwsErrorShape;
+import dev.polyqueue.api.aws.error.AwsException;
+import dev.polyqueue.api.aws.error.ErrorShape;
+import dev.polyqueue.api.aws.sqs.SqsErrorShape;
+import dev.polyqueue.api.aws.sqs.SqsKeys;
+import dev.polyqueue.api.aws.sqs.SqsSettings;
+import dev.polyqueue.api.aws.sqs.SqsValidator;
+import dev.polyqueue.api.aws.sqs.message.MessageIds;
+import dev.polyqueue.api.aws.sqs.message.SqsSendService;
+import dev.polyqueue.api.aws.sqs.queue.CreateQueueRequest;
+import dev.polyqueue.api.aws.sqs.queue.QueueArn;
+import dev.polyqueue.api.aws.sqs.queue.QueueAttribute;
+import dev.polyqueue.api.aws.sqs.queue.QueueAttributes;
+import dev.polyqueue.api.aws.sqs.queue.SqsQueueService;
+import dev.polyqueue.engine.account.Account;
+import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.SendRequest;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.platform.web.ApiDescription;
+import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.web.OutgoingMessage;
+import dev.polyqueue.platform.web.OutgoingMessage.Field;
+import dev.polyqueue.security.keys.Keys;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.stereotype.Component;
+
+/** Describes the API to the test tools and the console. */
+@Component
+class SqsDescription extends ApiDescription {
+
+    /** By the names in the API's reference and, where they differ, by the codes that clients see. */
+    private static final Map<String, ErrorShape> ERRORS = new TreeMap<>();
+
+    static {
+        Stream.<ErrorShape>concat(Stream.of(SqsErrorShape.values()), Stream.of(AwsErrorShape.values())).forEach(shape -> {
+            ERRORS.put(shape.code(), shape);
+            ERRORS.put(shape.type().substring(shape.type().indexOf('#') + 1), shape);
+        });
+    }
+
+    private final SqsQueueService queues;
+    private final SqsSendService sender;
+    private final SqsValidator validator;
+    private final AwsActionHandlerMapping mapping;
+
+    SqsDescription(
+            SqsSettings settings,
+            @Qualifier(SqsKeys.BEAN) Keys<SigningSecret> keys,
+            SqsQueueService queues,
+            SqsSendService sender,
+            SqsValidator validator,
+            AwsActionHandlerMapping sqsHandlerMapping) {
+        super(new Account(Dialect.SQS, settings.account(), settings.region()), keys::areRequired, AwsException.class);
+        this.queues = queues;
+        this.sender = sender;
+        this.validator = validator;
+        this.mapping = sqsHandlerMapping;
+    }
+
+    @Override
+    public Map<String, String> attributes(Queue queue) {
+        Map<String, String> attributes = new LinkedHashMap<>();
+        attributes.put(
+                QueueAttribute.QUEUE_ARN.wireName(), QueueArn.of(queue.key()).toString());
+        QueueAttributes.of(queue).forEach((attribute, value) -> attributes.put(attribute.wireName(), value));
+        return attributes;
+    }
+
+    @Override
+    public QueueKey create(Account owner, Map<String, ?> attributes) {
+        if (!SqsSettings.isAccount(owner.id()) || !SqsSettings.isRegion(owner.region())) {
+            throw new InvalidRequest("An account has 12 digits, and a region is like us-east-1, unlike " + owner.id()
+                    + " and " + owner.region());
+        }
+        QueueKey key = new QueueKey(
+                Dialect.SQS, owner.id(), owner.region(), String.valueOf(attributes.get(DescribedQueue.NAME)));
+        return answer(() -> {
+            DescribedQueue queue = DescribedQueue.read(key, attributes);
+            CreateQueueRequest request = new CreateQueueRequest(
+                    key.name(), queue.attributes(), Objects.requireNonNullElse(queue.tags(), Map.of()));
+            validator.check(request);
+            return queues.create(request, owner.id(), owner.region());
+        });
+    }
+
+    @Override
+    public void change(Queue queue, Map<String, ?> attributes) {
+        DescribedQueue changes = DescribedQueue.read(queue.key(), attributes);
+        answer(() -> {
+            queues.setAttributes(queue, changes.attributes(), changes.tags());
+            return queue;
+        });
+    }
+
+    @Override
+    public String messageId(long id) {
+        return MessageIds.messageId(id);
+    }
+
+    @Override
+    public List<Long> idsOf(String messageId) {
+        return Stream.ofNullable(MessageIds.idOf(messageId)).toList();
+    }
+
+    @Override
+    public Set<Field> messageFields(Queue queue) {
+        return EnumSet.of(Field.MESSAGE_GROUP, queue.isFifo() ? Field.DEDUPLICATION_ID : Field.DELAY);
+    }
+
+    @Override
+    public List<String> attributeTypes() {
+        return OutgoingMessages.TYPES;
+    }
+
+    @Override
+    public NewMessage newMessage(Queue queue, OutgoingMessage message) {
+        return withErrorCode(() -> sender.newMessage(queue, OutgoingMessages.request(message)));
+    }
+
+    @Override
+    public List<SendRequest> requests(Queue queue, List<OutgoingMessage> messages) {
+        return withErrorCode(() -> sender.route(queue, messages.stream().map(OutgoingMessages::request).toList()));
+    }
+
+    private static <T> T withErrorCode(Supplier<T> check) {
+        try {
+            return check.get();
+        } catch (AwsException refused) {
+            throw InvalidRequest.refused(refused.shape().status(), refused.shape().code(), refused.getMessage());
+        }
+    }
+
+    @Override
+    public void forget(String account) {
+        queues.forget(account);
+    }
+
+    @Override
+    public Set<String> actions() {
+        return mapping.awsActions();
+    }
+
+    @Override
+    public Set<String> receiveActions() {
+        return Set.of("ReceiveMessage");
+    }
+
+    @Override
+    public Set<String> errors() {
+        return ERRORS.keySet();
+    }
+
+    @Override
+    public RuntimeException error(String code) {
+        return new AwsException(Objects.requireNonNull(ERRORS.get(code)), "This error was requested by a test.");
+    }
+}

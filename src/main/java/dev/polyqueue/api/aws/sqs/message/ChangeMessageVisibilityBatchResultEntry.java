@@ -1,0 +1,3 @@
+package dev.polyqueue.api.aws.sqs.message;
+
+record ChangeMessageVisibilityBatchResultEntry(String id) {}

@@ -1,0 +1,9 @@
+package dev.polyqueue.api.aws.sqs.message;
+
+import dev.polyqueue.api.aws.protocol.QueryName;
+import dev.polyqueue.api.aws.sqs.batch.BatchResultErrorEntry;
+import java.util.List;
+
+record DeleteMessageBatchResult(
+        @QueryName("DeleteMessageBatchResultEntry") List<DeleteMessageBatchResultEntry> successful,
+        @QueryName("BatchResultErrorEntry") List<BatchResultErrorEntry> failed) {}

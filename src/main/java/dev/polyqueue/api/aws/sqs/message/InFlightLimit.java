@@ -1,0 +1,141 @@
+package dev.polyqueue.api.aws.sqs.message;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
+import dev.polyqueue.api.aws.sqs.SqsError;
+import dev.polyqueue.api.aws.sqs.SqsSettings;
+import dev.polyqueue.engine.message.Delivery;
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.message.Receive;
+import dev.polyqueue.engine.time.Alarms;
+import dev.polyqueue.engine.time.Clock;
+import dev.polyqueue.engine.time.Clocks;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.stereotype.Component;
+
+/**
+ * Keeps the number of messages in flight in a queue below an approximate limit (contract section 5.5). Because counting
+ * is expensive, their number is estimated in between ({@link InFlightEstimate}), and receives wait for a count only near the limit.
+ */
+@Component("sqsInFlightLimit")
+class InFlightLimit {
+
+    /** How long a long poll waits before it checks once more whether the limit allows more messages. */
+    private static final long PAUSE_MILLIS = 1_000;
+
+    /** Counts that can wait are this many times as far apart as the last one took, to spare the database. */
+    private static final int BACKOFF_FACTOR = 10;
+
+    private static final int MAX_ESTIMATES = 10_000;
+
+    private final MessageService messages;
+    private final Alarms alarms;
+    private final Clocks clocks;
+    private final int limit;
+    private final LoadingCache<Integer, InFlightEstimate> estimates;
+
+    @Autowired
+    InFlightLimit(MessageService messages, Alarms alarms, Clocks clocks, SqsSettings settings) {
+        this(messages, alarms, clocks, settings.inFlightLimit());
+    }
+
+    /** @param limit the maximum per queue, at least 1 */
+    InFlightLimit(MessageService messages, Alarms alarms, Clocks clocks, int limit) {
+        this.messages = messages;
+        this.alarms = alarms;
+        this.clocks = clocks;
+        this.limit = limit;
+        this.estimates = Caffeine.newBuilder().maximumSize(MAX_ESTIMATES).build(consumerGroupId -> new InFlightEstimate(limit));
+    }
+
+    /**
+     * Receives no more messages than the limit allows. If it allows none, a short poll of a standard queue fails with
+     * {@code OverLimit}, and any other receive returns no messages.
+     */
+    CompletableFuture<List<Delivery>> receive(Receive receive) {
+        InFlightEstimate estimate = estimates.get(receive.group().id());
+        if (estimate.isDue()) {
+            if (estimate.isNearLimit()) {
+                return count(receive, estimate).thenCompose(room -> receiveAfterCount(receive, estimate));
+            }
+            countInBackground(receive, estimate);
+        }
+        return receiveWithinLimit(receive, estimate);
+    }
+
+    private CompletableFuture<List<Delivery>> receiveAfterCount(Receive receive, InFlightEstimate estimate) {
+        if (estimate.room() > 0) {
+            return receiveWithinLimit(receive, estimate);
+        }
+        if (receive.waitMillis() > 0) {
+            return tryLater(receive, estimate);
+        }
+        return receive.queue().isFifo()
+                ? noMessages()
+                : CompletableFuture.failedFuture(SqsError.TOO_MANY_IN_FLIGHT.exception());
+    }
+
+    private CompletableFuture<List<Delivery>> tryLater(Receive receive, InFlightEstimate estimate) {
+        long pause = Math.min(receive.waitMillis(), PAUSE_MILLIS);
+        CompletableFuture<Void> pauseEnd = new CompletableFuture<>();
+        Clock clock = clocks.of(receive.queue().account());
+        alarms.create(clock, () -> pauseEnd.complete(null)).setNoLaterThan(clock.now() + pause);
+        return pauseEnd.thenCompose(now -> count(receive, estimate))
+                .thenCompose(room -> room > 0 && receive.caller().isConnected()
+                        ? receiveWithinLimit(limited(receive, receive.limit(), receive.waitMillis() - pause), estimate)
+                        : noMessages());
+    }
+
+    private CompletableFuture<List<Delivery>> receiveWithinLimit(Receive receive, InFlightEstimate estimate) {
+        int max = (int) Math.min(receive.limit(), Math.max(1, estimate.room()));
+        Receive limited = max == receive.limit() ? receive : limited(receive, max, receive.waitMillis());
+        return messages.receive(limited).thenApply(deliveries -> {
+            estimate.add(deliveries.size());
+            return deliveries;
+        });
+    }
+
+    /** Backs off first if the last count has reached the limit, because each receive needs a count then. */
+    private CompletableFuture<Long> count(Receive receive, InFlightEstimate estimate) {
+        long backoff = Math.min(estimate.backoffMillis(), PAUSE_MILLIS);
+        if (estimate.counted() < limit || backoff <= 0) {
+            return countNow(receive, estimate);
+        }
+        return CompletableFuture.runAsync(() -> {}, CompletableFuture.delayedExecutor(backoff, TimeUnit.MILLISECONDS))
+                .thenCompose(waited -> countNow(receive, estimate));
+    }
+
+    private CompletableFuture<Long> countNow(Receive receive, InFlightEstimate estimate) {
+        long start = System.nanoTime();
+        return messages.countInFlight(receive.queue(), receive.group()).thenApply(inFlight -> {
+            long end = System.nanoTime();
+            estimate.backOffUntil(end + BACKOFF_FACTOR * (end - start));
+            return estimate.restart(inFlight);
+        });
+    }
+
+    /** If the count fails, it stays due. */
+    private void countInBackground(Receive receive, InFlightEstimate estimate) {
+        if (estimate.backoffMillis() <= 0 && estimate.tryStartCounting()) {
+            var unused = countNow(receive, estimate).whenComplete((room, failure) -> estimate.stopCounting());
+        }
+    }
+
+    private static Receive limited(Receive receive, int limit, long waitMillis) {
+        return new Receive(
+                receive.queue(),
+                receive.group(),
+                limit,
+                receive.visibilityTimeoutMillis(),
+                waitMillis,
+                receive.caller(),
+                receive.attemptId());
+    }
+
+    private static CompletableFuture<List<Delivery>> noMessages() {
+        return CompletableFuture.completedFuture(List.of());
+    }
+}

@@ -1,0 +1,69 @@
+package dev.polyqueue.api.aws.sqs.message;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.polyqueue.api.aws.protocol.QueryName;
+import dev.polyqueue.api.aws.protocol.Utf8Bytes;
+import dev.polyqueue.engine.message.Attributes.Attribute;
+import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.engine.message.Message;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A message in the result of ReceiveMessage, which AWS calls {@code Message}.
+ *
+ * @param attributes the system attributes that the receiver wants
+ * @param messageAttributes the sender's attributes that the receiver wants
+ */
+record ReceivedMessage(
+        String messageId,
+        String receiptHandle,
+        @JsonProperty("MD5OfBody") String md5OfBody,
+        Utf8Bytes body,
+        @QueryName("Attribute") Map<String, String> attributes,
+        @JsonProperty("MD5OfMessageAttributes") @Nullable String md5OfMessageAttributes,
+        @QueryName("MessageAttribute") Map<String, MessageAttributeValue> messageAttributes) {
+
+    /** The id, receipt handle, digests and system attributes of a message, with their markup. */
+    private static final int MESSAGE_OVERHEAD = 600;
+
+    private static final int ATTRIBUTE_OVERHEAD = 120;
+
+    static ReceivedMessage of(
+            Message message, String receiptHandle, Map<String, String> systemAttributes, List<Attribute> attributes) {
+        Map<String, MessageAttributeValue> values = new LinkedHashMap<>();
+        attributes.forEach(attribute -> values.put(attribute.name(), MessageAttributeValue.of(attribute)));
+        return new ReceivedMessage(
+                MessageIds.messageId(message.id()),
+                receiptHandle,
+                Digests.md5(message.body()),
+                new Utf8Bytes(message.body()),
+                systemAttributes,
+                attributes.isEmpty() ? null : Digests.ofAttributes(attributes),
+                values);
+    }
+
+    /** About how many bytes a message has at most once it is written, in any protocol. */
+    static long renderedBytes(Message message) {
+        long bytes = MESSAGE_OVERHEAD + escapedBytes(message.body());
+        for (Attribute attribute : message.attributes().user()) {
+            bytes += ATTRIBUTE_OVERHEAD
+                    + attribute.name().length()
+                    + attribute.type().length();
+            bytes += attribute.binary() ? attribute.value().length * 4L / 3 : escapedBytes(attribute.value());
+        }
+        return bytes;
+    }
+
+    private static long escapedBytes(byte[] utf8) {
+        long escaped = 0;
+        for (byte c : utf8) {
+            if (c >= 0 && c < ' ' || c == '"' || c == '&' || c == '<' || c == '>' || c == '\\') {
+                escaped++;
+            }
+        }
+        return utf8.length + escaped * (MemoryBudget.MAX_EXPANSION - 1);
+    }
+}

@@ -1,0 +1,17 @@
+package dev.polyqueue.api.aws.sqs.message;
+
+import dev.polyqueue.api.aws.protocol.QueryName;
+import dev.polyqueue.api.aws.sqs.batch.Batch;
+import dev.polyqueue.api.aws.sqs.queue.QueueRequest;
+import jakarta.validation.constraints.NotEmpty;
+import jakarta.validation.constraints.Size;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+record SendMessageBatchRequest(
+        @Nullable String queueUrl,
+        @NotEmpty(message = "EMPTY_BATCH")
+        @Size(max = Batch.MAX_ENTRIES, message = "TOO_MANY_ENTRIES")
+        @QueryName("SendMessageBatchRequestEntry")
+        List<SendMessageBatchRequestEntry> entries)
+        implements QueueRequest {}

@@ -1,0 +1,68 @@
+package dev.polyqueue.api.aws.sqs.message;
+
+import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.api.aws.sqs.SqsError;
+import dev.polyqueue.api.aws.sqs.SqsValidator;
+import dev.polyqueue.api.aws.sqs.batch.Batch;
+import dev.polyqueue.api.aws.sqs.queue.SqsQueueFinder;
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.message.Receipt;
+import dev.polyqueue.engine.message.Settled;
+import dev.polyqueue.engine.message.Settled.Outcome;
+import dev.polyqueue.engine.queue.Queue;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.springframework.stereotype.Service;
+
+/** Deletes messages by their receipt handles (contract section 5.2). */
+@Service
+class SqsDeleteService {
+
+    /** A valid receipt handle. */
+    private record Deletion(String handle, Receipt receipt) {}
+
+    private final MessageService messages;
+    private final SqsQueueFinder finder;
+    private final SqsReceipts receipts;
+    private final SqsValidator validator;
+
+    SqsDeleteService(MessageService messages, SqsQueueFinder finder, SqsReceipts receipts, SqsValidator validator) {
+        this.messages = messages;
+        this.finder = finder;
+        this.receipts = receipts;
+        this.validator = validator;
+    }
+
+    CompletableFuture<Void> delete(DeleteMessageRequest request, AwsCaller caller) {
+        Queue queue = finder.find(request, caller);
+        Deletion deletion = prepare(queue, request.receiptHandle());
+        return execute(queue, List.of(deletion)).thenAccept(settled -> checkOutcome(deletion, settled.get(0)));
+    }
+
+    CompletableFuture<DeleteMessageBatchResult> deleteBatch(DeleteMessageBatchRequest request, AwsCaller caller) {
+        Queue queue = finder.find(request, caller);
+        return new Batch<>(request.entries(), validator)
+                .run(
+                        entry -> prepare(queue, entry.receiptHandle()),
+                        deletions -> execute(queue, deletions),
+                        (id, deletion, settled) -> {
+                            checkOutcome(deletion, settled);
+                            return new DeleteMessageBatchResultEntry(id);
+                        })
+                .thenApply(outcome -> new DeleteMessageBatchResult(outcome.successful(), outcome.failed()));
+    }
+
+    private Deletion prepare(Queue queue, String handle) {
+        return new Deletion(handle, receipts.read(queue, handle));
+    }
+
+    private CompletableFuture<List<Settled>> execute(Queue queue, List<Deletion> deletions) {
+        return messages.delete(queue, deletions.stream().map(Deletion::receipt).toList(), SqsReceipts.rule(queue));
+    }
+
+    private static void checkOutcome(Deletion deletion, Settled settled) {
+        if (settled.outcome() == Outcome.STALE) {
+            throw SqsError.RECEIPT_HANDLE_EXPIRED.exception(deletion.handle());
+        }
+    }
+}

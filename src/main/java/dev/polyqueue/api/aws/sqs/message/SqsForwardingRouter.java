@@ -1,0 +1,103 @@
+package dev.polyqueue.api.aws.sqs.message;
+
+import dev.polyqueue.api.aws.sqs.queue.Forwarding;
+import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.SendRequest;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueService;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/** Finds the queues that store a message when queues copy or move their messages to others. */
+@Component
+class SqsForwardingRouter {
+
+    private static final Logger log = LoggerFactory.getLogger(Forwarding.class);
+
+    /** The maximum number of missing queues to warn about. */
+    private static final int MAX_REPORTED = 1_000;
+
+    private final QueueService queues;
+    private final Set<QueueKey> reported = ConcurrentHashMap.newKeySet();
+
+    SqsForwardingRouter(QueueService queues) {
+        this.queues = queues;
+    }
+
+    /**
+     * The messages for each queue that stores them. The results for the sender come from the first queue. Queues
+     * that only pass messages on are included without messages, so that the engine notices if another node has
+     * changed them.
+     *
+     * @param messages returns the messages as one of these queues gets them
+     */
+    List<SendRequest> requests(Queue queue, Function<Queue, List<NewMessage>> messages) {
+        Map<QueueKey, Queue> visited = new LinkedHashMap<>();
+        Map<QueueKey, Queue> ends = new LinkedHashMap<>();
+        Deque<Queue> copies = new ArrayDeque<>(List.of(queue));
+        while (!copies.isEmpty()) {
+            Queue end = follow(copies.remove(), visited, copies);
+            ends.putIfAbsent(end.key(), end);
+        }
+        visited.keySet().removeAll(ends.keySet());
+        List<SendRequest> requests = new ArrayList<>();
+        for (Queue end : ends.values()) {
+            requests.add(new SendRequest(end, messages.apply(end)));
+        }
+        visited.values().forEach(passed -> requests.add(new SendRequest(passed, List.of())));
+        return requests;
+    }
+
+    /**
+     * Follows {@code moveTo} from a queue to the one that stores the message, and collects the {@code copyTo} targets on
+     * the way. Queue files with a cycle are rejected, but two servers with different files can create one. The message
+     * then stays in a queue of the cycle.
+     */
+    private Queue follow(Queue start, Map<QueueKey, Queue> visited, Collection<Queue> copies) {
+        Set<QueueKey> moved = new HashSet<>();
+        Queue queue = start;
+        while (true) {
+            if (visited.putIfAbsent(queue.key(), queue) == null) {
+                target(queue, Forwarding.COPY_TO).ifPresent(copies::add);
+            }
+            Optional<Queue> next = target(queue, Forwarding.MOVE_TO);
+            if (next.isEmpty() || !moved.add(next.get().key())) {
+                return queue;
+            }
+            queue = next.get();
+        }
+    }
+
+    /**
+     * The target of {@code copyTo} or {@code moveTo}; empty if none is set or the target does not exist. Messages
+     * then stay in this queue, and new messages are forwarded again once the target exists.
+     */
+    private Optional<Queue> target(Queue queue, Forwarding forwarding) {
+        Optional<QueueKey> key = forwarding.target(queue);
+        Optional<Queue> target = key.flatMap(queues::find);
+        if (key.isPresent() && target.isEmpty() && reported.size() < MAX_REPORTED && reported.add(key.get())) {
+            log.warn(
+                    "There is no SQS queue {}, the {} target of {}: messages stay in {} until it is created",
+                    key.get().name(),
+                    forwarding.key(),
+                    queue.key().name(),
+                    queue.key().name());
+        }
+        return target;
+    }
+}
+

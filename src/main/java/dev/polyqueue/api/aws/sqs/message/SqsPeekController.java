@@ -1,0 +1,34 @@
+package dev.polyqueue.api.aws.sqs.message;
+
+import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.platform.web.ApiController;
+import jakarta.validation.Valid;
+import java.util.concurrent.CompletableFuture;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestMethod;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** The developer endpoint of LocalStack, which is not part of SQS. */
+@ApiController(Dialect.SQS)
+public class SqsPeekController {
+
+    /** The path of the endpoint. {@code /<region>/<account>/<name>} can follow it, instead of the parameter {@code QueueUrl}. */
+    public static final String PATH = "/_aws/sqs/messages";
+
+    private final SqsPeekService messages;
+
+    SqsPeekController(SqsPeekService messages) {
+        this.messages = messages;
+    }
+
+    /** Shows the messages of a queue without receiving them. It needs the right to ReceiveMessage, and responds like it. */
+    @RequestMapping(path = PATH, method = {RequestMethod.GET, RequestMethod.HEAD, RequestMethod.POST})
+    CompletableFuture<ReceiveMessageResult> peekMessages(
+            @Valid PeekMessagesRequest request,
+            @RequestParam(name = "ShowInvisible", defaultValue = "false") boolean showInvisible,
+            @RequestParam(name = "ShowDelayed", defaultValue = "false") boolean showDelayed,
+            AwsCaller caller) {
+        return messages.peek(request, showInvisible, showDelayed, caller);
+    }
+}

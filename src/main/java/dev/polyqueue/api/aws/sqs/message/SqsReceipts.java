@@ -1,0 +1,37 @@
+package dev.polyqueue.api.aws.sqs.message;
+
+import dev.polyqueue.api.aws.sqs.SqsError;
+import dev.polyqueue.engine.message.Receipt;
+import dev.polyqueue.engine.message.ReceiptHandles;
+import dev.polyqueue.engine.message.ReceiptRule;
+import dev.polyqueue.engine.queue.Queue;
+import org.springframework.stereotype.Component;
+
+/** Reads and writes receipt handles, and determines how long they are valid (contract section 5.2). */
+@Component
+class SqsReceipts {
+
+    private final ReceiptHandles handles;
+
+    SqsReceipts(ReceiptHandles handles) {
+        this.handles = handles;
+    }
+
+    /** The receipt in a handle, which must come from this queue. */
+    Receipt read(Queue queue, String handle) {
+        Receipt receipt = handles.decode(handle).orElseThrow(() -> SqsError.RECEIPT_HANDLE.exception(handle));
+        if (receipt.queueId() != queue.id()) {
+            throw SqsError.RECEIPT_HANDLE_OF_OTHER_QUEUE.exception(handle);
+        }
+        return receipt;
+    }
+
+    String write(Receipt receipt) {
+        return handles.encode(receipt);
+    }
+
+    /** A standard queue accepts every receipt handle of a message, a FIFO queue only that of the delivery in progress. */
+    static ReceiptRule rule(Queue queue) {
+        return queue.isFifo() ? ReceiptRule.IN_FLIGHT : ReceiptRule.ANY;
+    }
+}

@@ -1,0 +1,113 @@
+package dev.polyqueue.api.aws.sqs.message;
+
+import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.api.aws.sqs.SqsError;
+import dev.polyqueue.api.aws.sqs.queue.SqsQueueFinder;
+import dev.polyqueue.engine.EngineException;
+import dev.polyqueue.engine.EngineException.AttemptNotRepeatable;
+import dev.polyqueue.engine.message.Delivery;
+import dev.polyqueue.engine.message.Message;
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.message.Peeked;
+import dev.polyqueue.engine.message.ReceiptRule;
+import dev.polyqueue.engine.message.Receive;
+import dev.polyqueue.engine.message.VisibilityChange;
+import dev.polyqueue.engine.queue.Queue;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+
+/** Claims messages for a receiver, with the attributes that it wants. */
+@Service
+class SqsReceiveService {
+
+    private static final Pattern ATTEMPT_ID = Pattern.compile(MessageDraft.ID);
+
+    private final MessageService messages;
+    private final InFlightLimit inFlight;
+    private final SqsQueueFinder finder;
+    private final SqsReceipts receipts;
+
+    SqsReceiveService(MessageService messages, InFlightLimit inFlight, SqsQueueFinder finder, SqsReceipts receipts) {
+        this.messages = messages;
+        this.inFlight = inFlight;
+        this.finder = finder;
+        this.receipts = receipts;
+    }
+
+    CompletableFuture<ReceiveMessageResult> receive(ReceiveMessageRequest request, AwsCaller caller) {
+        Queue queue = finder.find(request, caller);
+        String attemptId = attemptId(request.receiveRequestAttemptId(), queue);
+        Receive receive = new Receive(
+                queue,
+                queue.primary(),
+                Objects.requireNonNullElse(request.maxNumberOfMessages(), 1),
+                millis(request.visibilityTimeout(), queue.settings().visibilityTimeout()),
+                millis(request.waitTimeSeconds(), queue.settings().receiveWait()),
+                caller.connection(),
+                attemptId);
+        CompletableFuture<ReceiveMessageResult> received = inFlight.receive(receive).thenApply(deliveries -> {
+            if (!deliveries.isEmpty()) {
+                caller.ifUndelivered(renderedBytes(deliveries), () -> release(queue, deliveries));
+            }
+            return result(request, queue, deliveries);
+        });
+        return attemptId == null
+                ? received
+                : received.exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                        EngineException.causeOf(failure) instanceof AttemptNotRepeatable
+                                ? SqsError.ATTEMPT_SPOILT.exception(attemptId)
+                                : failure));
+    }
+
+    private static long millis(@Nullable Integer seconds, Duration ofQueue) {
+        return seconds == null ? ofQueue.toMillis() : seconds * 1000L;
+    }
+
+    private static @Nullable String attemptId(@Nullable String attemptId, Queue queue) {
+        if (attemptId == null || !queue.isFifo()) {
+            return null;
+        }
+        if (!ATTEMPT_ID.matcher(attemptId).matches()) {
+            throw SqsError.IDENTIFIER.exception(attemptId, "ReceiveRequestAttemptId");
+        }
+        return attemptId;
+    }
+
+    private ReceiveMessageResult result(ReceiveMessageRequest request, Queue queue, List<Delivery> deliveries) {
+        Set<SystemAttribute> systemAttributes = SystemAttribute.named(request.messageSystemAttributeNames());
+        systemAttributes.addAll(SystemAttribute.named(request.attributeNames()));
+        AttributeSelection attributes = new AttributeSelection(request.messageAttributeNames());
+        return ReceiveMessageResult.of(deliveries, delivery -> {
+            Message message = delivery.message();
+            Peeked seen = new Peeked(message, delivery.receiveCount(), delivery.firstReceivedAt());
+            return ReceivedMessage.of(
+                    message,
+                    receipts.write(delivery.receipt()),
+                    SystemAttribute.values(systemAttributes, queue, seen),
+                    attributes.of(message.attributes().user()));
+        });
+    }
+
+    private static long renderedBytes(List<Delivery> deliveries) {
+        long bytes = 0;
+        for (Delivery delivery : deliveries) {
+            bytes += ReceivedMessage.renderedBytes(delivery.message());
+        }
+        return bytes;
+    }
+
+    /** Makes the messages visible again, so that another receiver gets them at once (contract section 5.3). */
+    private void release(Queue queue, List<Delivery> deliveries) {
+        List<VisibilityChange> visibleNow = deliveries.stream()
+                .map(delivery -> new VisibilityChange(delivery.receipt(), 0))
+                .toList();
+        // Not by the rule of the API, which would also release a message that somebody else has got since.
+        messages.changeVisibility(queue, visibleNow, ReceiptRule.IN_FLIGHT);
+    }
+}

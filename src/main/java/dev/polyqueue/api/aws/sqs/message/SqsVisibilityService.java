@@ -1,0 +1,84 @@
+package dev.polyqueue.api.aws.sqs.message;
+
+import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.api.aws.sqs.SqsError;
+import dev.polyqueue.api.aws.sqs.SqsValidator;
+import dev.polyqueue.api.aws.sqs.batch.Batch;
+import dev.polyqueue.api.aws.sqs.queue.SqsQueueFinder;
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.message.Receipt;
+import dev.polyqueue.engine.message.Settled;
+import dev.polyqueue.engine.message.Settled.Outcome;
+import dev.polyqueue.engine.message.VisibilityChange;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.time.Clocks;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.springframework.stereotype.Service;
+
+/** Changes the visibility timeouts of received messages (contract sections 5.1, 5.2). */
+@Service
+class SqsVisibilityService {
+
+    /** How long a message can stay invisible after it was received: 12 hours. */
+    static final int MAX_SECONDS = 43_200;
+
+    /** A valid receipt handle and the change of its message. */
+    private record Change(String handle, VisibilityChange visibility) {}
+
+    private final MessageService messages;
+    private final SqsQueueFinder finder;
+    private final SqsReceipts receipts;
+    private final SqsValidator validator;
+    private final Clocks clocks;
+
+    SqsVisibilityService(
+            MessageService messages, SqsQueueFinder finder, SqsReceipts receipts, SqsValidator validator, Clocks clocks) {
+        this.messages = messages;
+        this.finder = finder;
+        this.receipts = receipts;
+        this.validator = validator;
+        this.clocks = clocks;
+    }
+
+    CompletableFuture<Void> change(ChangeMessageVisibilityRequest request, AwsCaller caller) {
+        Queue queue = finder.find(request, caller);
+        Change change = prepare(queue, request.receiptHandle(), request.visibilityTimeout());
+        return execute(queue, List.of(change)).thenAccept(settled -> checkOutcome(change, settled.get(0)));
+    }
+
+    CompletableFuture<ChangeMessageVisibilityBatchResult> changeBatch(
+            ChangeMessageVisibilityBatchRequest request, AwsCaller caller) {
+        Queue queue = finder.find(request, caller);
+        return new Batch<>(request.entries(), validator)
+                .run(
+                        entry -> prepare(queue, entry.receiptHandle(), entry.visibilityTimeout()),
+                        changes -> execute(queue, changes),
+                        (id, change, settled) -> {
+                            checkOutcome(change, settled);
+                            return new ChangeMessageVisibilityBatchResultEntry(id);
+                        })
+                .thenApply(outcome -> new ChangeMessageVisibilityBatchResult(outcome.successful(), outcome.failed()));
+    }
+
+    private Change prepare(Queue queue, String handle, int seconds) {
+        Receipt receipt = receipts.read(queue, handle);
+        if (clocks.now(queue.account()) + seconds * 1000L > receipt.receivedAt() + MAX_SECONDS * 1000L) {
+            throw SqsError.TOTAL_VISIBILITY_TIMEOUT.exception(seconds);
+        }
+        return new Change(handle, new VisibilityChange(receipt, seconds * 1000L));
+    }
+
+    private CompletableFuture<List<Settled>> execute(Queue queue, List<Change> changes) {
+        return messages.changeVisibility(queue, changes.stream().map(Change::visibility).toList(), SqsReceipts.rule(queue));
+    }
+
+    private static void checkOutcome(Change change, Settled settled) {
+        if (settled.outcome() == Outcome.GONE) {
+            throw SqsError.MESSAGE_GONE.exception(change.handle());
+        }
+        if (settled.outcome() == Outcome.STALE) {
+            throw SqsError.RECEIPT_HANDLE_EXPIRED.exception(change.handle());
+        }
+    }
+}

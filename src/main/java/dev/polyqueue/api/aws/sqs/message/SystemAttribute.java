@@ -1,0 +1,89 @@
+package dev.polyqueue.api.aws.sqs.message;
+
+import dev.polyqueue.api.aws.sqs.queue.QueueArn;
+import dev.polyqueue.engine.message.Peeked;
+import dev.polyqueue.engine.queue.Queue;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The message system attributes that a receiver can request (contract section 4.4). */
+enum SystemAttribute {
+    SENDER_ID(
+            "SenderId",
+            (queue, seen) -> Objects.requireNonNullElse(
+                    stored(seen, MessageDraft.SENDER_ID), queue.key().account())),
+    SENT_TIMESTAMP(
+            "SentTimestamp", (queue, seen) -> Long.toString(seen.message().sentAt())),
+    APPROXIMATE_RECEIVE_COUNT("ApproximateReceiveCount", (queue, seen) -> Integer.toString(seen.receiveCount())),
+    APPROXIMATE_FIRST_RECEIVE_TIMESTAMP(
+            "ApproximateFirstReceiveTimestamp", (queue, seen) -> Long.toString(seen.firstReceivedAt())),
+    MESSAGE_GROUP_ID("MessageGroupId", (queue, seen) -> {
+        String group = seen.message().messageGroup();
+        return group != null ? group : stored(seen, MessageDraft.MESSAGE_GROUP_ID);
+    }),
+    /** The message id in a FIFO dead-letter queue, where deduplication ids may occur twice (contract section 5.7). */
+    MESSAGE_DEDUPLICATION_ID(
+            "MessageDeduplicationId",
+            (queue, seen) -> queue.isFifo() && seen.message().deadLetterSource() != null
+                    ? MessageIds.messageId(seen.message().id())
+                    : stored(seen, MessageDraft.MESSAGE_DEDUPLICATION_ID)),
+    SEQUENCE_NUMBER(
+            "SequenceNumber",
+            (queue, seen) -> queue.isFifo() ? MessageIds.sequenceNumber(seen.message().sequence()) : null),
+    AWS_TRACE_HEADER(MessageAttribute.TRACE_HEADER, (queue, seen) -> stored(seen, MessageAttribute.TRACE_HEADER)),
+    DEAD_LETTER_QUEUE_SOURCE_ARN("DeadLetterQueueSourceArn", (queue, seen) -> {
+        String source = seen.message().deadLetterSource();
+        return source == null ? null : QueueArn.of(queue.key().sibling(source)).toString();
+    });
+
+    private static final String ALL = "All";
+
+    /** Returns the value, or null if the message has none. */
+    @FunctionalInterface
+    private interface Reader {
+        @Nullable
+        String read(Queue queue, Peeked seen);
+    }
+
+    private final String wireName;
+    private final Reader reader;
+
+    SystemAttribute(String wireName, Reader reader) {
+        this.wireName = wireName;
+        this.reader = reader;
+    }
+
+    /** The attributes with the given names; unknown names are ignored. */
+    static Set<SystemAttribute> named(List<String> names) {
+        Set<SystemAttribute> named = EnumSet.noneOf(SystemAttribute.class);
+        for (SystemAttribute attribute : values()) {
+            if (names.contains(attribute.wireName) || names.contains(ALL)) {
+                named.add(attribute);
+            }
+        }
+        return named;
+    }
+
+    static Map<String, String> values(Set<SystemAttribute> wanted, Queue queue, Peeked seen) {
+        if (wanted.isEmpty()) {
+            return Map.of();
+        }
+        Map<String, String> values = new LinkedHashMap<>();
+        for (SystemAttribute attribute : wanted) {
+            String value = attribute.reader.read(queue, seen);
+            if (value != null) {
+                values.put(attribute.wireName, value);
+            }
+        }
+        return values;
+    }
+
+    private static @Nullable String stored(Peeked seen, String name) {
+        return seen.message().attributes().system().get(name);
+    }
+}

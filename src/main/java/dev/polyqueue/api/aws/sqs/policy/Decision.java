@@ -1,0 +1,10 @@
+package dev.polyqueue.api.aws.sqs.policy;
+
+/** What a policy says about a request. */
+public enum Decision {
+    ALLOW,
+    DENY,
+    /** No statement applies. */
+    NONE
+}
+

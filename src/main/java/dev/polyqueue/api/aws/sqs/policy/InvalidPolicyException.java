@@ -1,0 +1,39 @@
+package dev.polyqueue.api.aws.sqs.policy;
+
+import dev.polyqueue.api.aws.error.AwsException;
+import java.util.List;
+
+/**
+ * The error for an invalid policy. Clients get only the text that SQS returns; problems in queue files are reported
+ * with their location and reason.
+ */
+public final class InvalidPolicyException extends AwsException {
+
+    private final List<String> path;
+    private final String rule;
+
+    /** @param rule what the element at the path must be, such as {@code must be a string} */
+    InvalidPolicyException(AwsException answer, List<String> path, String rule) {
+        super(answer);
+        this.path = path;
+        this.rule = rule;
+    }
+
+    /** The path to the invalid element: names of members and positions in lists. Empty for the whole policy. */
+    public List<String> path() {
+        return path;
+    }
+
+    /**
+     * Describes the mistake, to be appended to the name of the policy: {@code .Statement[0].Sid must be a string}.
+     */
+    public String explanation() {
+        StringBuilder text = new StringBuilder();
+        for (String step : path) {
+            boolean position = !step.isEmpty() && step.chars().allMatch(Character::isDigit);
+            text.append(position ? "[" + step + "]" : "." + step);
+        }
+        return text.append(' ').append(rule).toString();
+    }
+}
+

@@ -1,0 +1,234 @@
+package dev.polyqueue.api.aws.sqs.policy;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
+import dev.polyqueue.api.aws.protocol.Json;
+import java.math.BigDecimal;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.security.web.util.matcher.IpAddressMatcher;
+import org.springframework.util.StringUtils;
+
+/** The policy of a queue, by which requests are allowed or denied as in IAM. {@link Policy} has checked its form. */
+public final class QueuePolicy {
+
+    private static final int MAX_KNOWN = 1_000;
+    private static final LoadingCache<String, QueuePolicy> KNOWN =
+            Caffeine.newBuilder().maximumSize(MAX_KNOWN).build(json -> new QueuePolicy(Json.read(json)));
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^}]+)}");
+
+    private final List<Map<?, ?>> statements = new ArrayList<>();
+
+    private QueuePolicy(@Nullable Object document) {
+        Object content = document instanceof Map<?, ?> policy ? policy.get("Statement") : null;
+        for (Object statement :
+                content instanceof List<?> list ? list : List.of(Objects.requireNonNullElse(content, ""))) {
+            if (statement instanceof Map<?, ?> members) {
+                statements.add(members);
+            }
+        }
+    }
+
+    /** Reads a policy. Policies are cached, because that of a queue is needed for every request. */
+    public static QueuePolicy of(String json) {
+        return KNOWN.get(json);
+    }
+
+    public Decision decide(Requester request) {
+        Decision decision = Decision.NONE;
+        for (Map<?, ?> statement : statements) {
+            if (applies(statement, request)) {
+                if ("Deny".equals(statement.get("Effect"))) {
+                    return Decision.DENY;
+                }
+                decision = Decision.ALLOW;
+            }
+        }
+        return decision;
+    }
+
+    private static boolean applies(Map<?, ?> statement, Requester request) {
+        return selects(statement, "Action", action -> matches(action, request.action(), true))
+                && selects(statement, "Principal", principal -> isPrincipal(principal, request))
+                && selects(statement, "Resource", arn -> matches(resolved(arn, request), request.resource(), false))
+                && (!(statement.get("Condition") instanceof Map<?, ?> conditions)
+                        || Conditions.hold(conditions, request));
+    }
+
+    /** Whether an element of a statement, or its opposite such as {@code NotAction}, includes the request. */
+    private static boolean selects(Map<?, ?> statement, String element, Predicate<String> test) {
+        Object values = statement.get(element);
+        return values != null
+                ? texts(values).stream().anyMatch(test)
+                : texts(statement.get("Not" + element)).stream().noneMatch(test);
+    }
+
+    /** The texts of an element: one, several, or those of AWS principals, as services and others never call this server. */
+    static List<String> texts(@Nullable Object values) {
+        if (values instanceof Map<?, ?> principals) {
+            return texts(principals.get("AWS"));
+        }
+        if (values instanceof List<?> list) {
+            return list.stream().map(String::valueOf).toList();
+        }
+        return values == null ? List.of() : List.of(String.valueOf(values));
+    }
+
+    private static boolean isPrincipal(String principal, Requester request) {
+        if (principal.equals("*") || principal.equals(request.account())) {
+            return true;
+        }
+        int iam = principal.indexOf(":iam::");
+        return iam > 0
+                && List.of(request.account() + ":root", request.account() + ":user/" + request.name())
+                        .contains(principal.substring(iam + ":iam::".length()));
+    }
+
+    /** Replaces variables such as {@code ${aws:username}}. One without a value matches nothing. */
+    static String resolved(String text, Requester request) {
+        if (!text.contains("${")) {
+            return text;
+        }
+        return VARIABLE.matcher(text).replaceAll(variable -> {
+            String value = request.conditionKeys().apply(variable.group(1).toLowerCase(Locale.ROOT));
+            return Matcher.quoteReplacement(value == null ? variable.group() : value);
+        });
+    }
+
+    /** Whether a text matches a pattern, in which {@code *} stands for any characters and {@code ?} for one. */
+    static boolean matches(String pattern, String text, boolean ignoreCase) {
+        int at = 0;
+        int in = 0;
+        int star = -1;
+        int retry = 0;
+        while (in < text.length()) {
+            char wanted = at < pattern.length() ? pattern.charAt(at) : 0;
+            if (wanted == '*') {
+                star = at++;
+                retry = in;
+            } else if (at < pattern.length() && (wanted == '?' || isSame(wanted, text.charAt(in), ignoreCase))) {
+                at++;
+                in++;
+            } else if (star >= 0) {
+                at = star + 1;
+                in = ++retry;
+            } else {
+                return false;
+            }
+        }
+        while (at < pattern.length() && pattern.charAt(at) == '*') {
+            at++;
+        }
+        return at == pattern.length();
+    }
+
+    private static boolean isSame(char a, char b, boolean ignoreCase) {
+        return a == b || ignoreCase && Character.toLowerCase(a) == Character.toLowerCase(b);
+    }
+
+    /** The conditions of a statement in a policy, as IAM evaluates them. */
+    private static final class Conditions {
+
+        private static final String IF_EXISTS = "ifexists";
+        private static final String FOR_ALL = "forallvalues:";
+        private static final String FOR_ANY = "foranyvalue:";
+
+        private Conditions() {}
+
+        /** Whether all conditions hold. A comparison with a malformed value does not. */
+        static boolean hold(Map<?, ?> conditions, Requester request) {
+            return conditions.entrySet().stream()
+                    .allMatch(operator -> ((Map<?, ?>) operator.getValue())
+                            .entrySet().stream()
+                                    .allMatch(key -> holds(
+                                            lower(operator.getKey()),
+                                            request.conditionKeys().apply(lower(key.getKey())),
+                                            texts(key.getValue()).stream()
+                                                    .map(value -> resolved(value, request))
+                                                    .toList())));
+        }
+
+        private static String lower(Object text) {
+            return String.valueOf(text).toLowerCase(Locale.ROOT);
+        }
+
+        private static boolean holds(String operator, @Nullable String actual, List<String> values) {
+            if (operator.equals("null")) {
+                return values.stream().anyMatch(value -> Boolean.parseBoolean(value) == (actual == null));
+            }
+            boolean negated = operator.contains("not");
+            if (actual == null) {
+                return operator.endsWith(IF_EXISTS)
+                        || operator.startsWith(FOR_ALL)
+                        || negated && !operator.startsWith(FOR_ANY);
+            }
+            String comparison = operator.substring(operator.indexOf(':') + 1);
+            String plain = StringUtils.delete(StringUtils.delete(comparison, IF_EXISTS), "not");
+            return values.stream().anyMatch(value -> compare(plain, actual, value)) != negated;
+        }
+
+        private static boolean compare(String comparison, String actual, String value) {
+            try {
+                return switch (comparison) {
+                    case "stringequals", "binaryequals" -> actual.equals(value);
+                    case "stringequalsignorecase", "bool" -> actual.equalsIgnoreCase(value);
+                    case "stringlike" -> matches(value, actual, false);
+                    case "arnequals", "arnlike" -> isSameArn(value, actual);
+                    case "ipaddress" -> contains(value, actual);
+                    default ->
+                        comparison.startsWith("date")
+                                ? isOrdered(
+                                        comparison.substring(4), instant(actual).compareTo(instant(value)))
+                                : isOrdered(
+                                        comparison.substring("numeric".length()),
+                                        new BigDecimal(actual).compareTo(new BigDecimal(value)));
+                };
+            } catch (IllegalArgumentException | DateTimeException malformed) {
+                return false;
+            }
+        }
+
+        private static boolean isOrdered(String comparison, int order) {
+            return switch (comparison) {
+                case "lessthan" -> order < 0;
+                case "lessthanequals" -> order <= 0;
+                case "greaterthan" -> order > 0;
+                case "greaterthanequals" -> order >= 0;
+                default -> order == 0;
+            };
+        }
+
+        /** Dates are in ISO format or in seconds since 1970. */
+        private static Instant instant(String text) {
+            return text.matches("\\d+(\\.\\d+)?")
+                    ? Instant.ofEpochSecond(new BigDecimal(text).longValue())
+                    : OffsetDateTime.parse(text).toInstant();
+        }
+
+        /** Compares the parts of ARNs one by one, so that {@code *} does not match a colon. */
+        private static boolean isSameArn(String pattern, String arn) {
+            String[] wanted = pattern.split(":", 6);
+            String[] parts = arn.split(":", 6);
+            boolean same = wanted.length == parts.length;
+            for (int i = 0; same && i < parts.length; i++) {
+                same = matches(wanted[i], parts[i], false);
+            }
+            return same;
+        }
+
+        /** @param network an address, or a network such as {@code 10.0.0.0/8} */
+        private static boolean contains(String network, String address) {
+            return new IpAddressMatcher(network).matches(address);
+        }
+    }
+}

@@ -1,0 +1,3 @@
+package dev.polyqueue.api.aws.sqs.queue;
+
+record GetQueueUrlResult(String queueUrl) {}

@@ -1,0 +1,192 @@
+package dev.polyqueue.api.aws.sqs.queue;
+
+import dev.polyqueue.api.aws.error.AwsException;
+import dev.polyqueue.api.aws.sqs.SqsError;
+import dev.polyqueue.api.aws.sqs.policy.Policy;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The attributes of a queue, in the order of the table in contract section 3.1. A queue always has the attributes with a
+ * default value; the others are shown only while they are set.
+ */
+public enum QueueAttribute {
+    DELAY_SECONDS("DelaySeconds", Rule.seconds(0, 900), "0"),
+    MAXIMUM_MESSAGE_SIZE("MaximumMessageSize", Rule.number("a whole number", 1024, 1_048_576), "1048576"),
+    MESSAGE_RETENTION_PERIOD("MessageRetentionPeriod", Rule.seconds(60, 1_209_600), "345600"),
+    RECEIVE_MESSAGE_WAIT_TIME_SECONDS("ReceiveMessageWaitTimeSeconds", Rule.seconds(0, 20), "0"),
+    VISIBILITY_TIMEOUT("VisibilityTimeout", Rule.seconds(0, 43_200), "30"),
+    POLICY("Policy", Rule.unchanged(Policy::check), null),
+    REDRIVE_POLICY(
+            "RedrivePolicy",
+            new Rule(
+                    "",
+                    value -> value.isEmpty() ? "" : RedrivePolicy.parse(value).text()),
+            null),
+    REDRIVE_ALLOW_POLICY("RedriveAllowPolicy", Rule.unchanged(RedriveAllowPolicy::parse), null),
+    KMS_MASTER_KEY_ID("KmsMasterKeyId", new Rule("", value -> value), null),
+    KMS_DATA_KEY_REUSE_PERIOD_SECONDS("KmsDataKeyReusePeriodSeconds", Rule.seconds(60, 86_400), null),
+    SQS_MANAGED_SSE_ENABLED("SqsManagedSseEnabled", Rule.flag(), "true"),
+
+    FIFO_QUEUE("FifoQueue", Rule.flag(), null),
+    CONTENT_BASED_DEDUPLICATION("ContentBasedDeduplication", Rule.flag(), "false"),
+    DEDUPLICATION_SCOPE("DeduplicationScope", Rule.oneOf("queue", "messageGroup"), "queue"),
+    FIFO_THROUGHPUT_LIMIT("FifoThroughputLimit", Rule.oneOf("perQueue", "perMessageGroupId"), "perQueue"),
+
+    // set by the service only
+    QUEUE_ARN("QueueArn", null, null),
+    CREATED_TIMESTAMP("CreatedTimestamp", null, null),
+    LAST_MODIFIED_TIMESTAMP("LastModifiedTimestamp", null, null),
+    APPROXIMATE_NUMBER_OF_MESSAGES("ApproximateNumberOfMessages", null, null),
+    APPROXIMATE_NUMBER_OF_MESSAGES_NOT_VISIBLE("ApproximateNumberOfMessagesNotVisible", null, null),
+    APPROXIMATE_NUMBER_OF_MESSAGES_DELAYED("ApproximateNumberOfMessagesDelayed", null, null);
+
+    private static final Map<String, QueueAttribute> BY_NAME =
+            Arrays.stream(values()).collect(Collectors.toMap(QueueAttribute::wireName, Function.identity()));
+
+    private final String wireName;
+    private final @Nullable Rule rule;
+    private final @Nullable String defaultValue;
+
+    QueueAttribute(String wireName, @Nullable Rule rule, @Nullable String defaultValue) {
+        this.wireName = wireName;
+        this.rule = rule;
+        this.defaultValue = defaultValue;
+    }
+
+    public static @Nullable QueueAttribute named(String wireName) {
+        return BY_NAME.get(wireName);
+    }
+
+    /** The attributes with the given names, which may include {@code All}. */
+    static Set<QueueAttribute> named(List<String> names) {
+        Set<QueueAttribute> named = EnumSet.noneOf(QueueAttribute.class);
+        for (String name : names) {
+            QueueAttribute attribute = named(name);
+            if (attribute != null) {
+                named.add(attribute);
+            } else if (name.equals("All")) {
+                named.addAll(EnumSet.allOf(QueueAttribute.class));
+            } else {
+                throw SqsError.UNKNOWN_ATTRIBUTE.exception(name);
+            }
+        }
+        return named;
+    }
+
+    /** The names of the attributes that clients can set. */
+    public static List<String> settable() {
+        return Arrays.stream(values())
+                .filter(attribute -> attribute.rule != null)
+                .map(QueueAttribute::wireName)
+                .toList();
+    }
+
+    public String wireName() {
+        return wireName;
+    }
+
+    /** The default value, or null if there is none. */
+    @Nullable
+    String defaultValue() {
+        return defaultValue;
+    }
+
+    /** Describes the valid values in error messages; empty if that takes more than a few words. */
+    public String range() {
+        return rule == null ? "" : rule.range;
+    }
+
+    /**
+     * Converts a value to the form in which it is stored and compared; empty to remove the attribute.
+     *
+     * @throws AwsException if the value is not valid, or if only the service sets the attribute
+     */
+    String canonical(String value) {
+        if (rule == null) {
+            throw SqsError.UNKNOWN_ATTRIBUTE.exception(wireName);
+        }
+        String canonical = rule.canonical.apply(value);
+        if (canonical == null) {
+            throw SqsError.ATTRIBUTE_VALUE.exception(wireName);
+        }
+        return canonical;
+    }
+
+    /** Whether only FIFO queues have the attribute. */
+    public boolean fifoOnly() {
+        return switch (this) {
+            case FIFO_QUEUE, CONTENT_BASED_DEDUPLICATION, DEDUPLICATION_SCOPE, FIFO_THROUGHPUT_LIMIT -> true;
+            default -> false;
+        };
+    }
+
+    /** Whether the attribute is a current number of messages. */
+    boolean isCounter() {
+        return switch (this) {
+            case APPROXIMATE_NUMBER_OF_MESSAGES,
+                    APPROXIMATE_NUMBER_OF_MESSAGES_NOT_VISIBLE,
+                    APPROXIMATE_NUMBER_OF_MESSAGES_DELAYED -> true;
+            default -> false;
+        };
+    }
+
+    /**
+     * The rule for the values of an attribute.
+     *
+     * @param range describes the valid values in error messages; empty if that takes more than a few words
+     * @param canonical converts a value to the form in which it is stored; returns null if the value is not valid
+     */
+    private record Rule(String range, Function<String, @Nullable String> canonical) {
+
+        /** Keeps a value byte for byte, because Terraform waits until it reads back exactly what it wrote. */
+        static Rule unchanged(Consumer<String> check) {
+            return new Rule("", value -> {
+                if (!value.isEmpty()) {
+                    check.accept(value);
+                }
+                return value;
+            });
+        }
+
+        static Rule flag() {
+            return new Rule("true or false", value -> {
+                String lower = value.toLowerCase(Locale.ROOT);
+                return lower.equals("true") || lower.equals("false") ? lower : null;
+            });
+        }
+
+        static Rule oneOf(String... choices) {
+            return new Rule(
+                    String.join(" or ", choices), value -> List.of(choices).contains(value) ? value : null);
+        }
+
+        static Rule seconds(int min, int max) {
+            return number("a whole number of seconds", min, max);
+        }
+
+        /** A whole number without leading zeros or a plus sign. */
+        static Rule number(String kind, int min, int max) {
+            return new Rule(kind + " from " + min + " to " + max, value -> {
+                try {
+                    int number = Integer.parseInt(value);
+                    return number >= min
+                                    && number <= max
+                                    && Integer.toString(number).equals(value)
+                            ? value
+                            : null;
+                } catch (NumberFormatException notANumber) {
+                    return null;
+                }
+            });
+        }
+    }
+}

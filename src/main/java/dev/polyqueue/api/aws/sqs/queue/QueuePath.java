@@ -1,0 +1,116 @@
+package dev.polyqueue.api.aws.sqs.queue;
+
+import dev.polyqueue.api.aws.sqs.SqsSettings;
+import dev.polyqueue.api.aws.sqs.UrlStyle;
+import dev.polyqueue.engine.queue.QueueKey;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
+
+/**
+ * The queue that a URL or its path names, and the URLs that the server returns (contract section 1.8). Some clients send a
+ * queue URL as a parameter and others send the request to it, so both are read here. The end of the path counts: {@code
+ * /queue/<region>/<account>/<name>}, {@code /<account>/<name>} or {@code /<name>}.
+ *
+ * @param account null for the caller's account, also if the path has a word instead, as in some emulators
+ * @param region null if the path names no region
+ */
+public record QueuePath(@Nullable String account, @Nullable String region, String name) {
+
+    private static final String BEFORE_REGION = "queue";
+    private static final String SCHEME_END = "://";
+
+    /** An IP address, which has no subdomains. */
+    private static final Pattern ADDRESS = Pattern.compile("\\[|[0-9.]*([:/]|$)");
+
+    /**
+     * Reads a URL or its path. Repeated slashes and percent-encoding do not matter.
+     *
+     * @return null if there is no path
+     */
+    public static @Nullable QueuePath of(String url) {
+        String[] parts = StringUtils.tokenizeToStringArray(withoutHost(decoded(url)), "/", false, true);
+        int last = parts.length - 1;
+        if (last < 0) {
+            return null;
+        }
+        if (last == 0 || !SqsSettings.isAccount(parts[last - 1])) {
+            return new QueuePath(null, null, parts[last]);
+        }
+        boolean hasRegion = last >= 3 && parts[last - 3].equals(BEFORE_REGION);
+        return new QueuePath(parts[last - 1], hasRegion ? parts[last - 2] : null, parts[last]);
+    }
+
+    /**
+     * Reads the path of a request.
+     *
+     * @param prefix the path prefix that a proxy may have left in place, or empty
+     * @return null if there is no path below the prefix
+     */
+    public static @Nullable QueuePath below(String prefix, String path) {
+        return StringUtils.trimTrailingCharacter(path, '/').equals(prefix) ? null : of(path);
+    }
+
+    private static String withoutHost(String url) {
+        int scheme = url.indexOf(SCHEME_END);
+        int path = scheme < 0 ? 0 : url.indexOf('/', scheme + SCHEME_END.length());
+        return path < 0 ? "" : url.substring(path);
+    }
+
+    /** Returns malformed text unchanged, because it names no queue anyway. */
+    private static String decoded(String url) {
+        try {
+            return StringUtils.uriDecode(url, StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException malformed) {
+            return url;
+        }
+    }
+
+    /** The region in {@code sqs.<region>.host} or {@code <region>.queue.host}, or null if the host names no region. */
+    public static @Nullable String regionOfHost(String host) {
+        int firstDot = host.indexOf('.');
+        int secondDot = host.indexOf('.', firstDot + 1);
+        if (firstDot < 0 || secondDot < 0) {
+            return null;
+        }
+        String firstLabel = host.substring(0, firstDot);
+        String secondLabel = host.substring(firstDot + 1, secondDot);
+        String region = firstLabel.equals("sqs") ? secondLabel : secondLabel.equals("queue") ? firstLabel : "";
+        return isRegion(region) ? region : null;
+    }
+
+    /** The region in the host of a queue URL, or null if the host names no region. */
+    static @Nullable String regionOfUrl(String url) {
+        int scheme = url.indexOf(SCHEME_END);
+        int end = scheme < 0 ? -1 : url.indexOf('/', scheme + SCHEME_END.length());
+        return end < 0 ? null : regionOfHost(url.substring(scheme + SCHEME_END.length(), end));
+    }
+
+    /** Whether a part of a host name looks like a region, as {@code eu-west-1} does and {@code example} does not. */
+    private static boolean isRegion(String label) {
+        return label.indexOf('-') > 0 && Character.isDigit(label.charAt(label.length() - 1));
+    }
+
+    /**
+     * A URL at which the caller can reach a queue: clients connect to the host in it.
+     *
+     * @param base the URL of the server, without a slash at its end
+     */
+    static String url(UrlStyle style, String base, QueueKey key) {
+        String path = "/" + key.account() + "/" + key.name();
+        return switch (style) {
+            case PATH -> base + path;
+            case REGION -> base + "/queue/" + key.region() + path;
+            case DOMAIN -> inDomain(base, "sqs." + key.region() + ".") + path;
+        };
+    }
+
+    private static String inDomain(String base, String subdomain) {
+        int host = base.indexOf("://") + 3;
+        String name = base.substring(host);
+        return name.startsWith(subdomain) || ADDRESS.matcher(name).lookingAt()
+                ? base
+                : base.substring(0, host) + subdomain + name;
+    }
+}

@@ -1,0 +1,121 @@
+package dev.polyqueue.api.aws.sqs.queue;
+
+import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.api.aws.auth.Signer;
+import dev.polyqueue.api.aws.error.AwsError;
+import dev.polyqueue.api.aws.error.AwsException;
+import dev.polyqueue.api.aws.sqs.SqsPermissions;
+import dev.polyqueue.api.aws.sqs.policy.Decision;
+import dev.polyqueue.api.aws.sqs.policy.QueuePolicy;
+import dev.polyqueue.api.aws.sqs.policy.Requester;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueService;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.springframework.stereotype.Component;
+import org.springframework.util.StringUtils;
+
+/**
+ * Decides what a caller may do (contract sections 1.9, 2.9). The entry of its key limits what it may do at all. With the queues
+ * of other accounts, it may do only what their policies grant, and with any queue nothing that its policy denies. All methods
+ * throw an {@link AwsException} to refuse.
+ */
+@Component
+public class SqsAccessControl {
+
+    private static final String SEND = "SendMessage";
+    private static final String POLICY = QueueAttribute.POLICY.wireName();
+
+    /** What the owner of a queue can do whatever its policy denies. Otherwise nobody could correct it. */
+    private static final Set<String> REPAIRS = Set.of("GetQueueAttributes", "SetQueueAttributes", "RemovePermission");
+
+    private final QueueService queues;
+
+    SqsAccessControl(QueueService queues) {
+        this.queues = queues;
+    }
+
+    /**
+     * Checks that the caller may use its action at all.
+     *
+     * @param resource returns the ARN for the error message
+     */
+    public void checkAction(AwsCaller caller, Supplier<String> resource) {
+        if (!allows(caller, caller.action())) {
+            throw notAllowed(caller, caller.action(), resource.get(), "identity");
+        }
+    }
+
+    /** Checks that the caller may use its action with a queue of that name, which need not exist. */
+    void checkName(AwsCaller caller, QueueKey queue) {
+        checkIdentity(caller, caller.action(), queue);
+    }
+
+    /** Checks that the caller may use its action with a queue. */
+    void check(AwsCaller caller, Queue queue) {
+        checkIdentity(caller, caller.action(), queue.key());
+        checkPolicy(caller, caller.action(), queue);
+    }
+
+    /**
+     * Checks that the caller may send messages to a queue, which need not exist. Whoever lets the server move messages to a
+     * queue needs this right, or could get around its absence.
+     */
+    public void checkSend(AwsCaller caller, QueueKey destination) {
+        checkIdentity(caller, SEND, destination);
+        if (caller.signer() != null && QueueNames.canExist(destination)) {
+            queues.find(destination).ifPresent(queue -> checkPolicy(caller, SEND, queue));
+        }
+    }
+
+    private static void checkIdentity(AwsCaller caller, String action, QueueKey queue) {
+        if (caller.signer() != null && !(allows(caller, action) && caller.rights().allowsQueue(queue.name()))) {
+            throw notAllowed(caller, action, QueueArn.of(queue).toString(), "identity");
+        }
+    }
+
+    private static void checkPolicy(AwsCaller caller, String action, Queue queue) {
+        Signer signer = caller.signer();
+        if (signer == null) {
+            return;
+        }
+        boolean owned = queue.account().equals(caller.account());
+        String policy = queue.definition().attributes().get(POLICY);
+        if (owned && policy == null) {
+            return;
+        }
+        String arn = QueueArn.of(queue.key()).toString();
+        Requester requester = new Requester(
+                caller.account(), signer.key().name(), "sqs:" + permission(action), arn, caller::conditionKey);
+        Decision decision = policy == null ? Decision.NONE : QueuePolicy.of(policy).decide(requester);
+        if (decision == Decision.DENY && !(owned && REPAIRS.contains(action))) {
+            throw AwsError.NOT_AUTHORIZED.exception(
+                    caller.arn(), permissionName(action), arn, "with an explicit deny in a resource-based policy");
+        }
+        if (!owned && (decision != Decision.ALLOW || SqsPermissions.isOwnerOnly(permission(action)))) {
+            throw notAllowed(caller, action, arn, "resource");
+        }
+    }
+
+    private static boolean allows(AwsCaller caller, String action) {
+        return caller.rights().allowsAction(permission(action)) || caller.rights().allowsAction(action);
+    }
+
+    /** Batches have no permission of their own. */
+    private static String permission(String action) {
+        return StringUtils.delete(action, "Batch");
+    }
+
+    private static String permissionName(String action) {
+        return "sqs:" + permission(action).toLowerCase(Locale.ROOT);
+    }
+
+    /** @param base the kind of policy that would have to allow the action */
+    private static AwsException notAllowed(AwsCaller caller, String action, String resource, String base) {
+        String name = permissionName(action);
+        return AwsError.NOT_AUTHORIZED.exception(
+                caller.arn(), name, resource, "because no " + base + "-based policy allows the " + name + " action");
+    }
+}

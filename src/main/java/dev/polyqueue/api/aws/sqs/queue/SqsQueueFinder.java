@@ -1,0 +1,86 @@
+package dev.polyqueue.api.aws.sqs.queue;
+
+import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.api.aws.error.AwsException;
+import dev.polyqueue.api.aws.sqs.SqsError;
+import dev.polyqueue.api.aws.sqs.SqsSettings;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueCache;
+import dev.polyqueue.engine.queue.QueueKey;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/**
+ * Finds the queues that requests name by URL or by ARN (contract sections 1.8, 2.18). No action gets a queue that its caller may
+ * not use.
+ */
+@Component
+public class SqsQueueFinder {
+
+    private final QueueCache cache;
+    private final SqsAccessControl access;
+    private final SqsSettings settings;
+
+    SqsQueueFinder(QueueCache cache, SqsAccessControl access, SqsSettings settings) {
+        this.cache = cache;
+        this.access = access;
+        this.settings = settings;
+    }
+
+    /**
+     * Finds the queue in the parameter {@code QueueUrl} or, without that, in the request's path.
+     *
+     * @throws AwsException if the request names no queue, the queue does not exist, or the caller may not use it
+     */
+    public Queue find(QueueRequest request, AwsCaller caller) {
+        QueueKey key = keyOf(request, caller);
+        if (!QueueNames.canExist(key)) {
+            throw SqsError.QUEUE_DOES_NOT_EXIST.exception();
+        }
+        caller.recordDestination(key.name());
+        Queue queue = cache.find(key).orElseThrow(SqsError.QUEUE_DOES_NOT_EXIST::exception);
+        access.check(caller, queue);
+        return queue;
+    }
+
+    /**
+     * The key of the queue that {@link #find} searches for. Both the path and the host of a URL can name a region.
+     *
+     * @throws AwsException if the request names no queue
+     */
+    public QueueKey keyOf(QueueRequest request, AwsCaller caller) {
+        String given = request.queueUrl();
+        String url = given == null || given.isEmpty() ? caller.resourcePath() : given;
+        if (url == null) {
+            throw SqsError.MISSING_PARAMETER.exception("QueueUrl");
+        }
+        QueuePath path = QueuePath.of(url);
+        if (path == null) {
+            throw SqsError.QUEUE_DOES_NOT_EXIST.exception();
+        }
+        String region = caller.signedForRegion() || path.region() != null ? path.region() : QueuePath.regionOfUrl(url);
+        return new QueueKey(
+                Dialect.SQS,
+                path.account() == null ? caller.account() : path.account(),
+                region == null || settings.oneRegion() ? caller.region() : region,
+                path.name());
+    }
+
+    /**
+     * Finds a queue by ARN. An ARN of another region or another service matches no queue.
+     *
+     * @param parameter the name of the parameter with the ARN, for the error message
+     * @throws AwsException if the ARN is malformed, the queue does not exist, or the caller may not use it
+     */
+    public Queue findByArn(String text, String parameter, AwsCaller caller) {
+        QueueArn arn = QueueArn.parse(text).orElseThrow(() -> SqsError.ARN_FORMAT.exception(parameter));
+        boolean reachable = arn.service().equals("sqs") && arn.region().equals(caller.region());
+        Queue queue = Optional.of(arn.key())
+                .filter(key -> reachable && QueueNames.canExist(key))
+                .flatMap(cache::find)
+                .orElseThrow(() -> SqsError.RESOURCE_MISSING.exception(parameter));
+        access.check(caller, queue);
+        return queue;
+    }
+}

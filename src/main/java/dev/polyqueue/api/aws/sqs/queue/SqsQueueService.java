@@ -1,0 +1,281 @@
+package dev.polyqueue.api.aws.sqs.queue;
+
+import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.APPROXIMATE_NUMBER_OF_MESSAGES;
+import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.APPROXIMATE_NUMBER_OF_MESSAGES_DELAYED;
+import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.APPROXIMATE_NUMBER_OF_MESSAGES_NOT_VISIBLE;
+import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.CREATED_TIMESTAMP;
+import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.FIFO_QUEUE;
+import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.LAST_MODIFIED_TIMESTAMP;
+import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.QUEUE_ARN;
+
+import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.api.aws.error.AwsError;
+import dev.polyqueue.api.aws.error.AwsException;
+import dev.polyqueue.api.aws.sqs.SqsError;
+import dev.polyqueue.api.aws.sqs.SqsSettings;
+import dev.polyqueue.api.aws.sqs.UrlStyle;
+import dev.polyqueue.engine.message.MessageCounts;
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.Queue.QueueDefinition;
+import dev.polyqueue.engine.queue.Queue.QueueDraft;
+import dev.polyqueue.engine.queue.Queue.QueueKind;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueListing;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.time.Clocks;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+
+/** Creates, lists, changes and deletes queues by the rules of SQS: contract sections 2.1 to 2.8 and 3. */
+@Service
+public class SqsQueueService {
+
+    private static final int MAX_ATTEMPTS = 5;
+
+    /** @param nextToken null on the last page */
+    private record UrlPage(List<String> urls, @Nullable String nextToken) {}
+
+    private final QueueService queues;
+    private final MessageService messages;
+    private final SqsQueueFinder finder;
+    private final SqsAccessControl access;
+    private final UrlStyle urlStyle;
+    private final CoolDown afterDeletion;
+    private final CoolDown afterPurge;
+
+    SqsQueueService(
+            QueueService queues,
+            MessageService messages,
+            SqsQueueFinder finder,
+            SqsAccessControl access,
+            Clocks clocks,
+            SqsSettings settings) {
+        this.queues = queues;
+        this.messages = messages;
+        this.finder = finder;
+        this.access = access;
+        this.urlStyle = settings.urlStyle();
+        this.afterDeletion = new CoolDown(settings.strict(), clocks);
+        this.afterPurge = new CoolDown(settings.strict(), clocks);
+    }
+
+    CreateQueueResult create(CreateQueueRequest request, AwsCaller caller) {
+        QueueKey key = keyOf(request, caller.account(), caller.region());
+        caller.recordDestination(key.name());
+        access.checkName(caller, key);
+        checkAccessToDeadLetterQueue(request.attributes(), key, caller);
+        create(key, request);
+        return new CreateQueueResult(url(key, caller));
+    }
+
+    /** Creates a queue on behalf of an account, whose rights are not checked. */
+    public QueueKey create(CreateQueueRequest request, String account, String region) {
+        QueueKey key = keyOf(request, account, region);
+        create(key, request);
+        return key;
+    }
+
+    private static QueueKey keyOf(CreateQueueRequest request, String account, String region) {
+        return new QueueKey(Dialect.SQS, account, region, QueueNames.check(request.queueName(), kindOf(request)));
+    }
+
+    private static QueueKind kindOf(CreateQueueRequest request) {
+        return "true".equalsIgnoreCase(request.attributes().get(FIFO_QUEUE.wireName()))
+                ? QueueKind.FIFO
+                : QueueKind.STANDARD;
+    }
+
+    /** Otherwise a caller could send to any queue by making it the dead-letter queue of one of its own. */
+    private void checkAccessToDeadLetterQueue(Map<String, String> attributes, QueueKey source, AwsCaller caller) {
+        String policy = attributes.getOrDefault(QueueAttribute.REDRIVE_POLICY.wireName(), "");
+        if (!policy.isEmpty() && caller.signer() != null) {
+            QueueKey target = source.sibling(RedrivePolicy.parse(policy).target().name());
+            access.checkName(caller, target);
+            access.checkSend(caller, target);
+        }
+    }
+
+    /** Succeeds also if the queue exists with the same attributes (contract section 3.2). */
+    private void create(QueueKey key, CreateQueueRequest request) {
+        QueueKind kind = kindOf(request);
+        Map<QueueAttribute, String> wanted = QueueAttributes.check(request.attributes(), kind);
+        Tags.check(request.tags(), key.name());
+        QueueDefinition definition = QueueAttributes.newQueue(kind, wanted, request.tags());
+        createOrCompare(new QueueDraft(key, kind, definition), request.attributes(), wanted);
+    }
+
+    /** Creates the queue or compares it with the existing one. Retries if others create or delete it at the same time. */
+    private void createOrCompare(QueueDraft draft, Map<String, String> sent, Map<QueueAttribute, String> wanted) {
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            Optional<Queue> present = queues.find(draft.key());
+            if (present.isPresent()) {
+                QueueAttributes.differences(wanted, present.get()).findFirst().ifPresent(attribute -> {
+                    throw SqsError.QUEUE_EXISTS.exception(attribute.wireName());
+                });
+                return;
+            }
+            RedrivePolicy.check(sent, draft.key(), draft.kind(), DeadLetterCandidate.in(queues));
+            if (afterDeletion.isRunning(draft.key())) {
+                throw SqsError.QUEUE_DELETED_RECENTLY.exception();
+            }
+            if (queues.create(draft).isPresent()) {
+                return;
+            }
+        }
+        throw AwsError.SERVICE_UNAVAILABLE.exception();
+    }
+
+    GetQueueUrlResult getUrl(GetQueueUrlRequest request, AwsCaller caller) {
+        String owner = request.queueOwnerAwsAccountId();
+        String account = owner == null || owner.isEmpty() ? caller.account() : owner;
+        QueueKey key = new QueueKey(Dialect.SQS, account, caller.region(), request.queueName());
+        Queue queue = Optional.of(key)
+                .filter(QueueNames::canExist)
+                .flatMap(queues::find)
+                .orElseThrow(SqsError.QUEUE_DOES_NOT_EXIST::exception);
+        caller.recordDestination(key.name());
+        access.check(caller, queue);
+        return new GetQueueUrlResult(url(key, caller));
+    }
+
+    private String url(QueueKey key, AwsCaller caller) {
+        return QueuePath.url(urlStyle, caller.endpoint(), key);
+    }
+
+    ListQueuesResult list(ListQueuesRequest request, AwsCaller caller) {
+        String prefix = Objects.requireNonNullElse(request.queueNamePrefix(), "");
+        UrlPage page = page(
+                request.maxResults(),
+                request.nextToken(),
+                prefix,
+                caller,
+                (after, limit) -> QueueNames.isVisibleAscii(prefix)
+                        ? queues.list(new QueueListing(Dialect.SQS, caller.account(), caller.region(), prefix, after, limit))
+                        : List.of());
+        return new ListQueuesResult(page.urls(), page.nextToken());
+    }
+
+    ListDeadLetterSourceQueuesResult listDeadLetterSources(ListDeadLetterSourceQueuesRequest request, AwsCaller caller) {
+        QueueKey key = finder.find(request, caller).key();
+        UrlPage page = page(
+                request.maxResults(),
+                request.nextToken(),
+                key.name(),
+                caller,
+                (after, limit) -> queues.listSources(
+                        new QueueListing(Dialect.SQS, key.account(), key.region(), "", after, limit), key.name()));
+        return new ListDeadLetterSourceQueuesResult(page.urls(), page.nextToken());
+    }
+
+    /**
+     * A page of the queues that the caller may use.
+     *
+     * @param scope identifies what is listed; a token is valid only for the same scope
+     * @param list returns up to a number of queues that follow a name
+     */
+    private UrlPage page(
+            @Nullable Integer maxResults,
+            @Nullable String token,
+            String scope,
+            AwsCaller caller,
+            BiFunction<@Nullable String, Integer, List<Queue>> list) {
+        Page page = Page.check(maxResults, token, scope);
+        List<Queue> found = caller.rights().select(page.after(), page.limit() + 1, list, queue -> queue.key().name());
+        List<QueueKey> shown = found.stream().limit(page.limit()).map(Queue::key).toList();
+        boolean continues = maxResults != null && found.size() > shown.size();
+        return new UrlPage(
+                shown.stream().map(key -> url(key, caller)).toList(),
+                continues ? Page.token(scope, shown.get(shown.size() - 1).name()) : null);
+    }
+
+    CompletableFuture<GetQueueAttributesResult> getAttributes(GetQueueAttributesRequest request, AwsCaller caller) {
+        Queue queue = finder.find(request, caller);
+        Set<QueueAttribute> wanted = QueueAttribute.named(request.attributeNames());
+        CompletableFuture<MessageCounts> counts = wanted.stream().anyMatch(QueueAttribute::isCounter)
+                ? messages.counts(queue, queue.primary())
+                : CompletableFuture.completedFuture(MessageCounts.NONE);
+        return counts.thenApply(found -> {
+            Map<QueueAttribute, String> values = QueueAttributes.of(queue);
+            values.put(QUEUE_ARN, QueueArn.of(queue.key()).toString());
+            values.put(CREATED_TIMESTAMP, Long.toString(queue.createdAt() / 1000));
+            values.put(LAST_MODIFIED_TIMESTAMP, Long.toString(queue.modifiedAt() / 1000));
+            values.put(APPROXIMATE_NUMBER_OF_MESSAGES, Long.toString(found.visible()));
+            values.put(APPROXIMATE_NUMBER_OF_MESSAGES_NOT_VISIBLE, Long.toString(found.inFlight()));
+            values.put(APPROXIMATE_NUMBER_OF_MESSAGES_DELAYED, Long.toString(found.delayed()));
+            values.keySet().retainAll(wanted);
+            Map<String, String> shown = new LinkedHashMap<>();
+            values.forEach((attribute, value) -> shown.put(attribute.wireName(), value));
+            return new GetQueueAttributesResult(shown);
+        });
+    }
+
+    void setAttributes(SetQueueAttributesRequest request, AwsCaller caller) {
+        Queue queue = finder.find(request, caller);
+        checkAccessToDeadLetterQueue(request.attributes(), queue.key(), caller);
+        setAttributes(queue, request.attributes(), null);
+    }
+
+    /**
+     * Changes attributes and tags of a queue, all or none. Checks nobody's rights.
+     *
+     * @param tags replace all that there are; null to keep them
+     */
+    public void setAttributes(Queue queue, Map<String, String> attributes, @Nullable Map<String, String> tags) {
+        Map<QueueAttribute, String> changes = QueueAttributes.check(attributes, queue.kind());
+        RedrivePolicy.check(attributes, queue.key(), queue.kind(), DeadLetterCandidate.in(queues));
+        if (tags != null) {
+            Tags.check(tags, queue.key().name());
+        }
+        change(queue.key(), definition -> {
+            QueueDefinition changed = QueueAttributes.changed(queue, definition, changes);
+            return tags == null ? changed : changed.withTags(tags);
+        });
+    }
+
+    /**
+     * Changes the definition of a queue in one transaction.
+     *
+     * @throws AwsException if the queue has been deleted
+     */
+    public void change(QueueKey key, UnaryOperator<QueueDefinition> change) {
+        if (queues.change(key, change).isEmpty()) {
+            throw SqsError.QUEUE_DOES_NOT_EXIST.exception();
+        }
+    }
+
+    void purge(PurgeQueueRequest request, AwsCaller caller) {
+        QueueKey key = finder.find(request, caller).key();
+        if (afterPurge.isRunning(key)) {
+            throw SqsError.PURGE_IN_PROGRESS.exception(key.name());
+        }
+        if (queues.purge(key).isEmpty()) {
+            throw SqsError.QUEUE_DOES_NOT_EXIST.exception();
+        }
+        afterPurge.start(key);
+    }
+
+    void delete(DeleteQueueRequest request, AwsCaller caller) {
+        QueueKey key = finder.find(request, caller).key();
+        if (!queues.delete(key)) {
+            throw SqsError.QUEUE_DOES_NOT_EXIST.exception();
+        }
+        afterDeletion.start(key);
+    }
+
+    /** Lets an account create and purge its queues at once. */
+    public void forget(String account) {
+        afterDeletion.forget(account);
+        afterPurge.forget(account);
+    }
+}

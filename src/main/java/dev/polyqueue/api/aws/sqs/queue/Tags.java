@@ -1,0 +1,55 @@
+package dev.polyqueue.api.aws.sqs.queue;
+
+import dev.polyqueue.api.aws.error.AwsException;
+import dev.polyqueue.api.aws.sqs.SqsError;
+import dev.polyqueue.engine.queue.Queue.QueueDefinition;
+import dev.polyqueue.engine.queue.QueueKey;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The rules for the tags of queues: contract section 2.20. */
+public final class Tags {
+
+    private static final int MAX_TAGS = 50;
+    private static final int MAX_KEY_CHARS = 128;
+    private static final int MAX_VALUE_CHARS = 256;
+
+    private static final String RESERVED = "aws:";
+
+    private Tags() {}
+
+    /**
+     * Checks the tags of a queue.
+     *
+     * @param tags all tags that the queue would have
+     * @throws AwsException if they are not valid
+     */
+    public static void check(Map<String, String> tags, String queueName) {
+        if (tags.size() > MAX_TAGS) {
+            throw SqsError.TOO_MANY_TAGS.exception(queueName);
+        }
+        tags.forEach((key, value) -> {
+            if (key.isEmpty() || key.length() > MAX_KEY_CHARS) {
+                throw SqsError.TAG_KEY_LENGTH.exception();
+            }
+            if (key.startsWith(RESERVED)) {
+                throw SqsError.TAG_KEY_RESERVED.exception();
+            }
+            if (value.length() > MAX_VALUE_CHARS) {
+                throw SqsError.TAG_VALUE_LENGTH.exception();
+            }
+        });
+    }
+
+    /**
+     * Adds tags to a queue's definition and checks all resulting tags.
+     *
+     * @throws AwsException if they are not valid
+     */
+    public static QueueDefinition added(QueueKey key, QueueDefinition definition, Map<String, String> added) {
+        Map<String, String> tags = new HashMap<>(definition.tags());
+        tags.putAll(added);
+        check(tags, key.name());
+        return definition.withTags(tags);
+    }
+}

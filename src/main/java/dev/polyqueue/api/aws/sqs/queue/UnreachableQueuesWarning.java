@@ -1,0 +1,79 @@
+package dev.polyqueue.api.aws.sqs.queue;
+
+import dev.polyqueue.api.aws.auth.SigningSecret;
+import dev.polyqueue.api.aws.sqs.SqsKeys;
+import dev.polyqueue.api.aws.sqs.SqsSettings;
+import dev.polyqueue.engine.EngineException.StoreUnavailable;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.QueueListing;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.security.keys.Keys;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.stereotype.Component;
+
+/**
+ * Warns of queues that clients may not find, because they were created with other settings. This happens when a server
+ * starts with ElasticMQ's configuration file for the first time, or without it again.
+ */
+@Component
+class UnreachableQueuesWarning implements ApplicationListener<ApplicationReadyEvent> {
+
+    private static final Logger log = LoggerFactory.getLogger("polyqueue");
+
+    private final SqsSettings settings;
+    private final QueueService queues;
+    private final Keys<SigningSecret> keys;
+
+    UnreachableQueuesWarning(SqsSettings settings, QueueService queues, @Qualifier(SqsKeys.BEAN) Keys<SigningSecret> keys) {
+        this.settings = settings;
+        this.queues = queues;
+        this.keys = keys;
+    }
+
+    /** An exception would stop the server, which already serves requests. */
+    @Override
+    public void onApplicationEvent(ApplicationReadyEvent event) {
+        try {
+            warn();
+        } catch (StoreUnavailable e) {
+            log.debug("Cannot search for unreachable queues", e);
+        }
+    }
+
+    private void warn() {
+        List<String> regions = queues.regions(Dialect.SQS);
+        List<String> others = regions.stream()
+                .filter(region -> !region.equals(settings.region()))
+                .toList();
+        if (settings.oneRegion() && !others.isEmpty()) {
+            log.warn(
+                    "Clients cannot reach the SQS queues in {}, since all requests use the region {}."
+                            + " To reach them, set POLYQUEUE_SQS_REGION to their region"
+                            + " or POLYQUEUE_SQS_ONE_REGION to false",
+                    String.join(", ", others),
+                    settings.region());
+        } else if (!regions.isEmpty() && others.equals(regions)) {
+            log.info( // not a warning: most clients sign for the right region
+                    "All SQS queues are in {}, and only requests signed for their region find them."
+                            + " To open a region to all clients, set POLYQUEUE_SQS_REGION to it"
+                            + " and POLYQUEUE_SQS_ONE_REGION to true",
+                    String.join(", ", regions));
+        }
+        if (!keys.areRequired() && !regions.isEmpty() && regions.stream().allMatch(this::isEmpty)) {
+            log.warn(
+                    "No SQS queue belongs to the account {}, which clients use unless their access key ID is an account"
+                            + " number. To open the queues of another account to them, set POLYQUEUE_SQS_ACCOUNT",
+                    settings.account());
+        }
+    }
+
+    private boolean isEmpty(String region) {
+        return queues.list(new QueueListing(Dialect.SQS, settings.account(), region, "", null, 1))
+                .isEmpty();
+    }
+}

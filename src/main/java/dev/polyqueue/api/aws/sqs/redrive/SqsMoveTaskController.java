@@ -1,0 +1,36 @@
+package dev.polyqueue.api.aws.sqs.redrive;
+
+import dev.polyqueue.api.aws.AwsAction;
+import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.platform.web.ApiController;
+import jakarta.validation.Valid;
+
+/** The actions on the tasks that move messages out of dead-letter queues. */
+@ApiController(Dialect.SQS)
+class SqsMoveTaskController {
+
+    private final SqsMoveTaskService tasks;
+
+    SqsMoveTaskController(SqsMoveTaskService tasks) {
+        this.tasks = tasks;
+    }
+
+    /** Starts to move messages to one queue, or each back to its origin: contract sections 2.18, 5.8. */
+    @AwsAction("StartMessageMoveTask")
+    StartMessageMoveTaskResult startMessageMoveTask(@Valid StartMessageMoveTaskRequest request, AwsCaller caller) {
+        return tasks.start(request, caller);
+    }
+
+    /** Stops a task; messages that it has moved stay moved: contract section 2.19. */
+    @AwsAction("CancelMessageMoveTask")
+    CancelMessageMoveTaskResult cancelMessageMoveTask(@Valid CancelMessageMoveTaskRequest request, AwsCaller caller) {
+        return tasks.cancel(request, caller);
+    }
+
+    /** Lists the tasks of a queue, the newest first: contract section 2.19. */
+    @AwsAction("ListMessageMoveTasks")
+    ListMessageMoveTasksResult listMessageMoveTasks(@Valid ListMessageMoveTasksRequest request, AwsCaller caller) {
+        return tasks.list(request, caller);
+    }
+}

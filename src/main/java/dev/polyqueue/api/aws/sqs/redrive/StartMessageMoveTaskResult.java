@@ -1,0 +1,3 @@
+package dev.polyqueue.api.aws.sqs.redrive;
+
+record StartMessageMoveTaskResult(String taskHandle) {}

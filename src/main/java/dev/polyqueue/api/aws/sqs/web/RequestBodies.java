@@ -1,0 +1,70 @@
+package dev.polyqueue.api.aws.sqs.web;
+
+import dev.polyqueue.api.aws.error.AwsError;
+import dev.polyqueue.api.aws.error.AwsException;
+import dev.polyqueue.api.aws.sqs.SqsError;
+import dev.polyqueue.api.aws.sqs.message.SqsSendService;
+import dev.polyqueue.platform.web.ApiRequest;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Locale;
+import java.util.zip.GZIPInputStream;
+
+/** Reads the bodies of requests within the limits of the server. */
+final class RequestBodies {
+
+    private RequestBodies() {}
+
+    /**
+     * The body of a request, decompressed if it was compressed. The size limit applies to both.
+     *
+     * @throws AwsException if the body is too long or cannot be decompressed
+     */
+    static byte[] decoded(ApiRequest request) {
+        checkLength(request);
+        String encoding = request.header("Content-Encoding");
+        if (encoding == null || request.body().length == 0) {
+            return request.body();
+        }
+        return switch (encoding.trim().toLowerCase(Locale.ROOT)) {
+            case "", "identity" -> request.body();
+            case "gzip", "x-gzip" -> unzip(request);
+            default -> throw AwsError.CONTENT_ENCODING.exception(encoding);
+        };
+    }
+
+    /**
+     * Checks the limit of the server, which is more than the largest batch needs, even with every character escaped and every
+     * binary value in base64.
+     *
+     * @throws AwsException if the body was not read, because it is too long or there was no memory for it
+     */
+    static void checkLength(ApiRequest request) {
+        if (request.isLongerThan(ApiRequest.MAX_BODY_BYTES)) {
+            throw SqsError.MESSAGE_TOO_LONG.exception(SqsSendService.MAX_BYTES);
+        }
+        if (request.isThrottled()) {
+            throw SqsError.REQUEST_THROTTLED.exception();
+        }
+    }
+
+    /** Decompresses twice: first without keeping anything, to learn how much memory the body needs. */
+    private static byte[] unzip(ApiRequest request) {
+        try (InputStream measured = new GZIPInputStream(new ByteArrayInputStream(request.body()));
+                InputStream kept = new GZIPInputStream(new ByteArrayInputStream(request.body()))) {
+            int length = (int) measured.skip(ApiRequest.MAX_BODY_BYTES + 1);
+            if (length > ApiRequest.MAX_BODY_BYTES) {
+                throw SqsError.MESSAGE_TOO_LONG.exception(SqsSendService.MAX_BYTES);
+            }
+            if (!request.tryReserve(length)) {
+                throw SqsError.REQUEST_THROTTLED.exception();
+            }
+            byte[] body = new byte[length];
+            kept.readNBytes(body, 0, length);
+            return body;
+        } catch (IOException notGzip) {
+            throw AwsError.NOT_COMPRESSED.exception();
+        }
+    }
+}

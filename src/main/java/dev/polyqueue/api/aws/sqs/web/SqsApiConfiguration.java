@@ -1,0 +1,51 @@
+package dev.polyqueue.api.aws.sqs.web;
+
+import dev.polyqueue.api.aws.AwsActionHandlerMapping;
+import dev.polyqueue.api.aws.sqs.SqsSettings;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.platform.DialectUrl;
+import dev.polyqueue.platform.web.ApiDetector;
+import dev.polyqueue.platform.web.RequestObserver;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.annotation.Order;
+
+/** The beans with which the web server finds the requests of SQS and their controller methods. */
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(SqsSettings.class)
+class SqsApiConfiguration {
+
+    @Bean
+    AwsActionHandlerMapping sqsHandlerMapping() {
+        return new AwsActionHandlerMapping(Dialect.SQS);
+    }
+
+    @Bean
+    @Order(ApiDetector.SQS_JSON)
+    ApiDetector sqsJsonDetector(SqsSettings settings) {
+        return request -> SqsJsonCall.detect(request, settings);
+    }
+
+    @Bean
+    @Order(ApiDetector.SQS_PEEK)
+    ApiDetector sqsPeekDetector(SqsSettings settings) {
+        return request -> SqsPeekCall.detect(request, settings);
+    }
+
+    @Bean
+    @Order(ApiDetector.SQS_QUERY)
+    ApiDetector sqsQueryDetector(SqsSettings settings) {
+        return request -> SqsQueryCall.detect(request, settings);
+    }
+
+    @Bean
+    DialectUrl sqsUrl() {
+        return new DialectUrl("SQS", "");
+    }
+
+    @Bean
+    RequestObserver sqsObserver() {
+        return new RequestObserver("sqs");
+    }
+}
