@@ -19,7 +19,7 @@ import org.springframework.stereotype.Component;
 /**
  * Checks the constraints of a request, and reports a violation as the error that SQS has for it.
  *
- * <p>The {@code message} of a constraint is the name of an {@link SqsError}. A constraint without one demands a parameter, and
+ * <p>The {@code message} of a constraint is the name of an {@link SqsError}. A constraint without one requires a parameter, and
  * stands for {@link SqsError#MISSING_PARAMETER}. SQS reports one error only: here, that of the first component of the record.
  */
 @Component

@@ -45,7 +45,7 @@ public record QueuePath(@Nullable String account, @Nullable String region, Strin
     /**
      * Reads the path of a request.
      *
-     * @param prefix the path prefix that a proxy may have left in place, or empty
+     * @param prefix the path prefix that a proxy may have left in the path, or empty
      * @return null if there is no path below the prefix
      */
     public static @Nullable QueuePath below(String prefix, String path) {
