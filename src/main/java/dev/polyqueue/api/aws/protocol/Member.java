@@ -54,7 +54,7 @@ public record Member(
         ReflectionUtils.makeAccessible(accessor);
         JsonProperty json = accessor.getAnnotation(JsonProperty.class);
         JsonInclude include = accessor.getAnnotation(JsonInclude.class);
-        QueryName query = component.getAnnotation(QueryName.class);
+        QueryName query = accessor.getAnnotation(QueryName.class);
         String name = json == null ? StringUtils.capitalize(component.getName()) : json.value();
         Class<?> type = component.getType();
         return new Member(

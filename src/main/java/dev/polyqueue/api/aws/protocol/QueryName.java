@@ -6,10 +6,10 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** How the query protocol names a member of a request or a result, where it differs from the JSON protocol. */
+/** How the query protocol names a component of a request or a result, where it differs from the JSON protocol. */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
-@Target(ElementType.RECORD_COMPONENT)
+@Target(ElementType.METHOD)
 public @interface QueryName {
 
     /** The name of each element or entry: {@code Attribute} for {@code Attribute.1.Name} and {@code <Attribute>}. */

@@ -1,6 +1,7 @@
 package dev.polyqueue.api.aws.sqs.message;
 
 import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.api.aws.sqs.queue.QueuePath;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.platform.web.ApiController;
 import jakarta.validation.Valid;
@@ -11,10 +12,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 
 /** The developer endpoint of LocalStack, which is not part of SQS. */
 @ApiController(Dialect.SQS)
-public class SqsPeekController {
-
-    /** The path of the endpoint. {@code /<region>/<account>/<name>} can follow it, instead of the parameter {@code QueueUrl}. */
-    public static final String PATH = "/_aws/sqs/messages";
+class SqsPeekController {
 
     private final SqsPeekService messages;
 
@@ -23,7 +21,7 @@ public class SqsPeekController {
     }
 
     /** Shows the messages of a queue without receiving them. It needs the right to ReceiveMessage, and responds like it. */
-    @RequestMapping(path = PATH, method = {RequestMethod.GET, RequestMethod.HEAD, RequestMethod.POST})
+    @RequestMapping(path = QueuePath.PEEK_ENDPOINT, method = {RequestMethod.GET, RequestMethod.HEAD, RequestMethod.POST})
     CompletableFuture<ReceiveMessageResult> peekMessages(
             @Valid PeekMessagesRequest request,
             @RequestParam(name = "ShowInvisible", defaultValue = "false") boolean showInvisible,

@@ -18,6 +18,9 @@ import org.springframework.util.StringUtils;
  */
 public record QueuePath(@Nullable String account, @Nullable String region, String name) {
 
+    /** The developer endpoint of LocalStack. {@code /<region>/<account>/<name>} can follow it, instead of a {@code QueueUrl}. */
+    public static final String PEEK_ENDPOINT = "/_aws/sqs/messages";
+
     private static final String BEFORE_REGION = "queue";
     private static final String SCHEME_END = "://";
 

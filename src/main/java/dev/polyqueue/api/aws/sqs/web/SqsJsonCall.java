@@ -3,7 +3,6 @@ package dev.polyqueue.api.aws.sqs.web;
 import dev.polyqueue.api.aws.AwsActionHandlerMapping;
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.sqs.SqsSettings;
-import dev.polyqueue.api.aws.sqs.message.SqsPeekController;
 import dev.polyqueue.api.aws.sqs.queue.QueuePath;
 import dev.polyqueue.platform.web.ApiRequest;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +16,7 @@ final class SqsJsonCall extends SqsCall {
 
     static @Nullable SqsJsonCall detect(ApiRequest request, SqsSettings settings) {
         String path = request.path();
-        if (!request.method().equals("POST") || !ProtocolSignals.isJson(request) || path.startsWith(SqsPeekController.PATH)) {
+        if (!request.method().equals("POST") || !ProtocolSignals.isJson(request) || path.startsWith(QueuePath.PEEK_ENDPOINT)) {
             return null;
         }
         boolean namesQueue = path.length() > 1 && QueuePath.below(settings.pathPrefix(), path) != null;

@@ -5,7 +5,6 @@ import dev.polyqueue.api.aws.protocol.Protocol;
 import dev.polyqueue.api.aws.protocol.QueryJsonProtocol;
 import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.api.aws.sqs.SqsSettings;
-import dev.polyqueue.api.aws.sqs.message.SqsPeekController;
 import dev.polyqueue.api.aws.sqs.queue.QueuePath;
 import dev.polyqueue.platform.web.ApiRequest;
 import java.util.Map;
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.server.MethodNotAllowedException;
 
 /**
- * A request to the {@link SqsPeekController}. It is answered in XML, in JSON if the client accepts it, and in the JSON protocol for
+ * A request to the developer endpoint of LocalStack. It is answered in XML, in JSON if the client accepts it, and in the JSON protocol for
  * SDKs that use this address as their endpoint.
  */
 final class SqsPeekCall extends SqsCall {
@@ -30,10 +29,10 @@ final class SqsPeekCall extends SqsCall {
     }
 
     static @Nullable SqsCall detect(ApiRequest request, SqsSettings settings) {
-        if (!request.path().startsWith(SqsPeekController.PATH)) {
+        if (!request.path().startsWith(QueuePath.PEEK_ENDPOINT)) {
             return null;
         }
-        String rest = request.path().substring(SqsPeekController.PATH.length());
+        String rest = request.path().substring(QueuePath.PEEK_ENDPOINT.length());
         if (!rest.isEmpty() && !rest.startsWith("/")) {
             return null;
         }
@@ -62,7 +61,7 @@ final class SqsPeekCall extends SqsCall {
                 throw SqsError.QUEUE_DOES_NOT_EXIST.exception();
             }
         }
-        return SqsPeekController.PATH;
+        return QueuePath.PEEK_ENDPOINT;
     }
 
     @Override
