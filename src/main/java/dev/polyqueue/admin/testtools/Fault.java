@@ -132,9 +132,16 @@ final class Fault {
     boolean matches(ApiCall call) {
         return accounts.contains(call.account())
                 && apis.containsKey(call.dialect())
-                && (request.action() == null || request.action().equals(call.action()))
+                && matchesAction(call)
                 && (request.queue() == null
                         || request.queue().equals(call.queue().get()));
+    }
+
+    /** A fault without an action spares what is no action of the API, such as a CORS preflight. */
+    private boolean matchesAction(ApiCall call) {
+        return request.action() == null
+                ? Objects.requireNonNull(apis.get(call.dialect())).actions().contains(call.action())
+                : request.action().equals(call.action());
     }
 
     /** Whether it applies to receives from a queue. */

@@ -63,6 +63,18 @@ class FaultsIT {
     }
 
     @Test
+    void aFaultForEveryActionSparesTheDeveloperEndpoint() throws Exception {
+        URI queue = URI.create(account.createQueue("orders"));
+        String id = queue.getPath().split("/")[1];
+        fault("{'error':'OverLimit'}");
+
+        URI peek = queue.resolve("/_aws/sqs/messages?AWSAccessKeyId=" + id + "&QueueUrl=orders");
+        HttpClient.newHttpClient().send(HttpRequest.newBuilder(peek).build(), BodyHandlers.discarding());
+
+        assertThat(hits()).isZero();
+    }
+
+    @Test
     void clientsRepeatRequestsThatWereThrottled() {
         String queue = account.createQueue("orders");
         String id = fault("{'action':'SendMessage','queue':'orders','error':'RequestThrottled','times':2}")
