@@ -1,5 +1,6 @@
 package dev.polyqueue.api.mns;
 
+import dev.polyqueue.api.mns.error.MnsErrors;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -29,7 +30,7 @@ public final class Digest {
      *
      * @throws MnsException if the header matches in neither form
      */
-    static void check(String contentMd5, byte[] body) {
+    public static void check(String contentMd5, byte[] body) {
         if (!contentMd5.equals(contentMd5(body))
                 && !contentMd5.equals(Base64.getEncoder().encodeToString(DigestUtils.md5Digest(body)))) {
             throw MnsErrors.invalidDigest();

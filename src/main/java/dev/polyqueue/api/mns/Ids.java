@@ -25,7 +25,7 @@ public final class Ids {
     }
 
     /** The id of the message that MNS shows like that; null if no message can have it. */
-    static @Nullable Long idOf(String messageId) {
+    public static @Nullable Long idOf(String messageId) {
         if (!messageId.matches("[0-9A-F]{32}")) {
             return null;
         }

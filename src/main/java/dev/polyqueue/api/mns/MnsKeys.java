@@ -12,9 +12,10 @@ import org.springframework.core.env.Environment;
 /** The keys of callers of MNS. */
 public final class MnsKeys implements KeyFormat<String> {
 
-    static final String BEAN = "mnsKeys";
+    public static final String BEAN = "mnsKeys";
 
-    private static final List<String> ACTIONS = List.of(
+    /** The names of all operations that need a key. The keys file is read before the controllers exist. */
+    public static final List<String> ACTIONS = List.of(
             "BatchDeleteMessage",
             "BatchPeekMessage",
             "BatchReceiveMessage",

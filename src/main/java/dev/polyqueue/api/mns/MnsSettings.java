@@ -1,9 +1,7 @@
 package dev.polyqueue.api.mns;
 
-import dev.polyqueue.security.keys.KeySetting;
 import dev.polyqueue.platform.settings.PublicUrl;
-import dev.polyqueue.platform.web.ApiRequest;
-import dev.polyqueue.platform.web.CallerAddress;
+import dev.polyqueue.security.keys.KeySetting;
 import jakarta.validation.constraints.Pattern;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -57,11 +55,6 @@ public record MnsSettings(
     public MnsSettings {
         publicBaseUrl = PublicUrl.of("polyqueue.mns.public-base-url", publicBaseUrl);
         MnsKeys.of(keys);
-    }
-
-    /** Scheme, host and port of this server as the client sees them. */
-    String hostOf(ApiRequest request) {
-        return publicBaseUrl != null ? publicBaseUrl : CallerAddress.of(request, forwardedHeaders);
     }
 
     /** Whether a text is a valid account number. */

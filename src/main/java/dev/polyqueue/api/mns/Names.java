@@ -1,10 +1,15 @@
 package dev.polyqueue.api.mns;
 
+import dev.polyqueue.api.mns.error.MnsErrors;
+import dev.polyqueue.api.mns.error.MnsException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** Checks the names of queues, topics and subscriptions (contract sections 2.1, 4.1 and 4.2). */
+/**
+ * Checks the names of queues, topics and subscriptions (contract sections 2.1, 4.1 and 4.2). These are no constraints,
+ * which Spring would check only after it has read the body: names come first (contract section 1.12).
+ */
 public final class Names {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9-]*");

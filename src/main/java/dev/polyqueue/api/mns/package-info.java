@@ -1,13 +1,10 @@
 /**
- * The dialect of Alibaba Cloud MNS (now Simple Message Queue): XML over HTTP, version 2015-06-06.
+ * The API of Alibaba Cloud MNS (now Simple Message Queue): XML over HTTP, version 2015-06-06.
  *
- * <ul>
- *   <li>{@link dev.polyqueue.api.mns.MnsEndpoint} receives requests, and {@link dev.polyqueue.api.mns.Routes} lists all operations.
- *   <li>Operations on queues, topics (with their subscriptions) and accounts are in one class for each of them, such as
- *       {@link dev.polyqueue.api.mns.QueueOperations}; those on messages have a class each, such as
- *       {@link dev.polyqueue.api.mns.SendMessage}.
- *   <li>{@link dev.polyqueue.api.mns.MnsErrors} defines all errors.
- * </ul>
+ * <p>Every operation is a method of a controller in {@code queue}, {@code message}, {@code topic}, {@code subscription} or
+ * {@code account}, beside its records and its service. {@code web} connects them to Spring MVC and Spring Security,
+ * {@code xml} binds documents to records, {@code error} defines all errors, and {@code push} delivers published messages.
+ * This package has what they share.
  */
 @NullMarked
 package dev.polyqueue.api.mns;

@@ -3,7 +3,6 @@ package dev.polyqueue.engine.topic;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.topic.Topic.TopicKey;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -12,9 +11,6 @@ import java.util.concurrent.CompletableFuture;
 public interface PushSender {
 
     Dialect dialect();
-
-    /** Called with each new subscription, to log a warning if it cannot receive messages. Must not block. */
-    void subscribed(TopicKey topic, Subscription.Draft subscription);
 
     /** The message to send to a subscribed queue. */
     NewMessage write(Push push, Queue queue);

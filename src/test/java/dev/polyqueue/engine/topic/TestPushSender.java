@@ -3,7 +3,6 @@ package dev.polyqueue.engine.topic;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.topic.Topic.TopicKey;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -44,9 +43,6 @@ final class TestPushSender implements PushSender {
     public Dialect dialect() {
         return Dialect.SQS;
     }
-
-    @Override
-    public void subscribed(TopicKey topic, Subscription.Draft subscription) {}
 
     @Override
     public NewMessage write(Push push, Queue queue) {

@@ -1,14 +1,16 @@
 package dev.polyqueue.api.mns.provisioning;
 
+import dev.polyqueue.api.mns.Names;
+import dev.polyqueue.api.mns.error.MnsErrors;
+import dev.polyqueue.api.mns.subscription.SubscribeRequest;
+import dev.polyqueue.api.mns.subscription.SubscriptionAttributes;
+import dev.polyqueue.api.mns.xml.RequestReader;
+import dev.polyqueue.api.mns.xml.XmlBinder;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Subscription.Endpoint;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.engine.topic.TopicService;
-import dev.polyqueue.api.mns.MnsErrors;
-import dev.polyqueue.api.mns.Names;
-import dev.polyqueue.api.mns.SubscriptionAttributes;
-import dev.polyqueue.api.mns.XmlElement;
 import dev.polyqueue.provisioning.DialectPart.Declared;
 import dev.polyqueue.provisioning.Place;
 import dev.polyqueue.provisioning.Problems;
@@ -42,18 +44,20 @@ record DeclaredSubscription(
         Map<String, UnaryOperator<Subscription.Definition>> byKey)
         implements Declared {
 
+    private static final String ENDPOINT = "Endpoint";
+    private static final String FORMAT = "NotifyContentFormat";
     private static final String CREATE_AGAIN = "; delete the subscription and restart the server to create it again";
     private static final List<String> KEYS = Stream.concat(
-                    Stream.of(SectionReader.NAME), SubscriptionAttributes.NAMES.stream())
+                    Stream.of(SectionReader.NAME), XmlBinder.elementNames(SubscribeRequest.class).stream())
             .toList();
-    private static final XmlElement ANY_ENDPOINT =
-            new XmlElement(SubscriptionAttributes.ENDPOINT, "mail:directmail:x", List.of());
+    /** Lets the other keys be checked one at a time. */
+    private static final Map<String, String> ANY_ENDPOINT = Map.of(ENDPOINT, "mail:directmail:x");
 
     /** Reads the subscriptions of a topic. Invalid ones are added to the problems and left out. */
-    static List<DeclaredSubscription> readAll(List<Value> values, TopicKey topic, Problems problems) {
+    static List<DeclaredSubscription> readAll(List<Value> values, TopicKey topic, RequestReader requests, Problems problems) {
         Map<String, DeclaredSubscription> subscriptions = new LinkedHashMap<>();
         for (Value value : values) {
-            DeclaredSubscription subscription = read(value, topic, problems);
+            DeclaredSubscription subscription = read(value, topic, requests, problems);
             if (subscription != null) {
                 String name = subscription.draft.name();
                 problems.addUnique(subscriptions, name, subscription, "the subscription " + name + " to this topic");
@@ -62,31 +66,26 @@ record DeclaredSubscription(
         return List.copyOf(subscriptions.values());
     }
 
-    private static @Nullable DeclaredSubscription read(Value value, TopicKey topic, Problems problems) {
+    private static @Nullable DeclaredSubscription read(Value value, TopicKey topic, RequestReader requests, Problems problems) {
         Section section = new Section(value, "an MNS subscription", KEYS, problems);
-        SectionReader reader = new SectionReader(section, "Subscription", SubscriptionAttributes.NAMES, problems);
+        SectionReader<SubscribeRequest> reader = new SectionReader<>(section, SubscribeRequest.class, requests, problems);
         int before = problems.count();
-        Map<String, UnaryOperator<Subscription.Definition>> byKey = reader.readEach(DeclaredSubscription::readOne);
+        Map<String, UnaryOperator<Subscription.Definition>> byKey = reader.readEach(ANY_ENDPOINT, only -> {
+            only.toDraft("any"); // checks the endpoint
+            return only.attributes()::applyTo;
+        });
         String name = reader.name(Names::checkSubscription);
-        section.requiredText(SubscriptionAttributes.ENDPOINT);
+        section.requiredText(ENDPOINT);
         return name == null || problems.count() > before
                 ? null
                 : new DeclaredSubscription(
                         section.place(),
-                        section.place(SubscriptionAttributes.ENDPOINT),
-                        section.place(SubscriptionAttributes.FORMAT),
+                        section.place(ENDPOINT),
+                        section.place(FORMAT),
                         topic,
-                        SubscriptionAttributes.draft(name, reader.document()),
-                        SubscriptionAttributes.read(reader.document()),
+                        reader.read().toDraft(name),
+                        reader.read().attributes(),
                         byKey);
-    }
-
-    /** Reads and checks a single attribute. Adds an endpoint, which every subscription needs; the first one counts. */
-    private static UnaryOperator<Subscription.Definition> readOne(XmlElement only) {
-        List<XmlElement> attributes =
-                Stream.concat(only.children().stream(), Stream.of(ANY_ENDPOINT)).toList();
-        SubscriptionAttributes.draft("any", new XmlElement(only.name(), "", attributes));
-        return SubscriptionAttributes.read(only)::applyTo;
     }
 
     @Override
@@ -111,7 +110,7 @@ record DeclaredSubscription(
                     + draft.endpoint().address();
             report.differs(endpointPlace, this, "Endpoint is " + change + CREATE_AGAIN);
         }
-        if (byKey.containsKey(SubscriptionAttributes.FORMAT)
+        if (byKey.containsKey(FORMAT)
                 && !present.format().equals(draft.format())) {
             String change = present.format() + " and cannot be changed to " + draft.format();
             report.differs(formatPlace, this, "NotifyContentFormat is " + change + CREATE_AGAIN);

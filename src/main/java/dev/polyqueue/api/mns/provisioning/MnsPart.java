@@ -1,5 +1,14 @@
 package dev.polyqueue.api.mns.provisioning;
 
+import dev.polyqueue.api.mns.MnsSettings;
+import dev.polyqueue.api.mns.Names;
+import dev.polyqueue.api.mns.error.MnsErrors;
+import dev.polyqueue.api.mns.error.MnsException;
+import dev.polyqueue.api.mns.queue.QueueAttributes;
+import dev.polyqueue.api.mns.subscription.MnsSubscriptionService;
+import dev.polyqueue.api.mns.topic.TopicAttributes;
+import dev.polyqueue.api.mns.xml.RequestReader;
+import dev.polyqueue.api.mns.xml.XmlBinder;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
@@ -11,13 +20,6 @@ import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.engine.topic.TopicService;
-import dev.polyqueue.api.mns.MnsErrors;
-import dev.polyqueue.api.mns.MnsException;
-import dev.polyqueue.api.mns.MnsSettings;
-import dev.polyqueue.api.mns.Names;
-import dev.polyqueue.api.mns.QueueAttributes;
-import dev.polyqueue.api.mns.SubscriptionAttributes;
-import dev.polyqueue.api.mns.TopicAttributes;
 import dev.polyqueue.provisioning.DialectPart;
 import dev.polyqueue.provisioning.Place;
 import dev.polyqueue.provisioning.Problems;
@@ -25,16 +27,21 @@ import dev.polyqueue.provisioning.Report;
 import dev.polyqueue.provisioning.Report.Change;
 import dev.polyqueue.provisioning.Section;
 import dev.polyqueue.provisioning.Value;
+import jakarta.validation.Validation;
+import jakarta.validation.Validator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.hibernate.validator.messageinterpolation.ParameterMessageInterpolator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
+import org.springframework.util.function.SingletonSupplier;
 
 /** The section {@code mns} of a file: queues, and topics with their subscriptions, in the terms of the API. */
 public final class MnsPart implements DialectPart {
@@ -42,6 +49,13 @@ public final class MnsPart implements DialectPart {
     private static final String KEY = "mns";
     private static final String QUEUES = "queues";
     private static final String TOPICS = "topics";
+
+    /** Files are read before Spring's validator exists. */
+    private final Supplier<Validator> validator = SingletonSupplier.of(() -> Validation.byDefaultProvider()
+            .configure()
+            .messageInterpolator(new ParameterMessageInterpolator())
+            .buildValidatorFactory()
+            .getValidator());
 
     @Override
     public String key() {
@@ -54,16 +68,17 @@ public final class MnsPart implements DialectPart {
         Map<QueueKey, DeclaredQueue> queues = new LinkedHashMap<>();
         Map<TopicKey, DeclaredTopic> topics = new LinkedHashMap<>();
         for (Value part : parts) {
+            RequestReader requests = new RequestReader(validator.get(), settings.strictRetention());
             Section section = new Section(part, KEY, List.of(QUEUES, TOPICS), problems);
             for (Value value : section.items(QUEUES)) {
-                DeclaredQueue queue = DeclaredQueue.read(value, settings, problems);
+                DeclaredQueue queue = DeclaredQueue.read(value, settings, requests, problems);
                 if (queue != null) {
                     String what = "the queue " + queue.key.name() + " of this account and region";
                     problems.addUnique(queues, queue.key, queue, what);
                 }
             }
             for (Value value : section.items(TOPICS)) {
-                DeclaredTopic topic = DeclaredTopic.read(value, settings, problems);
+                DeclaredTopic topic = DeclaredTopic.read(value, settings, requests, problems);
                 if (topic != null) {
                     String what = "the topic " + topic.key.name() + " of this account and region";
                     problems.addUnique(topics, topic.key, topic, what);
@@ -110,7 +125,7 @@ public final class MnsPart implements DialectPart {
                         problems.check(
                                 subscription.endpointPlace(),
                                 MnsException.class,
-                                () -> SubscriptionAttributes.checkSize(
+                                () -> MnsSubscriptionService.checkSize(
                                         definition, queue.map(QueueDefinition::settings)));
                     }
                 }
@@ -142,17 +157,16 @@ public final class MnsPart implements DialectPart {
             implements Declared {
 
         private static final List<String> KEYS = Stream.concat(
-                        SectionReader.OWN_KEYS.stream(), QueueAttributes.NAMES.stream())
+                        SectionReader.OWN_KEYS.stream(), XmlBinder.elementNames(QueueAttributes.class).stream())
                 .toList();
 
         /** Returns null if the declaration is invalid, and adds the reasons to the problems. */
-        static @Nullable DeclaredQueue read(Value value, MnsSettings settings, Problems problems) {
+        static @Nullable DeclaredQueue read(Value value, MnsSettings settings, RequestReader requests, Problems problems) {
             Section section = new Section(value, "an MNS queue", KEYS, problems);
-            SectionReader reader = new SectionReader(section, "Queue", QueueAttributes.NAMES, problems);
-            boolean strict = settings.strictRetention();
+            SectionReader<QueueAttributes> reader = new SectionReader<>(section, QueueAttributes.class, requests, problems);
             int before = problems.count();
             Map<String, UnaryOperator<QueueDefinition>> byKey =
-                    reader.readEach(only -> QueueAttributes.read(only, strict)::applyTo);
+                    reader.readEach(Map.of(), only -> only::applyTo);
             String name = reader.name(Names::checkQueue);
             String account = reader.account(settings);
             String region = reader.region(settings);
@@ -161,7 +175,7 @@ public final class MnsPart implements DialectPart {
                     : new DeclaredQueue(
                             section.place(),
                             new QueueKey(Dialect.MNS, account, region, name),
-                            QueueAttributes.read(reader.document(), strict),
+                            reader.read(),
                             byKey);
         }
 
@@ -191,25 +205,25 @@ public final class MnsPart implements DialectPart {
 
         private static final String SUBSCRIPTIONS = "subscriptions";
         private static final List<String> KEYS = Stream.of(
-                        SectionReader.OWN_KEYS, TopicAttributes.NAMES, List.of(SUBSCRIPTIONS))
+                        SectionReader.OWN_KEYS, XmlBinder.elementNames(TopicAttributes.class), List.of(SUBSCRIPTIONS))
                 .flatMap(List::stream)
                 .toList();
 
         /** Returns null if the declaration is invalid, and adds the reasons to the problems. */
-        static @Nullable DeclaredTopic read(Value value, MnsSettings settings, Problems problems) {
+        static @Nullable DeclaredTopic read(Value value, MnsSettings settings, RequestReader requests, Problems problems) {
             Section section = new Section(value, "an MNS topic", KEYS, problems);
-            SectionReader reader = new SectionReader(section, "Topic", TopicAttributes.NAMES, problems);
+            SectionReader<TopicAttributes> reader = new SectionReader<>(section, TopicAttributes.class, requests, problems);
             int before = problems.count();
             Map<String, UnaryOperator<TopicDefinition>> byKey =
-                    reader.readEach(only -> TopicAttributes.read(only)::applyTo);
+                    reader.readEach(Map.of(), only -> only::applyTo);
             List<Value> subscriptions = section.items(SUBSCRIPTIONS);
             String name = reader.name(Names::checkTopic);
             TopicKey key = new TopicKey(
                     Dialect.MNS, reader.account(settings), reader.region(settings), name == null ? "" : name);
-            List<DeclaredSubscription> declared = DeclaredSubscription.readAll(subscriptions, key, problems);
+            List<DeclaredSubscription> declared = DeclaredSubscription.readAll(subscriptions, key, requests, problems);
             return problems.count() > before || name == null
                     ? null
-                    : new DeclaredTopic(section.place(), key, TopicAttributes.read(reader.document()), byKey, declared);
+                    : new DeclaredTopic(section.place(), key, reader.read(), byKey, declared);
         }
 
         @Override

@@ -1,11 +1,12 @@
 package dev.polyqueue.api.mns.provisioning;
 
-import dev.polyqueue.api.mns.MnsException;
 import dev.polyqueue.api.mns.MnsSettings;
-import dev.polyqueue.api.mns.XmlElement;
+import dev.polyqueue.api.mns.error.MnsException;
+import dev.polyqueue.api.mns.xml.RequestReader;
+import dev.polyqueue.api.mns.xml.XmlBinder;
 import dev.polyqueue.provisioning.Problems;
 import dev.polyqueue.provisioning.Section;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -16,10 +17,9 @@ import org.jspecify.annotations.Nullable;
  * Reads a section of a file as if it were the document of a request. Each key is also read separately, so that errors
  * are reported at its position.
  *
- * @param root name of the root element
- * @param names the keys to read; other keys are ignored
+ * @param type the request; keys that it has no component for are ignored
  */
-record SectionReader(Section section, String root, List<String> names, Problems problems) {
+record SectionReader<R>(Section section, Class<R> type, RequestReader requests, Problems problems) {
 
     static final String NAME = "name";
     private static final String ACCOUNT = "account";
@@ -31,26 +31,28 @@ record SectionReader(Section section, String root, List<String> names, Problems 
     /**
      * Reads each key that is present. Refused keys are added to the problems and left out.
      *
+     * @param required valid values for the keys that every request needs
      * @return for each key, how it changes a definition
      */
-    <D> Map<String, UnaryOperator<D>> readEach(Function<XmlElement, UnaryOperator<D>> reader) {
-        return section.readEach(names, MnsException.class, name -> reader.apply(document(List.of(name))));
+    <D> Map<String, UnaryOperator<D>> readEach(Map<String, String> required, Function<R, UnaryOperator<D>> change) {
+        return section.readEach(
+                XmlBinder.elementNames(type), MnsException.class, key -> change.apply(read(List.of(key), required)));
     }
 
-    /** All keys in one document. */
-    XmlElement document() {
-        return document(names);
+    /** All keys in one request. */
+    R read() {
+        return read(XmlBinder.elementNames(type), Map.of());
     }
 
-    private XmlElement document(List<String> keys) {
-        List<XmlElement> children = new ArrayList<>();
+    private R read(List<String> keys, Map<String, String> required) {
+        Map<String, String> elements = new HashMap<>(required);
         for (String key : keys) {
             String text = section.text(key);
             if (text != null) {
-                children.add(new XmlElement(key, text, List.of()));
+                elements.put(key, text);
             }
         }
-        return new XmlElement(root, "", children);
+        return requests.read(elements, type);
     }
 
     /**

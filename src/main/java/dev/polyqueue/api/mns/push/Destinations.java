@@ -11,16 +11,17 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * The hosts that messages may be posted to: this machine, private networks and those in the settings. A host is judged
- * by its address unless the settings contain its name.
+ * The hosts that messages may be posted to. A host is judged by its address unless the settings contain its name.
+ *
+ * @param privateNetworks whether this machine and private networks are allowed without being in the settings
  */
-record Destinations(List<String> names, List<Network> networks) {
+record Destinations(List<String> names, List<Network> networks, boolean privateNetworks) {
 
     private static final String ANY_HOST = "*";
     private static final String SUBDOMAINS = "*.";
 
     /** @throws BadSetting if an entry is neither a host name nor a network */
-    static Destinations of(List<String> hosts) {
+    static Destinations of(List<String> hosts, boolean privateNetworks) {
         List<String> names = new ArrayList<>();
         List<Network> networks = new ArrayList<>();
         for (String host : hosts) {
@@ -35,7 +36,7 @@ record Destinations(List<String> names, List<Network> networks) {
                                 + host + "\"");
             }
         }
-        return new Destinations(names, networks);
+        return new Destinations(names, networks, privateNetworks);
     }
 
     /**
@@ -45,11 +46,19 @@ record Destinations(List<String> names, List<Network> networks) {
      * @param address the address that the host has at present
      */
     boolean allow(String host, InetAddress address) {
-        return names.contains(ANY_HOST)
-                || matchesName(host.toLowerCase(Locale.ROOT))
-                || address.isLoopbackAddress()
-                || isPrivate(address)
+        return allowByName(host)
+                || privateNetworks && (address.isLoopbackAddress() || isPrivate(address))
                 || networks.stream().anyMatch(network -> network.contains(address));
+    }
+
+    /** Whether a host is allowed whatever its address. */
+    boolean allowByName(String host) {
+        return names.contains(ANY_HOST) || matchesName(host.toLowerCase(Locale.ROOT));
+    }
+
+    /** Whether hosts can be allowed because of their addresses. */
+    boolean includeAddresses() {
+        return privateNetworks || !networks.isEmpty();
     }
 
     private boolean matchesName(String host) {

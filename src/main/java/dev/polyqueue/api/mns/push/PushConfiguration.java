@@ -1,49 +1,50 @@
 package dev.polyqueue.api.mns.push;
 
-import dev.polyqueue.engine.secret.ClusterSecretService;
+import dev.polyqueue.api.mns.MnsKeys;
 import dev.polyqueue.engine.topic.PushLimits;
-import dev.polyqueue.api.mns.MnsConfiguration;
-import dev.polyqueue.platform.web.HttpApi;
-import java.time.InstantSource;
-import org.springframework.beans.factory.BeanFactory;
+import dev.polyqueue.security.keys.Keys;
+import java.util.concurrent.Executor;
+import org.apache.hc.client5.http.SystemDefaultDnsResolver;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.task.ThreadPoolTaskExecutorBuilder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 
-/** The beans that push the messages of MNS topics to HTTP endpoints. */
+/** The beans for pushes that component scanning does not find. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(PushSettings.class)
-public class PushConfiguration {
+class PushConfiguration {
 
-    /** The path of the certificate with which receivers verify pushed messages; any prefix may precede it. */
-    public static final String CERTIFICATE_PATH = "/topics/.push/certificate.pem";
+    /** The executor that resolves host names and signs requests. No thread waits for the response to a push. */
+    static final String EXECUTOR = "mnsPushExecutor";
+
+    private static final int THREADS = 8;
+    private static final int MAX_WAITING_TASKS = 10_000;
 
     @Bean
     PushLimits pushLimits(PushSettings settings) {
         return new PushLimits(settings.inFlight(), settings.inFlightPerEndpoint());
     }
 
-    @Bean(MnsConfiguration.PUSH_SENDER)
-    MnsPushSender pushSender(ClusterSecretService secrets, PushSettings settings, InstantSource wallClock) {
-        return new MnsPushSender(secrets, settings, wallClock);
+    @Bean(name = EXECUTOR, defaultCandidate = false)
+    ThreadPoolTaskExecutor pushExecutor(PushSettings settings) {
+        ThreadPoolTaskExecutor executor = new ThreadPoolTaskExecutorBuilder()
+                .threadNamePrefix("push-")
+                .corePoolSize(THREADS)
+                .maxPoolSize(THREADS)
+                .allowCoreThreadTimeOut(true)
+                .queueCapacity(Math.max(MAX_WAITING_TASKS, settings.inFlight()))
+                .acceptTasksAfterContextClose(true) // pushes go on until the engine has stopped
+                .build();
+        executor.setDaemon(true);
+        return executor;
     }
 
-    /**
-     * Serves the certificate. Requires no signature, because the certificate is public and receivers have no access key.
-     * The path cannot be that of a topic, whose name begins with a letter or a digit.
-     */
     @Bean
-    HttpApi mnsCertificate(BeanFactory beans) {
-        return (request, response) -> {
-            boolean isCertificate = request.path().endsWith(CERTIFICATE_PATH)
-                    && request.method().equals("GET");
-            if (isCertificate) {
-                request.runOnWorker(() -> response.contentType("application/x-pem-file")
-                        .body(beans.getBean(MnsConfiguration.PUSH_SENDER, MnsPushSender.class)
-                                .certificate())
-                        .send());
-            }
-            return isCertificate;
-        };
+    PushPolicy pushPolicy(PushSettings settings, @Qualifier(MnsKeys.BEAN) Keys<String> keys, @Qualifier(EXECUTOR) Executor executor) {
+        Destinations destinations = Destinations.of(settings.hosts(), !keys.areRequired());
+        return new PushPolicy(destinations, SystemDefaultDnsResolver.INSTANCE, executor, settings.timeout());
     }
 }

@@ -1,13 +1,13 @@
 package dev.polyqueue.api.mns.push;
 
+import dev.polyqueue.api.mns.Ids;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.topic.Push;
 import dev.polyqueue.engine.topic.PushSender.Failure;
 import dev.polyqueue.engine.topic.Subscription;
-import dev.polyqueue.api.mns.Ids;
+import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
-import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -152,13 +152,13 @@ final class PushLog {
      */
     static String reason(Throwable failure, Duration timeout) {
         Throwable cause = EngineException.causeOf(failure);
-        if (cause instanceof TimeoutException || cause instanceof HttpTimeoutException) {
+        if (cause instanceof TimeoutException || cause instanceof InterruptedIOException) {
             return "no answer within " + timeout.toMillis() + " ms";
         }
-        if (cause instanceof UnknownHostException) {
+        if (cause instanceof UnknownHostException && !(cause instanceof ForbiddenHostException)) {
             return "unknown host";
         }
-        if (cause instanceof ConnectException && cause.getMessage() == null) {
+        if (cause instanceof ConnectException) {
             return "connection refused";
         }
         return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();

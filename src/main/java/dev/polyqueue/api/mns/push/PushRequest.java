@@ -1,25 +1,19 @@
 package dev.polyqueue.api.mns.push;
 
-import dev.polyqueue.engine.topic.Push;
 import dev.polyqueue.api.mns.Digest;
-import dev.polyqueue.api.mns.HttpAddress;
 import dev.polyqueue.api.mns.Ids;
-import dev.polyqueue.api.mns.SubscriptionAttributes.ContentFormat;
-import dev.polyqueue.api.mns.XmlWriter;
+import dev.polyqueue.engine.topic.Push;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
-import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.UriUtils;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * An HTTP request that pushes a message to an endpoint (contract section 4.5).
@@ -37,10 +31,10 @@ record PushRequest(HttpAddress to, Map<String, String> headers, byte[] body) {
     /** @param now epoch milliseconds */
     static PushRequest of(Push push, SigningKey key, long now) {
         Notification notification = Notification.of(push);
-        ContentFormat format = ContentFormat.valueOf(push.subscription().format());
+        NotifyContentFormat format = NotifyContentFormat.valueOf(push.subscription().format());
         HttpAddress to = address(push.subscription().endpoint().address());
         byte[] body = notification.body(format);
-        String certificate = push.publication().draft().origin() + PushConfiguration.CERTIFICATE_PATH;
+        String certificate = push.publication().draft().origin() + SigningCertificate.PATH;
         Map<String, String> headers = new TreeMap<>();
         headers.put("Content-MD5", Digest.contentMd5(body));
         headers.put("Content-Type", format.contentType());
@@ -51,15 +45,15 @@ record PushRequest(HttpAddress to, Map<String, String> headers, byte[] body) {
         headers.put(
                 "x-mns-signing-cert-url",
                 Base64.getEncoder().encodeToString(certificate.getBytes(StandardCharsets.UTF_8)));
-        headers.put("x-mns-topic-owner", notification.owner());
-        headers.put("x-mns-topic-name", notification.topic());
-        headers.put("x-mns-subscriber", notification.owner());
-        headers.put("x-mns-subscription-name", notification.subscription());
+        headers.put("x-mns-topic-owner", notification.topicOwner());
+        headers.put("x-mns-topic-name", notification.topicName());
+        headers.put("x-mns-subscriber", notification.subscriber());
+        headers.put("x-mns-subscription-name", notification.subscriptionName());
         headers.put("x-mns-publish-time", notification.publishTime());
-        if (format == ContentFormat.SIMPLIFIED) {
+        if (format == NotifyContentFormat.SIMPLIFIED) {
             headers.put("x-mns-message-id", notification.messageId());
-            if (notification.tag() != null) {
-                headers.put("x-mns-message-tag", headerText(notification.tag()));
+            if (notification.messageTag() != null) {
+                headers.put("x-mns-message-tag", headerText(notification.messageTag()));
             }
         }
         headers.put("Authorization", key.sign(stringToSign(headers, to)));
@@ -100,77 +94,4 @@ record PushRequest(HttpAddress to, Map<String, String> headers, byte[] body) {
         return carried ? text : UriUtils.encode(text, StandardCharsets.UTF_8);
     }
 
-    /**
-     * A published message as its subscribers receive it (contract section 4.4).
-     *
-     * @param owner account of the topic and of the subscriber
-     * @param publishTime epoch milliseconds
-     */
-    record Notification(
-            String owner,
-            String topic,
-            String subscription,
-            String messageId,
-            @Nullable String tag,
-            String publishTime,
-            byte[] message) {
-
-        /** Ends in a slash, unlike the namespace of answers. */
-        private static final String NAMESPACE = "http://mns.aliyuncs.com/doc/v1/";
-
-        private static final JsonMapper JSON = JsonMapper.builder().build();
-
-        static Notification of(Push push) {
-            return new Notification(
-                    push.topic().key().account(),
-                    push.topic().key().name(),
-                    push.subscription().name(),
-                    Ids.ofMessage(push.publication().id()),
-                    push.publication().draft().tag(),
-                    Long.toString(push.publication().publishedAt()),
-                    push.publication().draft().body());
-        }
-
-        byte[] body(ContentFormat format) {
-            return switch (format) {
-                case SIMPLIFIED -> message;
-                case JSON -> json();
-                case XML -> xml();
-            };
-        }
-
-        private byte[] json() {
-            Map<String, String> members = new LinkedHashMap<>();
-            members.put("TopicOwner", owner);
-            members.put("TopicName", topic);
-            members.put("Subscriber", owner);
-            members.put("SubscriptionName", subscription);
-            members.put("MessageId", messageId);
-            members.put("Message", text());
-            members.put("MessageMD5", Digest.of(message));
-            if (tag != null) {
-                members.put("MessageTag", tag);
-            }
-            members.put("PublishTime", publishTime);
-            return JSON.writeValueAsBytes(members);
-        }
-
-        private byte[] xml() {
-            return new XmlWriter("Notification", NAMESPACE)
-                    .text("TopicOwner", owner)
-                    .text("TopicName", topic)
-                    .text("Subscriber", owner)
-                    .text("SubscriptionName", subscription)
-                    .text("MessageId", messageId)
-                    .text("MessageMD5", Digest.of(message))
-                    .text("Message", text())
-                    .text("MessageTag", tag)
-                    .text("PublishTime", publishTime)
-                    .bytes();
-        }
-
-        private String text() {
-            return new String(message, StandardCharsets.UTF_8);
-        }
-    }
 }

@@ -11,8 +11,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The settings {@code polyqueue.mns.push.*}.
  *
- * @param hosts hosts that messages may be posted to, in addition to this machine and private networks: names, {@code
- *     *.example.com} for all subdomains, addresses, networks such as {@code 203.0.113.0/24}, or {@code *} for all
+ * @param hosts hosts that messages may be posted to: names, {@code *.example.com} for all subdomains, addresses, networks
+ *     such as {@code 203.0.113.0/24}, or {@code *} for all. On a server without keys and logins, this machine and private
+ *     networks are allowed too
  * @param timeout how long to wait for an endpoint to respond. The maximum is shorter than the lease on a push, so no other
  *     server retries it in the meantime
  * @param inFlight the maximum number of messages that one server posts concurrently
@@ -35,6 +36,6 @@ record PushSettings(
 
     /** Refuses invalid hosts. */
     PushSettings {
-        Destinations.of(hosts);
+        Destinations.of(hosts, false);
     }
 }

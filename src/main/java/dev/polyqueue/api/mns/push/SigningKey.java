@@ -38,13 +38,12 @@ final class SigningKey {
     private static final Base64.Encoder PEM_ENCODER = Base64.getMimeEncoder(64, new byte[] {'\n'});
 
     private final PrivateKey key;
-    private final byte[] certificate;
+    private final SigningCertificate certificate;
 
     private SigningKey(PrivateKey key, Certificate certificate) throws GeneralSecurityException {
         this.key = key;
-        this.certificate = ("-----BEGIN CERTIFICATE-----\n" + PEM_ENCODER.encodeToString(certificate.getEncoded())
-                        + "\n-----END CERTIFICATE-----\n")
-                .getBytes(StandardCharsets.US_ASCII);
+        this.certificate = new SigningCertificate("-----BEGIN CERTIFICATE-----\n"
+                + PEM_ENCODER.encodeToString(certificate.getEncoded()) + "\n-----END CERTIFICATE-----\n");
     }
 
     /** Reads the key of the cluster from the database, or generates it if there is none. Blocks. */
@@ -59,8 +58,7 @@ final class SigningKey {
         }
     }
 
-    /** The certificate in PEM format. */
-    byte[] certificate() {
+    SigningCertificate certificate() {
         return certificate;
     }
 

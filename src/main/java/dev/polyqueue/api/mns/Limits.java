@@ -1,0 +1,32 @@
+package dev.polyqueue.api.mns;
+
+/** The limits that apply to several requests (contract section 6). Times are in seconds. */
+public final class Limits {
+
+    /** The longest delay of queues and of messages. */
+    public static final int MAX_DELAY = 604_800;
+
+    public static final int MAX_VISIBILITY_TIMEOUT = 43_200;
+
+    /** The longest wait of a long poll. */
+    public static final int MAX_WAIT = 30;
+
+    /** The lowest limit that a queue or topic can set on the size of its messages. */
+    public static final int MIN_MESSAGE_BYTES = 1_024;
+
+    /** The size of a message with its properties, and of all messages of a batch together. */
+    public static final int MAX_MESSAGE_BYTES = 65_536;
+
+    public static final int MAX_BATCH_ENTRIES = 16;
+
+    /** The length of filter tags and message tags. */
+    public static final int MAX_TAG_LENGTH = 16;
+
+    /** The entries on a page of a list. */
+    public static final int MAX_PAGE_SIZE = 1_000;
+
+    /** The priority of messages that do not specify one, between 1, the highest, and 16. */
+    public static final int DEFAULT_PRIORITY = 8;
+
+    private Limits() {}
+}

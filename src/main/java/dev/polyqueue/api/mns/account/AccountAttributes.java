@@ -1,0 +1,16 @@
+package dev.polyqueue.api.mns.account;
+
+import dev.polyqueue.api.mns.xml.XmlRoot;
+import org.hibernate.validator.constraints.Range;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The logging options of an account.
+ *
+ * @param loggingBucket always present in responses, and empty if it was never set
+ * @param traceEnabled absent if it was never set
+ */
+@XmlRoot("Account")
+record AccountAttributes(
+        @Nullable String loggingBucket,
+        @Range(min = 0, max = Integer.MAX_VALUE) @Nullable Integer traceEnabled) {}

@@ -1,0 +1,7 @@
+package dev.polyqueue.api.mns.account;
+
+import dev.polyqueue.api.mns.xml.XmlRoot;
+
+/** The order that has activated the service. */
+@XmlRoot("OpenService")
+record OpenServiceResponse(long orderId) {}

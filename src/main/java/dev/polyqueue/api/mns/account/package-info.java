@@ -1,0 +1,7 @@
+/**
+ * The operations on MNS accounts.
+ */
+@NullMarked
+package dev.polyqueue.api.mns.account;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,217 @@
+package dev.polyqueue.api.mns.description;
+
+import dev.polyqueue.api.mns.Ids;
+import dev.polyqueue.api.mns.MnsKeys;
+import dev.polyqueue.api.mns.MnsSettings;
+import dev.polyqueue.api.mns.Names;
+import dev.polyqueue.api.mns.error.ErrorCode;
+import dev.polyqueue.api.mns.error.MnsException;
+import dev.polyqueue.api.mns.message.PropertyValue;
+import dev.polyqueue.api.mns.message.SendMessageRequest;
+import dev.polyqueue.api.mns.queue.MnsQueueService;
+import dev.polyqueue.api.mns.queue.QueueAttributes;
+import dev.polyqueue.api.mns.subscription.MnsSubscriptionService;
+import dev.polyqueue.api.mns.subscription.SubscribeRequest;
+import dev.polyqueue.api.mns.subscription.SubscriptionAttributes;
+import dev.polyqueue.api.mns.topic.MnsTopicService;
+import dev.polyqueue.api.mns.topic.TopicAttributes;
+import dev.polyqueue.api.mns.xml.RequestReader;
+import dev.polyqueue.api.mns.xml.XmlBinder;
+import dev.polyqueue.engine.account.Account;
+import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.topic.Subscription;
+import dev.polyqueue.engine.topic.Topic;
+import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.platform.web.ApiDescription;
+import dev.polyqueue.platform.web.ApiDescription.TopicActions;
+import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.web.OutgoingMessage;
+import dev.polyqueue.platform.web.OutgoingMessage.Field;
+import dev.polyqueue.security.keys.Keys;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.stereotype.Component;
+
+/** Describes the API to the test tools and the console. */
+@Component
+class MnsDescription extends ApiDescription implements TopicActions {
+
+    /** The errors that a test can ask for. */
+    private static final Map<String, ErrorCode> FAULTS = Stream.of(
+                    ErrorCode.INVALID_ARGUMENT,
+                    ErrorCode.MALFORMED_XML,
+                    ErrorCode.QPS_LIMIT_EXCEEDED,
+                    ErrorCode.RECEIPT_HANDLE_ERROR,
+                    ErrorCode.INVALID_ACCESS_KEY_ID,
+                    ErrorCode.MESSAGE_NOT_EXIST,
+                    ErrorCode.QUEUE_NOT_EXIST,
+                    ErrorCode.SUBSCRIPTION_NOT_EXIST,
+                    ErrorCode.TOPIC_NOT_EXIST,
+                    ErrorCode.TIME_EXPIRED,
+                    ErrorCode.QUEUE_ALREADY_EXIST,
+                    ErrorCode.TOPIC_ALREADY_EXIST,
+                    ErrorCode.INTERNAL_ERROR,
+                    ErrorCode.INTERNAL_SERVER_ERROR)
+            .collect(Collectors.toUnmodifiableMap(ErrorCode::code, Function.identity()));
+
+    private static final String NAME = "name";
+
+    private final MnsQueueService queues;
+    private final MnsTopicService topics;
+    private final MnsSubscriptionService subscriptions;
+    private final RequestReader requests;
+
+    MnsDescription(
+            MnsSettings settings,
+            @Qualifier(MnsKeys.BEAN) Keys<String> keys,
+            MnsQueueService queues,
+            MnsTopicService topics,
+            MnsSubscriptionService subscriptions,
+            RequestReader requests) {
+        super(new Account(Dialect.MNS, settings.account(), settings.region()), keys::areRequired, MnsException.class);
+        this.queues = queues;
+        this.topics = topics;
+        this.subscriptions = subscriptions;
+        this.requests = requests;
+    }
+
+    @Override
+    public Map<String, String> attributes(Queue queue) {
+        return XmlBinder.texts(QueueAttributes.of(queue));
+    }
+
+    @Override
+    public QueueKey create(Account owner, Map<String, ?> attributes) {
+        checkOwner(owner);
+        return answer(() -> {
+            String name = Names.checkQueue(String.valueOf(attributes.get(NAME)));
+            QueueKey key = new QueueKey(Dialect.MNS, owner.id(), owner.region(), name);
+            queues.create(key, read(attributes, QueueAttributes.class));
+            return key;
+        });
+    }
+
+    @Override
+    public void change(Queue queue, Map<String, ?> attributes) {
+        answer(() -> {
+            queues.setAttributes(queue.key(), read(attributes, QueueAttributes.class));
+            return queue;
+        });
+    }
+
+    @Override
+    public TopicKey createTopic(Account owner, Map<String, ?> attributes) {
+        checkOwner(owner);
+        return answer(() -> {
+            String name = Names.checkTopic(String.valueOf(attributes.get(NAME)));
+            TopicKey key = new TopicKey(Dialect.MNS, owner.id(), owner.region(), name);
+            topics.create(key, read(attributes, TopicAttributes.class));
+            return key;
+        });
+    }
+
+    @Override
+    public Map<String, String> attributes(Subscription subscription) {
+        return XmlBinder.texts(SubscribeRequest.of(subscription));
+    }
+
+    @Override
+    public void subscribe(Topic topic, Map<String, ?> attributes) {
+        answer(() -> {
+            String name = Names.checkSubscription(String.valueOf(attributes.get(NAME)));
+            return subscriptions.subscribe(
+                    topic.key(), read(attributes, SubscribeRequest.class).toDraft(name));
+        });
+    }
+
+    @Override
+    public void change(Topic topic, Subscription subscription, Map<String, ?> attributes) {
+        answer(() -> {
+            subscriptions.setAttributes(
+                    topic.key(), subscription.name(), read(attributes, SubscriptionAttributes.class));
+            return topic;
+        });
+    }
+
+    /** Reads attributes as the request that a client would send. */
+    private <T> T read(Map<String, ?> attributes, Class<T> type) {
+        List<String> names = XmlBinder.elementNames(type);
+        Map<String, String> elements = new HashMap<>();
+        attributes.forEach((name, value) -> {
+            if (names.contains(name)) {
+                elements.put(name, String.valueOf(value));
+            } else if (!name.equals(NAME)) {
+                throw new InvalidRequest("There is no attribute " + name + ", only " + String.join(", ", names));
+            }
+        });
+        return requests.read(elements, type);
+    }
+
+    private static void checkOwner(Account owner) {
+        if (!MnsSettings.isAccount(owner.id()) || !MnsSettings.isRegion(owner.region())) {
+            throw new InvalidRequest("An account has 1 to 20 digits, and a region is like cn-local, unlike "
+                    + owner.id() + " and " + owner.region());
+        }
+    }
+
+    @Override
+    public String messageId(long id) {
+        return Ids.ofMessage(id);
+    }
+
+    @Override
+    public List<Long> idsOf(String messageId) {
+        return Stream.ofNullable(Ids.idOf(messageId)).toList();
+    }
+
+    @Override
+    public Set<Field> messageFields(Queue queue) {
+        return EnumSet.of(Field.DELAY, Field.PRIORITY, Field.MESSAGE_GROUP);
+    }
+
+    @Override
+    public List<String> attributeTypes() {
+        return PropertyValue.types();
+    }
+
+    @Override
+    public NewMessage newMessage(Queue queue, OutgoingMessage message) {
+        try {
+            return requests.read(OutgoingMessages.document(message), SendMessageRequest.class)
+                    .toMessage(queue.settings());
+        } catch (MnsException refused) {
+            throw InvalidRequest.refused(refused.errorCode().status(), refused.code(), refused.getMessage());
+        }
+    }
+
+    @Override
+    public Set<String> actions() {
+        return Set.copyOf(MnsKeys.ACTIONS);
+    }
+
+    @Override
+    public Set<String> receiveActions() {
+        return Set.of("ReceiveMessage", "BatchReceiveMessage");
+    }
+
+    @Override
+    public Set<String> errors() {
+        return FAULTS.keySet();
+    }
+
+    @Override
+    public RuntimeException error(String code) {
+        return new MnsException(Objects.requireNonNull(FAULTS.get(code)), "This error was requested by a test");
+    }
+}

@@ -1,0 +1,60 @@
+package dev.polyqueue.api.mns.description;
+
+import dev.polyqueue.api.mns.error.MnsErrors;
+import dev.polyqueue.api.mns.xml.XmlElement;
+import dev.polyqueue.api.mns.xml.XmlWriter;
+import dev.polyqueue.platform.web.OutgoingMessage;
+import dev.polyqueue.platform.web.OutgoingMessage.Attribute;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Converts messages that do not come from clients of this API to the body of a SendMessage. */
+final class OutgoingMessages {
+
+    private OutgoingMessages() {}
+
+    /** @throws MnsException if the message has characters that XML does not allow */
+    static XmlElement document(OutgoingMessage message) {
+        List<XmlElement> children = new ArrayList<>();
+        add(children, "MessageBody", message.body());
+        add(children, "DelaySeconds", message.delay());
+        add(children, "Priority", message.priority());
+        add(children, "MessageGroupId", message.messageGroup());
+        children.add(new XmlElement(
+                "UserProperties",
+                "",
+                message.attributes().stream().map(OutgoingMessages::element).toList()));
+        return new XmlElement("Message", "", children);
+    }
+
+    private static XmlElement element(Attribute attribute) {
+        List<XmlElement> children = new ArrayList<>();
+        add(children, "Name", attribute.name());
+        add(children, "Type", type(attribute.type()));
+        add(children, "Value", Objects.toString(attribute.value(), ""));
+        return new XmlElement("PropertyValue", "", children);
+    }
+
+    private static void add(List<XmlElement> children, String name, @Nullable Object value) {
+        if (value != null) {
+            String text = value.toString();
+            if (!XmlWriter.isLegal(text)) {
+                throw MnsErrors.malformedXml(name + " has characters that XML does not allow");
+            }
+            children.add(XmlElement.of(name, text));
+        }
+    }
+
+    /** Messages of other APIs have other types, or none. Those of SQS may have a label, such as {@code Number.int}. */
+    private static String type(@Nullable String type) {
+        if (type == null || type.isEmpty()) {
+            return "STRING";
+        }
+        return type.matches("(String|Number|Binary)(\\..*)?")
+                ? type.substring(0, "String".length()).toUpperCase(Locale.ROOT)
+                : type;
+    }
+}

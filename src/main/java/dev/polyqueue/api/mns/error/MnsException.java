@@ -1,0 +1,39 @@
+package dev.polyqueue.api.mns.error;
+
+import org.jspecify.annotations.Nullable;
+
+/** An MNS error, created by {@link MnsErrors}. It has no stack trace, because it is an answer and not a bug. */
+public final class MnsException extends RuntimeException {
+
+    private final ErrorCode errorCode;
+    private final @Nullable String stringToSign;
+
+    public MnsException(ErrorCode errorCode, String message) {
+        this(errorCode, message, null);
+    }
+
+    MnsException(ErrorCode errorCode, String message, @Nullable String stringToSign) {
+        super(message, null, false, false);
+        this.errorCode = errorCode;
+        this.stringToSign = stringToSign;
+    }
+
+    public ErrorCode errorCode() {
+        return errorCode;
+    }
+
+    /** The code as clients see it. */
+    public String code() {
+        return errorCode.code();
+    }
+
+    @Override
+    public String getMessage() {
+        return String.valueOf(super.getMessage());
+    }
+
+    /** The text that the signature should have covered; null unless the signature does not match. */
+    public @Nullable String stringToSign() {
+        return stringToSign;
+    }
+}

@@ -1,0 +1,7 @@
+/**
+ * The errors of MNS.
+ */
+@NullMarked
+package dev.polyqueue.api.mns.error;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,9 @@
+package dev.polyqueue.api.mns.message;
+
+/**
+ * Why a message could not be deleted.
+ *
+ * @param errorCode {@code MessageNotExist} or {@code ReceiptHandleError}
+ * @param receiptHandle as it was sent
+ */
+record BatchDeleteError(String errorCode, String errorMessage, String receiptHandle) {}

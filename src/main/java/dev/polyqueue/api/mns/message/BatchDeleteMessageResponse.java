@@ -1,0 +1,8 @@
+package dev.polyqueue.api.mns.message;
+
+import dev.polyqueue.api.mns.xml.XmlRoot;
+import java.util.List;
+
+/** The messages of a batch that could not be deleted. */
+@XmlRoot("Errors")
+record BatchDeleteMessageResponse(List<BatchDeleteError> error) {}

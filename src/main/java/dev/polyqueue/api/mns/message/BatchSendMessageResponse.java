@@ -1,0 +1,17 @@
+package dev.polyqueue.api.mns.message;
+
+import dev.polyqueue.api.mns.xml.XmlRoot;
+import java.util.List;
+
+/**
+ * The outcome of a batch of messages.
+ *
+ * @param message in the order of the request. Those without an error were sent
+ */
+@XmlRoot("Messages")
+record BatchSendMessageResponse(List<BatchSendResult> message) {
+
+    boolean allSent() {
+        return message.stream().noneMatch(RefusedMessage.class::isInstance);
+    }
+}

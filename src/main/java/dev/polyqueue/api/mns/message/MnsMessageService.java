@@ -1,0 +1,224 @@
+package dev.polyqueue.api.mns.message;
+
+import dev.polyqueue.api.mns.Limits;
+import dev.polyqueue.api.mns.MnsCaller;
+import dev.polyqueue.api.mns.MnsSettings;
+import dev.polyqueue.api.mns.error.MnsErrors;
+import dev.polyqueue.api.mns.error.MnsException;
+import dev.polyqueue.api.mns.xml.RequestReader;
+import dev.polyqueue.engine.message.Delivery;
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.Receipt;
+import dev.polyqueue.engine.message.ReceiptRule;
+import dev.polyqueue.engine.message.Receive;
+import dev.polyqueue.engine.message.SentMessage;
+import dev.polyqueue.engine.message.Settled;
+import dev.polyqueue.engine.message.Settled.Outcome;
+import dev.polyqueue.engine.message.VisibilityChange;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.queue.QueueSettings;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+
+/** Sends, receives and deletes messages by the rules of MNS. Refusals are {@link MnsException}s, thrown or in the future. */
+@Service
+class MnsMessageService {
+
+    /** About the size of the elements around a received message. */
+    private static final int MARKUP_BYTES = 512;
+
+    private final QueueService queues;
+    private final MessageService messages;
+    private final Receipts receipts;
+    private final RequestReader requests;
+    private final boolean batchSendHandles;
+
+    MnsMessageService(
+            QueueService queues,
+            MessageService messages,
+            Receipts receipts,
+            RequestReader requests,
+            MnsSettings settings) {
+        this.queues = queues;
+        this.messages = messages;
+        this.receipts = receipts;
+        this.requests = requests;
+        this.batchSendHandles = settings.batchSendHandles();
+    }
+
+    CompletableFuture<SendMessageResponse> send(Queue queue, SendMessageRequest request) {
+        return onCurrent(queue, current -> {
+            NewMessage message = request.toMessage(current.settings());
+            return messages.send(current, List.of(message))
+                    .thenApply(sent -> SendMessageResponse.of(
+                            sent.get(0).id(),
+                            message.body(),
+                            handleIfDelayed(current, message, sent.get(0)),
+                            MessageContent.messageGroupId(message.attributes())));
+        });
+    }
+
+    /** Sends the valid messages of a batch, and refuses each of the others on its own (contract section 3.4). */
+    CompletableFuture<BatchSendMessageResponse> sendBatch(Queue queue, BatchSendMessageRequest request) {
+        return onCurrent(queue, current -> {
+            List<BatchEntry<NewMessage>> entries = request.message().stream()
+                    .map(message ->
+                            BatchEntry.of(() -> requests.validate(message).toMessage(current.settings())))
+                    .toList();
+            List<NewMessage> accepted = BatchEntry.accepted(entries);
+            int size = accepted.stream()
+                    .mapToInt(message -> MessageContent.size(message.body(), message.attributes()))
+                    .sum();
+            if (size > Limits.MAX_MESSAGE_BYTES) {
+                throw MnsErrors.invalidArgument(
+                        "The messages must not be larger than " + Limits.MAX_MESSAGE_BYTES + " bytes in total");
+            }
+            CompletableFuture<List<SentMessage>> stored =
+                    accepted.isEmpty() ? CompletableFuture.completedFuture(List.of()) : messages.send(current, accepted);
+            return stored.thenApply(sent -> batchResponse(current, entries, sent));
+        });
+    }
+
+    private BatchSendMessageResponse batchResponse(
+            Queue queue, List<BatchEntry<NewMessage>> entries, List<SentMessage> sent) {
+        boolean allSent = sent.size() == entries.size();
+        Iterator<SentMessage> next = sent.iterator();
+        List<BatchSendResult> results = new ArrayList<>();
+        for (BatchEntry<NewMessage> entry : entries) {
+            NewMessage message = entry.content();
+            if (message != null) {
+                SentMessage stored = next.next();
+                results.add(SendMessageResponse.of(
+                        stored.id(),
+                        message.body(),
+                        batchSendHandles ? handleIfDelayed(queue, message, stored) : null,
+                        // after a partial failure, the Python client accepts only ID and digest
+                        allSent ? MessageContent.messageGroupId(message.attributes()) : null));
+            } else if (entry.refusal() != null) {
+                results.add(new RefusedMessage(
+                        entry.refusal().code(), entry.refusal().getMessage()));
+            }
+        }
+        return new BatchSendMessageResponse(results);
+    }
+
+    /** Sends again if another server has changed the queue, since its settings apply to the messages. */
+    private <T> CompletableFuture<T> onCurrent(Queue queue, Function<Queue, CompletableFuture<T>> send) {
+        return MessageService.onCurrentQueue(
+                () -> send.apply(queues.find(queue.key()).orElseThrow(MnsErrors::noQueue)));
+    }
+
+    private @Nullable String handleIfDelayed(Queue queue, NewMessage message, SentMessage sent) {
+        return message.delayMillis() == 0 ? null : receipts.handle(Receipt.ofDelayed(queue, message, sent));
+    }
+
+    /**
+     * Receives at least one message, or fails.
+     *
+     * @param waitSeconds null for the wait of the queue
+     */
+    CompletableFuture<List<ReceivedMessage>> receive(
+            MnsCaller caller, Queue queue, int limit, @Nullable Integer waitSeconds) {
+        QueueSettings settings = queue.settings();
+        Duration wait = waitSeconds == null ? settings.receiveWait() : Duration.ofSeconds(waitSeconds);
+        Receive receive = new Receive(
+                queue,
+                queue.primary(),
+                limit,
+                settings.visibilityTimeout().toMillis(),
+                wait.toMillis(),
+                caller.connection(),
+                null);
+        return messages.receive(receive).thenApply(deliveries -> {
+            if (deliveries.isEmpty()) {
+                throw MnsErrors.noMessage();
+            }
+            caller.ifUndelivered(responseBytes(deliveries), () -> makeVisibleAgain(queue, deliveries));
+            return deliveries.stream()
+                    .map(delivery -> ReceivedMessage.of(delivery, receipts.handle(delivery.receipt())))
+                    .toList();
+        });
+    }
+
+    private static long responseBytes(List<Delivery> deliveries) {
+        return deliveries.stream()
+                .map(Delivery::message)
+                .mapToLong(message -> MARKUP_BYTES + MessageContent.size(message.body(), message.attributes()))
+                .sum();
+    }
+
+    private void makeVisibleAgain(Queue queue, List<Delivery> deliveries) {
+        List<VisibilityChange> changes = deliveries.stream()
+                .map(delivery -> new VisibilityChange(delivery.receipt(), 0))
+                .toList();
+        var unused = messages.changeVisibility(queue, changes, ReceiptRule.IN_FLIGHT);
+    }
+
+    /** Finds at least one message without receiving it, or fails. */
+    CompletableFuture<List<PeekedMessage>> peek(Queue queue, int limit) {
+        return messages.peek(queue, queue.primary(), limit).thenApply(found -> {
+            if (found.isEmpty()) {
+                throw MnsErrors.noMessage();
+            }
+            return found.stream().map(PeekedMessage::of).toList();
+        });
+    }
+
+    CompletableFuture<ChangeMessageVisibilityResponse> changeVisibility(Queue queue, String handle, Duration timeout) {
+        VisibilityChange change = new VisibilityChange(receipts.read(queue, handle), timeout.toMillis());
+        return receipts.changeVisibility(queue, List.of(change)).thenApply(settled -> {
+            Receipt receipt = settled.get(0).receipt();
+            if (receipt == null) {
+                throw MnsErrors.noMessage();
+            }
+            return new ChangeMessageVisibilityResponse(receipts.handle(receipt), receipt.visibleAt());
+        });
+    }
+
+    CompletableFuture<Void> delete(Queue queue, String handle) {
+        return receipts.delete(queue, List.of(receipts.read(queue, handle))).thenAccept(settled -> {
+            if (settled.get(0).outcome() != Outcome.DONE) {
+                throw MnsErrors.noMessage();
+            }
+        });
+    }
+
+    /** Deletes the messages that can be deleted, and lists the others. A handle is valid only once in a batch. */
+    CompletableFuture<BatchDeleteMessageResponse> deleteBatch(Queue queue, BatchDeleteMessageRequest request) {
+        List<String> handles =
+                request.receiptHandle().stream().map(String::strip).toList();
+        Set<String> seen = new HashSet<>();
+        List<BatchEntry<Receipt>> entries = handles.stream()
+                .map(handle -> BatchEntry.of(() -> {
+                    if (!seen.add(handle)) {
+                        throw MnsErrors.noMessage();
+                    }
+                    return receipts.read(queue, handle);
+                }))
+                .toList();
+        return receipts.delete(queue, BatchEntry.accepted(entries)).thenApply(settled -> {
+            Iterator<Settled> next = settled.iterator();
+            List<BatchDeleteError> errors = new ArrayList<>();
+            for (int i = 0; i < handles.size(); i++) {
+                MnsException refusal = entries.get(i).refusal();
+                if (refusal == null && next.next().outcome() != Outcome.DONE) {
+                    refusal = MnsErrors.noMessage();
+                }
+                if (refusal != null) {
+                    errors.add(new BatchDeleteError(refusal.code(), refusal.getMessage(), handles.get(i)));
+                }
+            }
+            return new BatchDeleteMessageResponse(errors);
+        });
+    }
+}

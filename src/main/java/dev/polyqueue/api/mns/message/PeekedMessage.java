@@ -1,0 +1,46 @@
+package dev.polyqueue.api.mns.message;
+
+import dev.polyqueue.api.mns.Digest;
+import dev.polyqueue.api.mns.Ids;
+import dev.polyqueue.api.mns.xml.XmlRoot;
+import dev.polyqueue.engine.message.Message;
+import dev.polyqueue.engine.message.Peeked;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A message that can be received.
+ *
+ * @param messageBodyMD5 the MD5 digest of the body in UTF-8, in upper-case hexadecimal digits
+ * @param enqueueTime in milliseconds since 1970
+ * @param firstDequeueTime in milliseconds since 1970; the time of arrival if it was never received
+ * @param dequeueCount the number of receives so far
+ */
+@XmlRoot("Message")
+record PeekedMessage(
+        String messageId,
+        String messageBodyMD5,
+        String messageBody,
+        long enqueueTime,
+        long firstDequeueTime,
+        int dequeueCount,
+        int priority,
+        @Nullable String messageGroupId,
+        @Nullable SystemProperties systemProperties,
+        @Nullable UserProperties userProperties) {
+
+    static PeekedMessage of(Peeked peeked) {
+        Message message = peeked.message();
+        return new PeekedMessage(
+                Ids.ofMessage(message.id()),
+                Digest.of(message.body()),
+                new String(message.body(), StandardCharsets.UTF_8),
+                message.sentAt(),
+                peeked.receiveCount() == 0 ? message.sentAt() : peeked.firstReceivedAt(),
+                peeked.receiveCount(),
+                message.priority(),
+                MessageContent.messageGroupId(message.attributes()),
+                SystemProperties.of(message.attributes()),
+                UserProperties.of(message.attributes()));
+    }
+}

@@ -1,0 +1,97 @@
+package dev.polyqueue.api.mns.message;
+
+import dev.polyqueue.api.mns.MnsSettings;
+import dev.polyqueue.api.mns.error.MnsErrors;
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.message.Receipt;
+import dev.polyqueue.engine.message.ReceiptHandles;
+import dev.polyqueue.engine.message.ReceiptRule;
+import dev.polyqueue.engine.message.Settled;
+import dev.polyqueue.engine.message.Settled.Outcome;
+import dev.polyqueue.engine.message.VisibilityChange;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.time.Clocks;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.springframework.stereotype.Component;
+
+/** Reads and writes receipt handles, and deletes and hides the messages that they are for. */
+@Component
+class Receipts {
+
+    private static final String PREFIX = "1-";
+    private static final Pattern FORM = Pattern.compile("[0-9]+-[A-Za-z0-9_=+/-]+");
+
+    private final MessageService messages;
+    private final ReceiptHandles handles;
+    private final Clocks clocks;
+    private final boolean strict;
+
+    Receipts(MessageService messages, ReceiptHandles handles, Clocks clocks, MnsSettings settings) {
+        this.messages = messages;
+        this.handles = handles;
+        this.clocks = clocks;
+        this.strict = settings.strictHandles();
+    }
+
+    /** Returns the receipt handle: a digit, a hyphen and URL-safe characters, at most 100 in all (contract section 3.2). */
+    String handle(Receipt receipt) {
+        return PREFIX + handles.encode(receipt);
+    }
+
+    /**
+     * Reads a receipt handle. It expires when the visibility timeout that it was issued for ends.
+     *
+     * @throws MnsException if the handle is malformed, expired or not from this server
+     */
+    Receipt read(Queue queue, String handle) {
+        if (!FORM.matcher(handle).matches()) {
+            throw MnsErrors.receiptHandle();
+        }
+        if (!handle.startsWith(PREFIX)) {
+            throw MnsErrors.noMessage();
+        }
+        return handles.decode(handle.substring(PREFIX.length()))
+                .filter(receipt -> receipt.visibleAt() > clocks.now(queue.account()))
+                .orElseThrow(MnsErrors::noMessage);
+    }
+
+    CompletableFuture<List<Settled>> delete(Queue queue, List<Receipt> receipts) {
+        return settle(receipts, (items, rule) -> messages.delete(queue, items, rule));
+    }
+
+    CompletableFuture<List<Settled>> changeVisibility(Queue queue, List<VisibilityChange> changes) {
+        return settle(changes, (items, rule) -> messages.changeVisibility(queue, items, rule));
+    }
+
+    /**
+     * Unless handles are strict, earlier receipts of a message remain valid until they expire or it is received again (contract
+     * section 3.10). They are accepted only in a second step, so that only one of several requests with a receipt succeeds.
+     */
+    private <T> CompletableFuture<List<Settled>> settle(
+            List<T> items, BiFunction<List<T>, ReceiptRule, CompletableFuture<List<Settled>>> operation) {
+        CompletableFuture<List<Settled>> first = operation.apply(items, ReceiptRule.IN_FLIGHT);
+        if (strict) {
+            return first;
+        }
+        return first.thenCompose(settled -> {
+            List<T> failed = IntStream.range(0, settled.size())
+                    .filter(i -> settled.get(i).outcome() != Outcome.DONE)
+                    .mapToObj(items::get)
+                    .toList();
+            if (failed.isEmpty()) {
+                return first;
+            }
+            return operation.apply(failed, ReceiptRule.LATEST).thenApply(again -> {
+                Iterator<Settled> next = again.iterator();
+                return settled.stream()
+                        .map(result -> result.outcome() == Outcome.DONE ? result : next.next())
+                        .toList();
+            });
+        });
+    }
+}

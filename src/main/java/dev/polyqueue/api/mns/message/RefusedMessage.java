@@ -1,0 +1,8 @@
+package dev.polyqueue.api.mns.message;
+
+/**
+ * A message of a batch that was not sent.
+ *
+ * @param errorCode {@code InvalidArgument} or {@code MalformedXML}
+ */
+record RefusedMessage(String errorCode, String errorMessage) implements BatchSendResult {}

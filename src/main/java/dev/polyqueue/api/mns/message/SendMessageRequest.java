@@ -1,0 +1,52 @@
+package dev.polyqueue.api.mns.message;
+
+import dev.polyqueue.api.mns.Limits;
+import dev.polyqueue.api.mns.xml.XmlRoot;
+import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.queue.QueueSettings;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.util.concurrent.TimeUnit;
+import org.hibernate.validator.constraints.Range;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A message for a queue.
+ *
+ * @param messageBody any text that XML allows
+ * @param delaySeconds default: that of the queue
+ * @param priority 1 is received first, 16 last. Default 8; 0 also means 8
+ * @param messageGroupId stored and returned, but has no effect
+ */
+@XmlRoot("Message")
+public record SendMessageRequest(
+        @NotNull @Size(min = 1, message = "MessageBody must not be empty")
+        String messageBody,
+
+        @Range(min = 0, max = Limits.MAX_DELAY) @Nullable Integer delaySeconds,
+        @Range(min = 1, max = 16) @Nullable Integer priority,
+        @Valid @Nullable UserProperties userProperties,
+        @Valid @Nullable SystemProperties systemProperties,
+        @Nullable String messageGroupId) {
+
+    public SendMessageRequest {
+        if (priority != null && priority == 0) { // what the Go client sends for an unset priority
+            priority = null;
+        }
+    }
+
+    /** @throws MnsException if the message is too large for the queue */
+    public NewMessage toMessage(QueueSettings queue) {
+        MessageContent content = MessageContent.of(messageBody, userProperties, systemProperties, messageGroupId)
+                .checkSize(queue.maximumMessageSize());
+        return new NewMessage(
+                content.body(),
+                content.attributes(),
+                delaySeconds == null ? queue.delay().toMillis() : TimeUnit.SECONDS.toMillis(delaySeconds),
+                priority == null ? Limits.DEFAULT_PRIORITY : priority,
+                null,
+                null,
+                null);
+    }
+}

@@ -1,0 +1,11 @@
+package dev.polyqueue.api.mns.push;
+
+import java.net.UnknownHostException;
+
+/** Thrown instead of resolving a host that messages may not be posted to. */
+final class ForbiddenHostException extends UnknownHostException {
+
+    ForbiddenHostException(String host) {
+        super("the host " + host + " is not allowed. To allow it, add it to POLYQUEUE_MNS_PUSH_HOSTS");
+    }
+}

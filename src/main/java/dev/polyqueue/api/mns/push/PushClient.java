@@ -1,0 +1,166 @@
+package dev.polyqueue.api.mns.push;
+
+import java.net.ProtocolException;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.apache.hc.client5.http.config.ConnectionConfig;
+import org.apache.hc.client5.http.config.RequestConfig;
+import org.apache.hc.client5.http.config.TlsConfig;
+import org.apache.hc.client5.http.impl.DefaultSchemePortResolver;
+import org.apache.hc.client5.http.impl.async.CloseableHttpAsyncClient;
+import org.apache.hc.client5.http.impl.async.HttpAsyncClients;
+import org.apache.hc.client5.http.impl.nio.PoolingAsyncClientConnectionManager;
+import org.apache.hc.client5.http.impl.nio.PoolingAsyncClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.impl.routing.DefaultRoutePlanner;
+import org.apache.hc.core5.concurrent.FutureCallback;
+import org.apache.hc.core5.http.HttpHost;
+import org.apache.hc.core5.http.HttpResponse;
+import org.apache.hc.core5.http.Message;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.message.BasicHttpRequest;
+import org.apache.hc.core5.http.nio.entity.BasicAsyncEntityProducer;
+import org.apache.hc.core5.http.nio.entity.DiscardingEntityConsumer;
+import org.apache.hc.core5.http.nio.support.BasicRequestProducer;
+import org.apache.hc.core5.http.nio.support.BasicResponseConsumer;
+import org.apache.hc.core5.http2.HttpVersionPolicy;
+import org.apache.hc.core5.io.CloseMode;
+import org.apache.hc.core5.reactor.IOReactorConfig;
+import org.apache.hc.core5.util.TimeValue;
+import org.apache.hc.core5.util.Timeout;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.stereotype.Component;
+import org.springframework.util.StringUtils;
+
+/**
+ * Posts messages to HTTP endpoints without holding a thread while the receiver answers. Redirects are not followed and
+ * count as failures. The body of a response is discarded.
+ */
+@Component
+class PushClient implements AutoCloseable {
+
+    private static final int MAX_HEADERS = 100;
+    private static final int MAX_HEADER_BYTES = 8 * 1024;
+    private static final TimeValue MAX_IDLE_TIME = TimeValue.ofSeconds(30);
+
+    private final PushPolicy policy;
+    private final Executor executor;
+    private final Duration timeout;
+    private final PoolingAsyncClientConnectionManager connections;
+    private final CloseableHttpAsyncClient client;
+
+    PushClient(PushPolicy policy, PushSettings settings, @Qualifier(PushConfiguration.EXECUTOR) Executor executor) {
+        this.policy = policy;
+        this.executor = executor;
+        this.timeout = settings.timeout();
+        this.connections = PoolingAsyncClientConnectionManagerBuilder.create()
+                .setDnsResolver(policy)
+                // a request that had to wait for a connection would resolve its host on the I/O thread
+                .setMaxConnTotal(settings.inFlight() * 2)
+                .setMaxConnPerRoute(settings.inFlight() * 2)
+                .setDefaultConnectionConfig(ConnectionConfig.custom()
+                        .setConnectTimeout(Timeout.of(timeout))
+                        .build())
+                .setDefaultTlsConfig(TlsConfig.custom()
+                        .setVersionPolicy(HttpVersionPolicy.FORCE_HTTP_1)
+                        .setHandshakeTimeout(Timeout.of(timeout))
+                        .build())
+                .build();
+        this.client = HttpAsyncClients.custom()
+                .setConnectionManager(connections)
+                // no proxy, which would resolve names itself
+                .setRoutePlanner(new DefaultRoutePlanner(DefaultSchemePortResolver.INSTANCE))
+                .setDefaultRequestConfig(RequestConfig.custom()
+                        .setResponseTimeout(Timeout.of(timeout))
+                        .setAuthenticationEnabled(false)
+                        .build())
+                .setHttp1Config(Http1Config.custom()
+                        .setMaxHeaderCount(MAX_HEADERS)
+                        .setMaxLineLength(MAX_HEADER_BYTES)
+                        .build())
+                .setIOReactorConfig(IOReactorConfig.custom().setIoThreadCount(1).build())
+                .evictIdleConnections(MAX_IDLE_TIME)
+                .disableRedirectHandling()
+                .disableAutomaticRetries()
+                .disableCookieManagement()
+                .disableContentCompression()
+                .build();
+        client.start();
+    }
+
+    /**
+     * Posts a message. Completes with the status if the receiver answers 2xx in time, and fails otherwise.
+     *
+     * @param request creates the request, and may block
+     */
+    CompletableFuture<Integer> post(Supplier<PushRequest> request) {
+        CompletableFuture<Integer> accepted = new CompletableFuture<>();
+        try {
+            executor.execute(() -> {
+                try {
+                    send(request.get(), accepted);
+                } catch (UnknownHostException | RuntimeException refused) {
+                    accepted.completeExceptionally(refused);
+                }
+            });
+        } catch (RejectedExecutionException overloaded) {
+            accepted.completeExceptionally(overloaded);
+        }
+        return accepted.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void send(PushRequest push, CompletableFuture<Integer> accepted) throws UnknownHostException {
+        HttpAddress to = push.to();
+        policy.resolve(to.host()); // the client asks only for new connections, but each push is checked
+        if (accepted.isDone()) {
+            return; // resolving the name took longer than the timeout
+        }
+        HttpHost host = new HttpHost(to.url().getScheme(), StringUtils.deleteAny(to.host(), "[]"), to.port());
+        BasicHttpRequest request = new BasicHttpRequest("POST", host, to.target());
+        push.headers().forEach(request::setHeader);
+        Future<?> exchange = client.execute(
+                new BasicRequestProducer(request, new BasicAsyncEntityProducer(push.body(), null)),
+                new BasicResponseConsumer<>(new DiscardingEntityConsumer<Void>()),
+                new Completion(accepted));
+        var unused = accepted.whenComplete((status, failure) -> {
+            if (failure instanceof TimeoutException) {
+                exchange.cancel(true); // closes the connection, even if the response keeps trickling
+            }
+        });
+    }
+
+    private record Completion(CompletableFuture<Integer> accepted) implements FutureCallback<Message<HttpResponse, Void>> {
+
+        @Override
+        public void completed(Message<HttpResponse, Void> response) {
+            int status = response.getHead().getCode();
+            if (status / 100 == 2) {
+                accepted.complete(status);
+            } else {
+                failed(new ProtocolException("the endpoint returned status " + status));
+            }
+        }
+
+        @Override
+        public void failed(Exception failure) {
+            accepted.completeExceptionally(failure);
+        }
+
+        @Override
+        public void cancelled() {
+            accepted.cancel(false);
+        }
+    }
+
+    @Override
+    public void close() {
+        connections.close(CloseMode.IMMEDIATE); // unanswered pushes are retried after their leases
+        client.close(CloseMode.GRACEFUL);
+    }
+}

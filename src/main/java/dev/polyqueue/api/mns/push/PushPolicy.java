@@ -1,0 +1,118 @@
+package dev.polyqueue.api.mns.push;
+
+import dev.polyqueue.api.mns.error.MnsErrors;
+import dev.polyqueue.engine.topic.Subscription;
+import dev.polyqueue.engine.topic.Topic.TopicKey;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.apache.hc.client5.http.DnsResolver;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps pushes from reaching hosts that are not allowed. As the HTTP client's resolver it checks the very addresses that
+ * connections are made to, so a name that changes its address (DNS rebinding) gains nothing.
+ */
+public final class PushPolicy implements DnsResolver {
+
+    private static final Logger log = LoggerFactory.getLogger(PushPolicy.class);
+
+    private final Destinations destinations;
+    private final DnsResolver dns;
+    private final Executor executor;
+    private final Duration timeout;
+
+    /**
+     * @param executor resolves the hosts of new subscriptions
+     * @param timeout how long a subscriber waits for that
+     */
+    PushPolicy(Destinations destinations, DnsResolver dns, Executor executor, Duration timeout) {
+        this.destinations = destinations;
+        this.dns = dns;
+        this.executor = executor;
+        this.timeout = timeout;
+    }
+
+    /** @throws ForbiddenHostException if messages may not be posted to one of the host's addresses */
+    @Override
+    public InetAddress[] resolve(String host) throws UnknownHostException {
+        if (!destinations.allowByName(host) && !destinations.includeAddresses()) {
+            throw new ForbiddenHostException(host); // without a query, which could itself carry data out
+        }
+        InetAddress[] addresses = dns.resolve(host);
+        for (InetAddress address : addresses) {
+            if (!destinations.allow(host, address)) {
+                throw new ForbiddenHostException(host + " (" + address.getHostAddress() + ")");
+            }
+        }
+        return addresses;
+    }
+
+    @Override
+    public String resolveCanonicalHostname(String host) {
+        return host; // only needed for Kerberos
+    }
+
+    /**
+     * Checks the endpoint of a subscription on a secured server. Others accept any, as MNS does.
+     *
+     * @throws MnsException if it is an HTTP endpoint whose host is not on the allow-list
+     */
+    public void checkEndpoint(Subscription.Endpoint endpoint) {
+        String host = hostOf(endpoint);
+        if (host != null && !destinations.privateNetworks() && !destinations.allowByName(host)) {
+            boolean allowed = lookUp(host)
+                    .thenApply(Objects::isNull)
+                    .completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+            if (!allowed) {
+                throw MnsErrors.hostNotAllowed(host);
+            }
+        }
+    }
+
+    /** Logs a warning if a new subscription cannot receive messages. Does not block. */
+    public void warnIfForbidden(TopicKey topic, Subscription.Draft subscription) {
+        String host = hostOf(subscription.endpoint());
+        if (host != null && destinations.privateNetworks()) {
+            var unused = lookUp(host).thenAccept(failure -> {
+                if (failure instanceof ForbiddenHostException) {
+                    log.warn(
+                            "Subscription {} of topic {} will receive no messages: {}",
+                            subscription.name(),
+                            topic.name(),
+                            failure.getMessage());
+                }
+            });
+        }
+    }
+
+    /** Completes with the reason why a host cannot be posted to at present, or with null. */
+    private CompletableFuture<@Nullable Exception> lookUp(String host) {
+        CompletableFuture<@Nullable Exception> failure = new CompletableFuture<>();
+        try {
+            executor.execute(() -> {
+                try {
+                    resolve(host);
+                    failure.complete(null);
+                } catch (UnknownHostException refused) {
+                    failure.complete(refused);
+                }
+            });
+        } catch (RejectedExecutionException overloaded) {
+            failure.complete(overloaded);
+        }
+        return failure;
+    }
+
+    private static @Nullable String hostOf(Subscription.Endpoint endpoint) {
+        return HttpAddress.of(endpoint.address()).map(HttpAddress::host).orElse(null);
+    }
+}

@@ -1,0 +1,27 @@
+package dev.polyqueue.api.mns.push;
+
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.platform.web.ApiController;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import org.springframework.web.bind.annotation.GetMapping;
+
+/** Serves the certificate of pushes. It is a public route, because their receivers have no access key. */
+@ApiController(Dialect.MNS)
+@Tag(name = "Subscriptions")
+class SigningCertificateController {
+
+    private final SigningKeyService keys;
+
+    SigningCertificateController(SigningKeyService keys) {
+        this.keys = keys;
+    }
+
+    /**
+     * Get the certificate for pushed messages. Messages posted to HTTP endpoints are signed with it, and contain this
+     * address in {@code x-mns-signing-cert-url}, in Base64. No key is needed to read it.
+     */
+    @GetMapping(SigningCertificate.PATH)
+    SigningCertificate getSigningCertificate() {
+        return keys.key().certificate();
+    }
+}

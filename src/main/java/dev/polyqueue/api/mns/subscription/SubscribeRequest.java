@@ -1,0 +1,84 @@
+package dev.polyqueue.api.mns.subscription;
+
+import dev.polyqueue.api.mns.Limits;
+import dev.polyqueue.api.mns.Names;
+import dev.polyqueue.api.mns.error.MnsErrors;
+import dev.polyqueue.api.mns.push.HttpAddress;
+import dev.polyqueue.api.mns.push.NotifyContentFormat;
+import dev.polyqueue.api.mns.xml.XmlRoot;
+import dev.polyqueue.engine.topic.RetrySchedule;
+import dev.polyqueue.engine.topic.Subscription;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A new subscription.
+ *
+ * @param endpoint {@code http://host/path} or {@code https://host/path}: messages are posted there.
+ *     {@code acs:mns:region:account:queues/name}: only the name matters. {@code mail:directmail:address},
+ *     {@code sms:directsms:number} or {@code push:...}: the server only logs a line
+ * @param notifyStrategy {@code BACKOFF_RETRY}, the default: three retries within a minute.
+ *     {@code EXPONENTIAL_DECAY_RETRY}: 176 retries within a day
+ * @param notifyContentFormat the envelope of a message; default {@code XML}. {@code SIMPLIFIED} has none
+ * @param filterTag deliver only messages with this tag. Default: all messages
+ */
+@XmlRoot("Subscription")
+public record SubscribeRequest(
+        @NotNull String endpoint,
+        @Nullable NotifyStrategy notifyStrategy,
+        @Nullable NotifyContentFormat notifyContentFormat,
+
+        @Size(max = Limits.MAX_TAG_LENGTH, message = "FilterTag must not have more than {max} characters") @Nullable
+        String filterTag) {
+
+    private static final Subscription.Definition DEFAULTS = new Subscription.Definition(RetrySchedule.BACKOFF, null);
+
+    /** Region and account are ignored: clients derive them from the server's address (contract section 1.2). */
+    private static final Pattern QUEUE = Pattern.compile("acs:mns:[^:/]*:[^:/]*:/?queues/([A-Za-z0-9][A-Za-z0-9-]*)");
+
+    /** Endpoints that are accepted but never receive messages. */
+    private static final Pattern NEVER_SENT = Pattern.compile("(mail|sms|push):[^\\s:]+(:\\S*)?");
+
+    /** The request that would create a subscription like this one. */
+    public static SubscribeRequest of(Subscription subscription) {
+        return new SubscribeRequest(
+                subscription.endpoint().address(),
+                NotifyStrategy.of(subscription.definition().retry()),
+                NotifyContentFormat.valueOf(subscription.format()),
+                subscription.definition().tag());
+    }
+
+    /** The attributes that can be changed later. */
+    public SubscriptionAttributes attributes() {
+        return new SubscriptionAttributes(notifyStrategy, filterTag);
+    }
+
+    /**
+     * The subscription, with defaults for absent attributes.
+     *
+     * @throws MnsException if MNS has no such kind of endpoint
+     */
+    public Subscription.Draft toDraft(String name) {
+        return new Subscription.Draft(
+                name,
+                parse(endpoint.strip()),
+                Objects.requireNonNullElse(notifyContentFormat, NotifyContentFormat.XML)
+                        .name(),
+                attributes().applyTo(DEFAULTS));
+    }
+
+    private static Subscription.Endpoint parse(String address) {
+        Matcher queue = QUEUE.matcher(address);
+        if (queue.matches()) {
+            return new Subscription.Endpoint(address, Names.checkQueue(queue.group(1)));
+        }
+        if (HttpAddress.of(address).isPresent() || NEVER_SENT.matcher(address).matches()) {
+            return Subscription.Endpoint.outside(address);
+        }
+        throw MnsErrors.invalidEndpoint(address);
+    }
+}

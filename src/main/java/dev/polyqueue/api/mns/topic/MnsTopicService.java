@@ -1,0 +1,111 @@
+package dev.polyqueue.api.mns.topic;
+
+import dev.polyqueue.api.mns.Creation;
+import dev.polyqueue.api.mns.Digest;
+import dev.polyqueue.api.mns.Ids;
+import dev.polyqueue.api.mns.Listing;
+import dev.polyqueue.api.mns.MnsCaller;
+import dev.polyqueue.api.mns.error.MnsErrors;
+import dev.polyqueue.api.mns.message.MessageContent;
+import dev.polyqueue.engine.account.Account;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.topic.Publication;
+import dev.polyqueue.engine.topic.Publisher;
+import dev.polyqueue.engine.topic.Topic;
+import dev.polyqueue.engine.topic.Topic.TopicDefinition;
+import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.engine.topic.TopicListing;
+import dev.polyqueue.engine.topic.TopicService;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.springframework.stereotype.Service;
+import org.springframework.util.StringUtils;
+
+/**
+ * Manages topics by the rules of MNS, and publishes to them. Each method makes at most one change, in a transaction of
+ * {@link TopicService} or {@link Publisher}.
+ */
+@Service
+public class MnsTopicService {
+
+    private final TopicService topics;
+    private final Publisher publisher;
+
+    MnsTopicService(TopicService topics, Publisher publisher) {
+        this.topics = topics;
+        this.publisher = publisher;
+    }
+
+    /** @throws MnsException if the topic exists with other attributes */
+    public Creation create(TopicKey key, TopicAttributes attributes) {
+        TopicDefinition wanted = attributes.definition();
+        return Creation.of(() -> {
+            if (topics.create(key, wanted).isPresent()) {
+                return Optional.of(Creation.CREATED);
+            }
+            return topics.find(key).map(existing -> {
+                if (!existing.definition().equals(wanted)) {
+                    throw MnsErrors.topicExists();
+                }
+                return Creation.EXISTED;
+            });
+        });
+    }
+
+    void setAttributes(TopicKey key, TopicAttributes attributes) {
+        if (topics.change(key, attributes::applyTo).isEmpty()) {
+            throw MnsErrors.noTopic();
+        }
+    }
+
+    CompletableFuture<TopicMeta> getAttributes(TopicKey key) {
+        Topic topic = topics.find(key).orElseThrow(MnsErrors::noTopic);
+        return topics.messageCounts(List.of(topic))
+                .thenApply(counts -> TopicMeta.of(null, topic, counts.getOrDefault(topic.id(), 0L)));
+    }
+
+    void delete(TopicKey key) {
+        topics.delete(key);
+    }
+
+    /** Lists the topics that the caller may use. */
+    CompletableFuture<ListTopicResponse> list(MnsCaller caller, Listing listing) {
+        Account account = caller.account();
+        List<Topic> found = caller.rights()
+                .select(
+                        listing.after(),
+                        listing.lookupLimit(),
+                        (after, limit) -> topics.list(new TopicListing(
+                                Dialect.MNS, account.id(), account.region(), listing.prefix(), after, limit)),
+                        MnsTopicService::name);
+        List<Topic> page = listing.page(found);
+        return topics.messageCounts(listing.withMeta() ? page : List.of()).thenApply(counts -> {
+            List<ListedTopic> entries = new ArrayList<>();
+            for (Topic topic : page) {
+                String url = caller.topicUrl(name(topic));
+                entries.add(
+                        listing.withMeta()
+                                ? TopicMeta.of(url, topic, counts.getOrDefault(topic.id(), 0L))
+                                : new TopicSummary(url, name(topic)));
+            }
+            return new ListTopicResponse(entries, listing.nextMarker(found, MnsTopicService::name));
+        });
+    }
+
+    CompletableFuture<PublishMessageResponse> publish(MnsCaller caller, Topic topic, PublishMessageRequest request) {
+        MessageContent content = request.content().checkSize(topic.definition().maximumMessageSize());
+        String tag = StringUtils.hasLength(request.messageTag()) ? request.messageTag() : null;
+        return publisher
+                .publish(topic, new Publication.Draft(content.body(), content.attributes(), tag, caller.baseUrl()))
+                .thenApply(published -> new PublishMessageResponse(
+                        Ids.ofMessage(published.id()),
+                        Digest.of(content.body()),
+                        MessageContent.messageGroupId(content.attributes())));
+    }
+
+    private static String name(Topic topic) {
+        return topic.key().name();
+    }
+}

@@ -1,0 +1,12 @@
+package dev.polyqueue.api.mns.topic;
+
+import dev.polyqueue.api.mns.xml.XmlRoot;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A message that was published.
+ *
+ * @param messageBodyMD5 the MD5 digest of the body in UTF-8, in upper-case hexadecimal digits
+ */
+@XmlRoot("Message")
+record PublishMessageResponse(String messageId, String messageBodyMD5, @Nullable String messageGroupId) {}

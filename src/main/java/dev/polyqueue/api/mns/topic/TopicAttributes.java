@@ -1,0 +1,50 @@
+package dev.polyqueue.api.mns.topic;
+
+import dev.polyqueue.api.mns.Limits;
+import dev.polyqueue.api.mns.xml.XmlBinder;
+import dev.polyqueue.api.mns.xml.XmlRoot;
+import dev.polyqueue.engine.topic.Topic;
+import dev.polyqueue.engine.topic.Topic.TopicDefinition;
+import java.time.Duration;
+import java.util.Map;
+import org.hibernate.validator.constraints.Range;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The attributes of a topic that a request sets.
+ *
+ * @param maximumMessageSize in bytes, including the properties of a message; default 65536
+ * @param loggingEnabled in any case. It is stored, but has no effect
+ */
+@XmlRoot("Topic")
+public record TopicAttributes(
+        @Range(min = Limits.MIN_MESSAGE_BYTES, max = Limits.MAX_MESSAGE_BYTES) @Nullable
+        Integer maximumMessageSize,
+
+        @Nullable Boolean loggingEnabled) {
+
+    static final TopicAttributes NONE = new TopicAttributes(null, null);
+
+    private static final String LOGGING = "LoggingEnabled";
+
+    /** The retention of topics is always one day. */
+    private static final TopicDefinition DEFAULTS =
+            new TopicDefinition(Limits.MAX_MESSAGE_BYTES, Duration.ofDays(1), Map.of(LOGGING, XmlBinder.text(false)));
+
+    static boolean loggingOf(Topic topic) {
+        return Boolean.parseBoolean(topic.definition().attributes().get(LOGGING));
+    }
+
+    /** The definition of a new topic, with defaults for absent attributes. */
+    public TopicDefinition definition() {
+        return applyTo(DEFAULTS);
+    }
+
+    /** Returns a topic definition with these attributes changed. */
+    public TopicDefinition applyTo(TopicDefinition before) {
+        return new TopicDefinition(
+                maximumMessageSize == null ? before.maximumMessageSize() : maximumMessageSize,
+                before.retention(),
+                loggingEnabled == null ? before.attributes() : Map.of(LOGGING, XmlBinder.text(loggingEnabled)));
+    }
+}

@@ -1,0 +1,143 @@
+package dev.polyqueue.api.mns.web;
+
+import dev.polyqueue.api.mns.error.MnsErrors;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.springframework.web.util.UriUtils;
+
+/** The parsed {@code Authorization} header, and how its signature is computed (contract sections 1.5 and 1.6). */
+sealed interface Authorization {
+
+    /** The id of the key that the signature was made with. */
+    String keyId();
+
+    String signature();
+
+    /** The text that the signature of a request covers. */
+    String stringToSign(SignedRequest request);
+
+    String sign(SignedRequest request, String secret);
+
+    Pattern V2_FORM = Pattern.compile("MNS\\s+([^:\\s]+):\\s*(\\S+)");
+    Pattern V4_FORM = Pattern.compile(
+            "(\\S+)\\s+Credential=([^/,\\s]+)/([0-9]{8})/([^/,\\s]+)/mns/([^/,\\s]+)_request,\\s*Signature=([0-9a-f]+)");
+
+    /** The versions of the scheme by algorithm. The public and the private cloud use the same with different names. */
+    Map<String, String> VERSIONS = Map.of("MNS4-HMAC-SHA256", "aliyun_v4", "APSARA-MNS4-HMAC-SHA256", "apsara_v4");
+
+    /** @throws MnsException if the header has neither form */
+    static Authorization parse(String header) {
+        Matcher v2 = V2_FORM.matcher(header.strip());
+        if (v2.matches()) {
+            return new V2(v2.group(1), v2.group(2));
+        }
+        Matcher v4 = V4_FORM.matcher(header.strip());
+        if (!v4.matches() || !v4.group(5).equals(VERSIONS.get(v4.group(1)))) {
+            throw MnsErrors.invalidAuthorization();
+        }
+        return new V4(v4.group(1), v4.group(2), v4.group(3), v4.group(4), v4.group(5), v4.group(6));
+    }
+
+    /** Signature V2, the default of every SDK. */
+    record V2(String keyId, String signature) implements Authorization {
+
+        @Override
+        public String stringToSign(SignedRequest request) {
+            String headers = request.mnsHeaders().entrySet().stream()
+                    .map(header -> header.getKey() + ":" + header.getValue() + "\n")
+                    .collect(Collectors.joining());
+            return request.method()
+                    + "\n" + request.header("Content-MD5")
+                    + "\n" + request.header("Content-Type")
+                    + "\n" + request.date()
+                    + "\n" + headers + request.target();
+        }
+
+        @Override
+        public String sign(SignedRequest request, String secret) {
+            byte[] key = secret.getBytes(StandardCharsets.UTF_8);
+            return Base64.getEncoder().encodeToString(hmac("HmacSHA1", key, stringToSign(request)));
+        }
+    }
+
+    /** Signature V4, whose key is derived for each day, region and service. */
+    record V4(String algorithm, String keyId, String date, String region, String version, String signature)
+            implements Authorization {
+
+        private static final String SERVICE = "mns";
+        private static final DateTimeFormatter TIMESTAMP =
+                DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
+
+        /** Contains the canonical request in full, not its digest. */
+        @Override
+        public String stringToSign(SignedRequest request) {
+            return algorithm
+                    + "\n" + TIMESTAMP.format(request.instant())
+                    + "\n" + String.join("/", date, region, SERVICE, terminator())
+                    + "\n" + request.method()
+                    + "\n" + request.resource()
+                    + "\n" + query(request)
+                    + "\n" + headers(request) + "\n";
+        }
+
+        private static String query(SignedRequest request) {
+            Map<String, String> encoded = new TreeMap<>();
+            request.query().parameters().forEach((name, value) -> encoded.put(encode(name), encode(value)));
+            return encoded.entrySet().stream()
+                    .map(parameter ->
+                            parameter.getKey() + (parameter.getValue().isEmpty() ? "" : "=" + parameter.getValue()))
+                    .collect(Collectors.joining("&"));
+        }
+
+        private static String headers(SignedRequest request) {
+            Map<String, String> signed = new TreeMap<>(request.mnsHeaders());
+            for (String name : new String[] {"content-type", "content-md5"}) {
+                if (!request.header(name).isEmpty()) {
+                    signed.put(name, request.header(name));
+                }
+            }
+            return signed.entrySet().stream()
+                    .map(header -> header.getKey() + ":" + header.getValue().strip() + "\n")
+                    .collect(Collectors.joining());
+        }
+
+        /** The last part of the credential scope. */
+        private String terminator() {
+            return version + "_request";
+        }
+
+        private static String encode(String text) {
+            return UriUtils.encode(text, StandardCharsets.UTF_8);
+        }
+
+        @Override
+        public String sign(SignedRequest request, String secret) {
+            byte[] key = (version + secret).getBytes(StandardCharsets.UTF_8);
+            for (String part : new String[] {date, region, SERVICE, terminator(), stringToSign(request)}) {
+                key = hmac("HmacSHA256", key, part);
+            }
+            return HexFormat.of().formatHex(key);
+        }
+    }
+
+    private static byte[] hmac(String algorithm, byte[] key, String text) {
+        try {
+            Mac mac = Mac.getInstance(algorithm);
+            mac.init(new SecretKeySpec(key, algorithm));
+            return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
+        } catch (GeneralSecurityException missingAlgorithm) {
+            throw new IllegalStateException(missingAlgorithm);
+        }
+    }
+}

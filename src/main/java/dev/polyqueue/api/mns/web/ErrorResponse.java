@@ -1,0 +1,17 @@
+package dev.polyqueue.api.mns.web;
+
+import dev.polyqueue.api.mns.xml.XmlRoot;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An error.
+ *
+ * @param code what clients distinguish errors by
+ * @param message for humans. May change
+ * @param requestId the same as in the header {@code x-mns-request-id}
+ * @param hostId the scheme and host that the request was sent to
+ * @param stringToSign only for {@code SignatureDoesNotMatch}: the text that the signature should cover
+ */
+@XmlRoot("Error")
+public record ErrorResponse(
+        String code, String message, String requestId, String hostId, @Nullable String stringToSign) {}

@@ -1,0 +1,35 @@
+package dev.polyqueue.api.mns.web;
+
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.platform.web.ApiArgumentResolver;
+import dev.polyqueue.platform.web.ApiCall;
+import dev.polyqueue.platform.web.ApiController;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.MethodParameter;
+import org.springframework.web.bind.support.WebDataBinderFactory;
+import org.springframework.web.context.request.NativeWebRequest;
+import org.springframework.web.method.support.ModelAndViewContainer;
+
+/** Resolves some of the arguments of MNS controllers. */
+abstract class MnsArgumentResolver implements ApiArgumentResolver {
+
+    @Override
+    public final boolean supportsParameter(MethodParameter parameter) {
+        ApiController controller = parameter.getContainingClass().getAnnotation(ApiController.class);
+        return controller != null && controller.value() == Dialect.MNS && supports(parameter);
+    }
+
+    @Override
+    public final @Nullable Object resolveArgument(
+            MethodParameter parameter,
+            @Nullable ModelAndViewContainer container,
+            NativeWebRequest request,
+            @Nullable WebDataBinderFactory binders) {
+        return resolve(parameter, (MnsCall) ApiCall.of(request));
+    }
+
+    abstract boolean supports(MethodParameter parameter);
+
+    /** @throws MnsException if the request has no valid value for the parameter */
+    abstract @Nullable Object resolve(MethodParameter parameter, MnsCall call);
+}

@@ -1,0 +1,97 @@
+package dev.polyqueue.api.mns.web;
+
+import dev.polyqueue.api.mns.MnsCaller;
+import dev.polyqueue.api.mns.error.MnsErrors;
+import dev.polyqueue.api.mns.error.MnsException;
+import dev.polyqueue.api.mns.xml.Numbers;
+import dev.polyqueue.api.mns.xml.RequestReader;
+import dev.polyqueue.engine.EngineException;
+import jakarta.validation.ConstraintViolation;
+import java.beans.PropertyEditorSupport;
+import java.util.Comparator;
+import java.util.concurrent.CancellationException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.MethodParameter;
+import org.springframework.http.ResponseEntity;
+import org.springframework.validation.method.ParameterValidationResult;
+import org.springframework.web.bind.MissingServletRequestParameterException;
+import org.springframework.web.bind.WebDataBinder;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.InitBinder;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestControllerAdvice;
+import org.springframework.web.method.annotation.HandlerMethodValidationException;
+
+/** Answers every failure of an MNS request with an error document (contract section 1.10). */
+@RestControllerAdvice(basePackageClasses = MnsCaller.class)
+class MnsControllerAdvice {
+
+    private static final Logger log = LoggerFactory.getLogger(MnsControllerAdvice.class);
+
+    /** Reads numbers in parameters and headers like those in documents. Spring would accept {@code 0x10} or nothing at all. */
+    @InitBinder
+    void readNumbersStrictly(WebDataBinder binder) {
+        binder.registerCustomEditor(Integer.class, new PropertyEditorSupport() {
+            @Override
+            public void setAsText(String text) {
+                setValue(Numbers.parse(text));
+            }
+        });
+    }
+
+    @ExceptionHandler
+    ResponseEntity<ErrorResponse> refused(MnsException error, MnsCall call) {
+        return ResponseEntity.status(error.errorCode().status())
+                .body(new ErrorResponse(
+                        error.code(), error.getMessage(), call.requestId(), call.hostId(), error.stringToSign()));
+    }
+
+    @ExceptionHandler
+    ResponseEntity<ErrorResponse> missingParameter(MissingServletRequestParameterException missing, MnsCall call) {
+        return refused(MnsErrors.missingParameter(missing.getParameterName()), call);
+    }
+
+    @ExceptionHandler
+    ResponseEntity<ErrorResponse> invalidParameter(HandlerMethodValidationException invalid, MnsCall call) {
+        ParameterValidationResult first = invalid.getParameterValidationResults().stream()
+                .min(Comparator.comparingInt(result -> result.getMethodParameter().getParameterIndex()))
+                .orElseThrow();
+        ConstraintViolation<?> violation =
+                first.unwrap(first.getResolvableErrors().get(0), ConstraintViolation.class);
+        return refused(RequestReader.error(nameInRequest(first.getMethodParameter()), violation), call);
+    }
+
+    private static String nameInRequest(MethodParameter parameter) {
+        RequestHeader header = parameter.getParameterAnnotation(RequestHeader.class);
+        RequestParam query = parameter.getParameterAnnotation(RequestParam.class);
+        String declared = header != null ? header.name() : query != null ? query.name() : "";
+        return declared.isEmpty() ? parameter.getParameter().getName() : declared;
+    }
+
+    @ExceptionHandler
+    ResponseEntity<ErrorResponse> queueMissing(EngineException.QueueMissing missing, MnsCall call) {
+        return refused(MnsErrors.noQueue(), call);
+    }
+
+    @ExceptionHandler
+    ResponseEntity<ErrorResponse> overloaded(EngineException.Overloaded overloaded, MnsCall call) {
+        return refused(MnsErrors.throttled(), call);
+    }
+
+    @ExceptionHandler({
+        EngineException.StoreUnavailable.class,
+        EngineException.QueueChanged.class,
+        CancellationException.class
+    })
+    ResponseEntity<ErrorResponse> unavailable(MnsCall call) {
+        return refused(MnsErrors.unavailable(), call);
+    }
+
+    @ExceptionHandler
+    ResponseEntity<ErrorResponse> unexpected(Throwable failure, MnsCall call) {
+        log.error("Unexpected error while handling an MNS request", failure);
+        return refused(MnsErrors.internal(), call);
+    }
+}

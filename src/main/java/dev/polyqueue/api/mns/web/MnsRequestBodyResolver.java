@@ -1,0 +1,37 @@
+package dev.polyqueue.api.mns.web;
+
+import dev.polyqueue.api.mns.xml.RequestReader;
+import jakarta.validation.Valid;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.MethodParameter;
+import org.springframework.stereotype.Component;
+import org.springframework.web.bind.annotation.RequestBody;
+
+/**
+ * Resolves a {@code @Valid @RequestBody} to a record. Unlike a message converter, it ignores the content type, as MNS does,
+ * and uses the document that the handler mapping may already have parsed.
+ */
+@Component
+class MnsRequestBodyResolver extends MnsArgumentResolver {
+
+    private final RequestReader requests;
+
+    MnsRequestBodyResolver(RequestReader requests) {
+        this.requests = requests;
+    }
+
+    @Override
+    boolean supports(MethodParameter parameter) {
+        return parameter.hasParameterAnnotation(RequestBody.class) && parameter.hasParameterAnnotation(Valid.class);
+    }
+
+    @Override
+    @Nullable
+    Object resolve(MethodParameter parameter, MnsCall call) {
+        boolean isAbsent = call.request().body().length == 0
+                && !Objects.requireNonNull(parameter.getParameterAnnotation(RequestBody.class))
+                        .required();
+        return isAbsent ? null : requests.read(call.document(), parameter.getParameterType());
+    }
+}

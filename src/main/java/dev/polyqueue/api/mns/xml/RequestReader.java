@@ -1,0 +1,101 @@
+package dev.polyqueue.api.mns.xml;
+
+import dev.polyqueue.api.mns.error.ErrorCode;
+import dev.polyqueue.api.mns.error.MnsErrors;
+import dev.polyqueue.api.mns.error.MnsException;
+import jakarta.validation.ConstraintViolation;
+import jakarta.validation.Validator;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.groups.Default;
+import java.lang.annotation.Annotation;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.hibernate.validator.constraints.Range;
+import org.springframework.util.StringUtils;
+
+/**
+ * Makes valid request records of XML documents. The API, the console and the queue files all use it, and so follow the
+ * same rules. Of several errors it reports the first in the order of contract section 1.12.
+ */
+public final class RequestReader {
+
+    private static final Comparator<ConstraintViolation<?>> BY_ELEMENT = Comparator.comparing(
+                    (ConstraintViolation<?> violation) -> violation.getPropertyPath().toString())
+            .thenComparing(violation -> violation.getConstraintDescriptor().getGroups().contains(Default.class))
+            .thenComparing(ConstraintViolation::getMessage);
+
+    private final Validator validator;
+    private final Class<?>[] groups;
+
+    /** @param strictRetention whether the constraints of {@link StrictRetention} apply too */
+    public RequestReader(Validator validator, boolean strictRetention) {
+        this.validator = validator;
+        this.groups =
+                strictRetention ? new Class<?>[] {Default.class, StrictRetention.class} : new Class<?>[] {Default.class};
+    }
+
+    /** @throws MnsException if the document is not that of the record, or violates one of its constraints */
+    public <T> T read(XmlElement document, Class<T> type) {
+        String root = XmlBinder.root(type).value();
+        if (!document.name().equals(root)) {
+            throw MnsErrors.malformedXml("The body must be a " + root + ", not a " + document.name());
+        }
+        List<MnsException> errors = new ArrayList<>();
+        T request = XmlBinder.bind(document, type, errors::add);
+        return validate(request, errors);
+    }
+
+    /**
+     * Reads a request that does not come from a client.
+     *
+     * @param elements the texts of the root's children by name
+     * @throws MnsException if they violate a constraint of the record
+     */
+    public <T> T read(Map<String, String> elements, Class<T> type) {
+        List<XmlElement> children = elements.entrySet().stream()
+                .map(element -> XmlElement.of(element.getKey(), element.getValue()))
+                .toList();
+        return read(new XmlElement(XmlBinder.root(type).value(), "", children), type);
+    }
+
+    /** @throws MnsException if the request violates a constraint */
+    public <T> T validate(T request) {
+        return validate(request, new ArrayList<>());
+    }
+
+    private <T> T validate(T request, List<MnsException> errors) {
+        Set<ConstraintViolation<T>> violations = validator.validate(request, groups);
+        if (violations.isEmpty() && errors.isEmpty()) {
+            return request;
+        }
+        violations.stream().sorted(BY_ELEMENT).forEach(violation -> errors.add(error(element(violation), violation)));
+        throw errors.stream()
+                .filter(error -> error.errorCode() == ErrorCode.MALFORMED_XML)
+                .findFirst()
+                .orElse(errors.get(0));
+    }
+
+    private static String element(ConstraintViolation<?> violation) {
+        String path = violation.getPropertyPath().toString();
+        return StringUtils.capitalize(StringUtils.unqualify(path));
+    }
+
+    /**
+     * The error for a violated constraint. Its message is that of the constraint, except for presence and ranges.
+     *
+     * @param name the element, parameter or header that has the constraint
+     */
+    public static MnsException error(String name, ConstraintViolation<?> violation) {
+        Annotation constraint = violation.getConstraintDescriptor().getAnnotation();
+        if (constraint instanceof NotNull) {
+            return MnsErrors.malformedXml("The element " + name + " is missing");
+        }
+        if (constraint instanceof Range range) {
+            return MnsErrors.outOfRange(name, range.min(), range.max());
+        }
+        return MnsErrors.invalidArgument(violation.getMessage());
+    }
+}

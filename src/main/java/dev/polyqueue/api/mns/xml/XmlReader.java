@@ -1,0 +1,135 @@
+package dev.polyqueue.api.mns.xml;
+
+import dev.polyqueue.api.mns.error.MnsErrors;
+import java.io.StringReader;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.charset.UnsupportedCharsetException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
+
+/**
+ * Parses the XML of requests (contract section 1.9). Refuses document types and custom entities, and limits the number
+ * and depth of elements.
+ */
+public final class XmlReader {
+
+    /** Nesting limit: {@code Messages/Message/UserProperties/PropertyValue/Name}, and room for ignored elements. */
+    private static final int MAX_DEPTH = 16;
+
+    /** Element limit, well above 16 messages with 50 properties of 4 elements each. */
+    private static final int MAX_ELEMENTS = 10_000;
+
+    private static final Pattern DECLARED_ENCODING =
+            Pattern.compile("<\\?xml[^>]*?\\sencoding\\s*=\\s*[\"']([A-Za-z][A-Za-z0-9._-]*)[\"']");
+    private static final int MAX_DECLARATION_LENGTH = 200;
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+    private static final XMLInputFactory FACTORY = factory();
+
+    private final XMLStreamReader in;
+    private int elements;
+
+    private XmlReader(XMLStreamReader in) {
+        this.in = in;
+    }
+
+    /** @throws MnsException if the bytes are not an XML 1.0 document, exceed a limit or contain a document type */
+    public static XmlElement read(byte[] document) {
+        try {
+            XMLStreamReader in = FACTORY.createXMLStreamReader(new StringReader(decode(document)));
+            // XML 1.1 allows characters that answers cannot carry
+            if (in.getVersion() != null && !in.getVersion().equals("1.0")) {
+                throw MnsErrors.malformedXml("The body must be XML 1.0");
+            }
+            List<XmlElement> roots = new XmlReader(in).content("", 0).children();
+            if (roots.isEmpty()) {
+                throw MnsErrors.malformedXml("The body has no element");
+            }
+            return roots.get(0);
+        } catch (XMLStreamException notXml) {
+            throw MnsErrors.malformedXml("The body is not well-formed XML");
+        }
+    }
+
+    /**
+     * Decodes a document as UTF-8 unless it declares another encoding. Java's parser could do this too, but prints
+     * decoding errors to standard error.
+     */
+    private static String decode(byte[] document) {
+        try {
+            String text = charset(document)
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(document))
+                    .toString();
+            return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
+        } catch (CharacterCodingException | UnsupportedCharsetException notText) {
+            throw MnsErrors.malformedXml("The body is not valid text in its declared encoding");
+        }
+    }
+
+    private static Charset charset(byte[] document) {
+        if (document.length < 2 || document[0] == '<' && document[1] != '?') {
+            return StandardCharsets.UTF_8;
+        }
+        int mark = (document[0] & 0xFF) << Byte.SIZE | document[1] & 0xFF;
+        if (mark == 0xFEFF || mark == 0xFFFE) {
+            return StandardCharsets.UTF_16;
+        }
+        String head =
+                new String(document, 0, Math.min(document.length, MAX_DECLARATION_LENGTH), StandardCharsets.ISO_8859_1);
+        Matcher declared = DECLARED_ENCODING.matcher(head);
+        return declared.lookingAt() ? Charset.forName(declared.group(1)) : StandardCharsets.UTF_8;
+    }
+
+    /** Reads the content of an element up to its end tag, or that of the document. */
+    private XmlElement content(String name, int depth) throws XMLStreamException {
+        StringBuilder text = new StringBuilder();
+        List<XmlElement> children = new ArrayList<>();
+        while (in.hasNext()) {
+            switch (in.next()) {
+                case XMLStreamConstants.START_ELEMENT -> {
+                    if (depth == MAX_DEPTH || ++elements > MAX_ELEMENTS) {
+                        throw MnsErrors.malformedXml(
+                                "The body has too many elements, or elements that are nested too deeply");
+                    }
+                    String child = in.getLocalName();
+                    children.add(content(child.substring(child.indexOf(':') + 1), depth + 1));
+                }
+                case XMLStreamConstants.CHARACTERS, XMLStreamConstants.CDATA, XMLStreamConstants.SPACE ->
+                    text.append(in.getTextCharacters(), in.getTextStart(), in.getTextLength());
+                case XMLStreamConstants.DTD, XMLStreamConstants.ENTITY_REFERENCE ->
+                    throw MnsErrors.malformedXml("The body must not have a document type or entities");
+                case XMLStreamConstants.END_ELEMENT -> {
+                    return new XmlElement(name, children.isEmpty() ? text.toString() : "", children);
+                }
+                default -> {} // ignores comments and the like
+            }
+        }
+        return new XmlElement(name, "", children);
+    }
+
+    /**
+     * Always uses the JDK's parser, whatever is on the class path, and disables external entities, which it resolves by
+     * default. Namespaces are ignored, so support for them is off too. Their declarations then count as attributes,
+     * whose number the parser limits.
+     */
+    private static XMLInputFactory factory() {
+        XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
+        factory.setProperty(XMLInputFactory.IS_NAMESPACE_AWARE, false);
+        factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+        factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
+        factory.setXMLResolver((publicId, systemId, base, namespace) -> {
+            throw new XMLStreamException("external entity");
+        });
+        return factory;
+    }
+}

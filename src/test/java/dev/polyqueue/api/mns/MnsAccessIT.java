@@ -1,0 +1,151 @@
+package dev.polyqueue.api.mns;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.aliyun.mns.common.auth.HmacSHA1Signature;
+import dev.polyqueue.api.mns.conformance.Http;
+import dev.polyqueue.api.mns.conformance.Http.Answer;
+import dev.polyqueue.api.mns.conformance.Mns;
+import dev.polyqueue.api.mns.conformance.Receiver;
+import dev.polyqueue.api.mns.subscription.SubscribeRequest;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.topic.PushSender;
+import dev.polyqueue.engine.topic.Subscription;
+import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.engine.topic.TopicService;
+import dev.polyqueue.testing.TestServer;
+import java.io.IOException;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the holders of keys can and cannot make a secured server do. */
+class MnsAccessIT {
+
+    private static final String KEYS = """
+            mns:
+              - {id: OWNER, secret: secret}
+              - {id: SUBSCRIBER, secret: secret, actions: [Subscribe]}
+              - {id: SENDER, secret: secret, queues: [team-*], actions: [Subscribe, SendMessage]}
+              - {id: BATCHES, secret: secret, actions: [BatchSendMessage]}
+            """;
+    private static final String MESSAGE = "<Message><MessageBody>x</MessageBody></Message>";
+    private static final String DATE = "Mon, 30 Nov 2026 17:04:56 GMT";
+
+    @TempDir
+    private static Path directory;
+
+    private static TestServer server;
+
+    private final String topic = "/topics/team-" + Mns.newName();
+    private final Receiver receiver = new Receiver();
+
+    @BeforeAll
+    static void start() throws IOException {
+        server = TestServer.start(
+                "polyqueue.keys-file=" + Files.writeString(directory.resolve("keys.yaml"), KEYS),
+                "polyqueue.mns.clock-skew-check=false",
+                "polyqueue.mns.push.hosts=localhost,192.0.2.0/24");
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    @BeforeEach
+    void createTopic() {
+        send("OWNER", "PUT", topic, "").is(201);
+    }
+
+    @AfterEach
+    void close() {
+        receiver.close();
+    }
+
+    @Test
+    void hostsOnTheAllowListGetPushes() {
+        subscribe("OWNER", "http://localhost:" + receiver.port() + "/x").is(201);
+
+        send("OWNER", "POST", topic + "/messages", MESSAGE).is(201);
+
+        await().atMost(Duration.ofSeconds(40)) // the server creates its key first
+                .until(() -> receiver.posts().size() == 1);
+    }
+
+    @Test
+    void addressesInANetworkOnTheAllowListCanBeSubscribed() {
+        subscribe("OWNER", "http://192.0.2.7/").is(201);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"127.0.0.1", "[::1]", "10.0.0.1", "169.254.169.254", "192.0.3.1", "unknown.invalid"})
+    void otherHostsCannotBeSubscribedEvenInPrivateNetworks(String host) {
+        Answer refused = subscribe("OWNER", "http://" + host + "/").refused(403, "AccessDenied");
+
+        assertThat(refused.text("Message")).contains(host, "POLYQUEUE_MNS_PUSH_HOSTS");
+        send("OWNER", "GET", topic + "/subscriptions/s", "").refused(404, "SubscriptionNotExist");
+    }
+
+    /** Such a subscription comes from a queue file, or from the time before the server had keys. */
+    @Test
+    void anExistingSubscriptionOfAnotherHostGetsNoPushes() {
+        TopicKey key = new TopicKey(Dialect.MNS, Mns.ACCOUNT, "cn-local", topic.substring("/topics/".length()));
+        Subscription subscription = server.bean(TopicService.class)
+                .subscribe(key, new SubscribeRequest(receiver.url(), null, null, null).toDraft("s"))
+                .flatMap(subscribed -> subscribed.subscription("s"))
+                .orElseThrow();
+
+        send("OWNER", "POST", topic + "/messages", MESSAGE).is(201);
+
+        await().atMost(Duration.ofSeconds(40))
+                .untilAsserted(() -> assertThat(server.bean(PushSender.class).latestFailure(subscription))
+                        .hasValueSatisfying(failure -> assertThat(failure.reason()).contains("is not allowed")));
+        assertThat(receiver.posts()).isEmpty();
+    }
+
+    @Test
+    void subscribingAQueueNeedsTheRightToSendToIt() {
+        subscribe("SUBSCRIBER", "acs:mns:::queues/team-orders").refused(403, "AccessDenied");
+        subscribe("SENDER", "acs:mns:::queues/bills").refused(403, "AccessDenied");
+
+        subscribe("SENDER", "acs:mns:::queues/team-orders").is(201);
+    }
+
+    @Test
+    void theRootElementAloneDecidesWhetherASendIsABatch() {
+        String queue = "/queues/team-" + Mns.newName();
+        send("OWNER", "PUT", queue, "").is(201);
+        String batch = "<m:Messages xmlns:m='urn:m'>" + MESSAGE + "</m:Messages>";
+
+        send("BATCHES", "POST", queue + "/messages", "<!-- <Messages> -->" + MESSAGE)
+                .refused(403, "AccessDenied");
+        send("BATCHES", "POST", queue + "/messages", batch).is(201).root("Messages");
+        send("SENDER", "POST", queue + "/messages", batch).is(201).root("Messages");
+    }
+
+    private Answer subscribe(String key, String endpoint) {
+        String body = "<Subscription><Endpoint>" + endpoint + "</Endpoint></Subscription>";
+        return send(key, "PUT", topic + "/subscriptions/s", body);
+    }
+
+    private static Answer send(String key, String method, String path, String body) {
+        Http http = new Http(server.url());
+        String signed = method + "\n\n\n" + DATE + "\n" + path;
+        String signature = new HmacSHA1Signature().computeHashAndBase64Encode("secret", signed);
+        return http.send(http.bare(path)
+                .header("Date", DATE)
+                .header("Authorization", "MNS " + key + ":" + signature)
+                .method(method, BodyPublishers.ofString(body)));
+    }
+}

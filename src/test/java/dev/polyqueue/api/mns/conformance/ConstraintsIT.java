@@ -1,0 +1,115 @@
+package dev.polyqueue.api.mns.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.api.mns.conformance.Http.Answer;
+import dev.polyqueue.testing.Contract;
+import dev.polyqueue.testing.Contract.Evidence;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The error for each constraint of a request, where the tests of its operation do not already depend on it. */
+@Contract(
+        value = {"1.11", "1.12"},
+        evidence = Evidence.ASSUMED)
+class ConstraintsIT {
+
+    private static final String BODY = "<MessageBody>x</MessageBody>";
+
+    private final Mns mns = Mns.shared();
+    private final Http http = mns.http();
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "<Value>v</Value><Type>STRING</Type>",
+                "<Name>baggage</Name><Type>STRING</Type>",
+                "<Name>baggage</Name><Value>v</Value>"
+            })
+    void propertiesNeedANameAValueAndAType(String property) {
+        for (String path : List.of(mns.queue().messages(), TestTopic.create(mns).path() + "/messages")) {
+            http.post(path, message(BODY + user(property))).refused(400, "MalformedXML");
+            http.post(path, message(BODY + system(property))).refused(400, "MalformedXML");
+        }
+    }
+
+    @Test
+    void aHugePropertyNameIsRefusedLikeALongOne() {
+        String property = "<Name>" + "a.".repeat(200_000) + "a</Name><Value>v</Value><Type>STRING</Type>";
+
+        http.post(mns.queue().messages(), message(BODY + user(property))).refused(400, "InvalidArgument");
+    }
+
+    @Test
+    void aPublishedMessageNeedsABodyAndMayHaveAShortTag() {
+        String path = TestTopic.create(mns).path() + "/messages";
+
+        http.post(path, message("")).refused(400, "MalformedXML");
+        http.post(path, message("<MessageBody/>")).refused(400, "InvalidArgument");
+        http.post(path, message(BODY + "<MessageTag>" + "t".repeat(17) + "</MessageTag>"))
+                .refused(400, "InvalidArgument");
+        http.post(path, message(BODY + "<MessageTag>" + "t".repeat(16) + "</MessageTag>"))
+                .is(201);
+    }
+
+    @Test
+    void aChangedFilterTagHasAtMost16Characters() {
+        TestTopic topic = TestTopic.create(mns);
+        http.put(topic.path("s"), "<Subscription><Endpoint>push:x</Endpoint></Subscription>")
+                .is(201);
+        String change = "<Subscription><FilterTag>%s</FilterTag></Subscription>";
+
+        http.put(topic.path("s") + "?metaoverride=true", change.formatted("t".repeat(17)))
+                .refused(400, "InvalidArgument");
+        http.put(topic.path("s") + "?metaoverride=true", change.formatted("t".repeat(16)))
+                .is(204);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "numOfMessages=1&waitseconds=31, waitseconds must be a number from 0 to 30",
+        "waitseconds=0x1, waitseconds must be a number from 0 to 30",
+        "waitseconds=31&numOfMessages=17, numOfMessages must be a number from 1 to 16"
+    })
+    void errorsNameTheParameterAndItsRange(String query, String text) {
+        Answer refused = http.get(mns.queue().messages() + "?" + query).refused(400, "InvalidArgument");
+
+        assertThat(refused.text("Message")).isEqualTo(text);
+    }
+
+    @Test
+    void errorsNameTheHeaderAndItsRange() {
+        Answer refused = http.send(http.request("/queues").header("x-mns-ret-number", "0"));
+
+        assertThat(refused.text("Message")).isEqualTo("x-mns-ret-number must be a number from 1 to 1000");
+    }
+
+    @Test
+    void namesComeBeforeExistenceAndExistenceBeforePresenceAndPresenceBeforeRanges() {
+        TestTopic topic = TestTopic.create(mns);
+
+        http.put("/topics/none/subscriptions/a_b", "<").refused(400, "SubscriptionNameInvalid");
+        http.put("/topics/none/subscriptions/s", "<").refused(404, "TopicNotExist");
+        http.put(topic.path("s") + "?metaoverride=true", "<").refused(404, "SubscriptionNotExist");
+        http.get("/queues/none/messages?waitseconds=31").refused(404, "QueueNotExist");
+        http.put(topic.path("s"), "<Subscription><NotifyStrategy>x</NotifyStrategy></Subscription>")
+                .refused(400, "MalformedXML");
+        http.post(mns.queue().messages(), message("<DelaySeconds>-1</DelaySeconds>"))
+                .refused(400, "MalformedXML");
+    }
+
+    private static String message(String content) {
+        return "<Message>" + content + "</Message>";
+    }
+
+    private static String user(String property) {
+        return "<UserProperties><PropertyValue>" + property + "</PropertyValue></UserProperties>";
+    }
+
+    private static String system(String property) {
+        return "<SystemProperties><SystemPropertyValue>" + property + "</SystemPropertyValue></SystemProperties>";
+    }
+}

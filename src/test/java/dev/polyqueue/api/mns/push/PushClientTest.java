@@ -1,0 +1,137 @@
+package dev.polyqueue.api.mns.push;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchIOException;
+import static org.awaitility.Awaitility.await;
+
+import dev.polyqueue.api.mns.conformance.Receiver;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ProtocolException;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.hc.client5.http.DnsResolver;
+import org.apache.hc.client5.http.SystemDefaultDnsResolver;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PushClientTest {
+
+    private static final Duration LONG = Duration.ofSeconds(20);
+
+    private final Receiver receiver = new Receiver();
+    private final List<String> queries = new CopyOnWriteArrayList<>();
+    private final List<PushClient> clients = new ArrayList<>();
+
+    @AfterEach
+    void close() {
+        clients.forEach(PushClient::close);
+        receiver.close();
+    }
+
+    @Test
+    void pushesReachHostsWithAnUnderscoreInTheirName() throws Exception {
+        assertThat(post(open(), "http://my_service:" + receiver.port() + "/x?y")).isEqualTo(204);
+
+        assertThat(receiver.posts().get(0).target()).isEqualTo("/x?y");
+        assertThat(receiver.posts().get(0).header("host")).isEqualTo("my_service:" + receiver.port());
+    }
+
+    @Test
+    void theErrorOfAFailedPushStatesTheReason() {
+        PushClient client = open();
+        receiver.answering(503);
+
+        assertThatThrownBy(() -> post(client, "http://my_service:" + receiver.port() + "/x"))
+                .hasCauseInstanceOf(ProtocolException.class)
+                .hasMessageContaining("the endpoint returned status 503");
+        assertThatThrownBy(() -> post(client, "http://nobody/x")).hasCauseInstanceOf(UnknownHostException.class);
+        assertThatThrownBy(() -> post(client, "http://elsewhere/x"))
+                .hasCauseInstanceOf(ForbiddenHostException.class)
+                .hasMessageContaining("POLYQUEUE_MNS_PUSH_HOSTS");
+    }
+
+    /** The first answer for the name is an allowed address, and the later ones are the receiver's. */
+    @ParameterizedTest
+    @ValueSource(strings = {"http", "https"})
+    void aHostCannotChangeItsAddressBetweenTheCheckAndTheConnection(String scheme) {
+        PushClient client = client(Destinations.of(List.of("192.0.2.1"), false), LONG);
+
+        assertThatThrownBy(() -> post(client, scheme + "://rebinding:" + receiver.port() + "/x"))
+                .hasCauseInstanceOf(ForbiddenHostException.class);
+        assertThat(queries).containsExactly("rebinding", "rebinding");
+        assertThat(receiver.posts()).isEmpty();
+    }
+
+    @Test
+    void aHostThatNoAddressCouldAllowIsNotEvenResolved() {
+        PushClient client = client(Destinations.of(List.of("hooks.example"), false), LONG);
+
+        assertThatThrownBy(() -> post(client, "http://my_service:" + receiver.port() + "/x"))
+                .hasCauseInstanceOf(ForbiddenHostException.class);
+        assertThat(queries).isEmpty();
+    }
+
+    @Test
+    void anEndlessResponseIsCutAtTheTimeout() throws Exception {
+        PushClient client = client(Destinations.of(List.of(), true), Duration.ofSeconds(3));
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            server.setSoTimeout((int) LONG.toMillis());
+            CompletableFuture<Integer> push = start(client, "http://my_service:" + server.getLocalPort() + "/x");
+            try (Socket connection = server.accept()) {
+                OutputStream out = connection.getOutputStream();
+                out.write("HTTP/1.1 200 OK\r\nContent-Length: 999999\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+
+                await().atMost(LONG).until(() -> catchIOException(() -> out.write('x')) != null);
+            }
+            assertThatThrownBy(push::join).hasCauseInstanceOf(TimeoutException.class);
+        }
+    }
+
+    private PushClient open() {
+        return client(Destinations.of(List.of(), true), LONG);
+    }
+
+    private PushClient client(Destinations destinations, Duration timeout) {
+        DnsResolver dns = new SystemDefaultDnsResolver() {
+            @Override
+            public InetAddress[] resolve(String host) throws UnknownHostException {
+                queries.add(host);
+                return InetAddress.getAllByName(switch (host) {
+                    case "my_service" -> "127.0.0.1";
+                    case "elsewhere" -> "192.0.2.1";
+                    case "rebinding" -> queries.size() == 1 ? "192.0.2.1" : "127.0.0.1";
+                    default -> throw new UnknownHostException(host);
+                });
+            }
+        };
+        PushClient client = new PushClient(
+                new PushPolicy(destinations, dns, Runnable::run, timeout),
+                new PushSettings(List.of(), timeout, 4, 4),
+                Runnable::run);
+        clients.add(client);
+        return client;
+    }
+
+    private static int post(PushClient client, String url) throws Exception {
+        return start(client, url).get(LONG.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    private static CompletableFuture<Integer> start(PushClient client, String url) {
+        HttpAddress to = HttpAddress.of(url).orElseThrow();
+        return client.post(() -> new PushRequest(to, Map.of("X-Test", "x"), "body".getBytes(StandardCharsets.UTF_8)));
+    }
+}
