@@ -145,7 +145,7 @@ public abstract class ApiCall {
         unrendered = exchange.budget().reserve(bytes);
         exchange.whenClosed(() -> {
             rendered();
-            if (!exchange.isDelivered() || withheld) {
+            if ((!exchange.isDelivered() || withheld) && !lost) {
                 undo.run();
             }
         });
@@ -153,6 +153,7 @@ public abstract class ApiCall {
 
     private volatile dev.polyqueue.engine.message.MemoryBudget.@Nullable Reservation unrendered;
     private volatile boolean withheld;
+    private volatile boolean lost;
 
     final boolean holdsMessages() {
         return holdsMessages;
@@ -169,6 +170,11 @@ public abstract class ApiCall {
     /** The client gets an error instead of the result. */
     final void withholdResult() {
         withheld = true;
+    }
+
+    /** A test simulates a response that is lost on its way, which a server cannot notice: its messages stay in flight. */
+    final void loseResult() {
+        lost = true;
     }
 
     final long elapsedNanos() {

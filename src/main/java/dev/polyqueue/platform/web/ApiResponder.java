@@ -71,6 +71,7 @@ public final class ApiResponder {
         } catch (RuntimeException | Error failure) {
             Throwable cause = EngineException.causeOf(failure);
             if (cause instanceof ConnectionDropped) {
+                call.loseResult();
                 return cut(call);
             }
             call.withholdResult();
