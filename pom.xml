@@ -93,10 +93,9 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Flyway without Spring Boot's auto-configuration: the platform runs it, and only if the schema is outdated -->
     <dependency>
-      <groupId>org.flywaydb</groupId>
-      <artifactId>flyway-core</artifactId>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-flyway</artifactId>
     </dependency>
     <dependency>
       <groupId>org.flywaydb</groupId>

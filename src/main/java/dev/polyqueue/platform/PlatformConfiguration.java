@@ -1,6 +1,9 @@
 package dev.polyqueue.platform;
 
 import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.platform.database.DatabaseConfiguration;
+import dev.polyqueue.platform.metrics.MetricsConfiguration;
+import dev.polyqueue.platform.openapi.OpenApiConfiguration;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;

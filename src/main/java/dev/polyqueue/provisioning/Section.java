@@ -1,6 +1,6 @@
 package dev.polyqueue.provisioning;
 
-import dev.polyqueue.platform.settings.EditDistance;
+import org.apache.commons.text.similarity.LevenshteinDistance;
 import dev.polyqueue.provisioning.Value.Entries;
 import dev.polyqueue.provisioning.Value.Entry;
 import dev.polyqueue.provisioning.Value.Items;
@@ -71,7 +71,7 @@ public final class Section {
     /** The edit distance; 0 if the unknown key is a part of the known one, as {@code fifo} is of {@code FifoQueue}. */
     private static int distance(String known, String key) {
         String part = plain(key);
-        return part.length() >= MIN_PART && plain(known).contains(part) ? 0 : EditDistance.between(plain(known), part);
+        return part.length() >= MIN_PART && plain(known).contains(part) ? 0 : LevenshteinDistance.getDefaultInstance().apply(plain(known), part);
     }
 
     private static String plain(String key) {

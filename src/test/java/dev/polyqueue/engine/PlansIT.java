@@ -55,7 +55,7 @@ class PlansIT {
 
     private static final Pattern PARAMETER = Pattern.compile("(?<!:):([a-zA-Z]+)");
 
-    /** Those of move tasks have positional parameters, and do not touch messages. */
+    /** Statements with positional parameters do not touch messages. */
     private static final Pattern STATEMENT = Pattern.compile("(?s)(SELECT|WITH|INSERT|UPDATE|DELETE)\\b(?!.*\\?)");
 
     /** Statements that are asked to count or list everything. */

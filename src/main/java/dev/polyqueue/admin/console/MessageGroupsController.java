@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.console;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessageGroup;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -41,7 +41,11 @@ class MessageGroupsController {
     private final Clocks clocks;
     private final ApiNames apis;
     private final @Nullable MessageHistory history;
-    private final Map<Receive, String> holders = new ConcurrentHashMap<>();
+    private final Map<Receive, String> holders = Caffeine.newBuilder()
+            .maximumSize(MAX_HOLDERS)
+            .executor(Runnable::run)
+            .<Receive, String>build()
+            .asMap();
 
     /** A receive of a message, of which the client never changes. */
     private record Receive(long messageId, int count) {}
@@ -159,9 +163,6 @@ class MessageGroupsController {
         Set<Receive> unknown = new HashSet<>(receives);
         unknown.removeAll(holders.keySet());
         if (history != null && !unknown.isEmpty()) {
-            if (holders.size() > MAX_HOLDERS) {
-                holders.clear();
-            }
             Map<Long, String> clients = history.lastClients(
                     queue, unknown.stream().map(Receive::messageId).collect(Collectors.toSet()));
             unknown.forEach(receive -> holders.put(receive, clients.getOrDefault(receive.messageId, "")));

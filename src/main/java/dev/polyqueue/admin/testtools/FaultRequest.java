@@ -1,8 +1,8 @@
 package dev.polyqueue.admin.testtools;
 
+import org.apache.commons.text.similarity.LevenshteinDistance;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.platform.settings.EditDistance;
 import dev.polyqueue.platform.web.ApiDescription;
 import dev.polyqueue.platform.web.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
@@ -176,6 +176,6 @@ record FaultRequest(
     }
 
     private static int distance(String one, String other) {
-        return EditDistance.between(one.toLowerCase(Locale.ROOT), other.toLowerCase(Locale.ROOT));
+        return LevenshteinDistance.getDefaultInstance().apply(one.toLowerCase(Locale.ROOT), other.toLowerCase(Locale.ROOT));
     }
 }

@@ -317,7 +317,7 @@ class AccountRepository {
                 .list();
     }
 
-    /** Removes a snapshot; false if it did not exist. */
+    /** Reports that accounts were used a moment ago, so that their snapshots are kept. */
     void used(Collection<String> accounts) {
         jdbc.sql(USED)
                 .param("account", texts(List.copyOf(accounts), account -> account))
@@ -325,7 +325,7 @@ class AccountRepository {
                 .update();
     }
 
-    /** Reports that accounts were used a moment ago, so that their snapshots are kept. */
+    /** Removes a snapshot; false if it did not exist. */
     boolean remove(String account, String name) {
         long since = clocks.service().now();
         return remove(account, name, Long.MAX_VALUE, since) > 0;

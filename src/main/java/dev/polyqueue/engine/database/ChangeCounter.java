@@ -3,7 +3,7 @@ package dev.polyqueue.engine.database;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/** Lets all servers notice changes of queues and topics. */
+/** Lets all servers notice changes of queues and topics. In SQL, because it updates any row that is not locked. */
 @Repository
 public class ChangeCounter {
 

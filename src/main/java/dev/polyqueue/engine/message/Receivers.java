@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message;
 
+import org.springframework.stereotype.Component;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
@@ -23,6 +24,7 @@ import org.springframework.scheduling.annotation.Scheduled;
  * woken by messages stored on this node, by an alarm for the next delivery that becomes visible, and by announcements
  * and polls for messages stored on other nodes.
  */
+@Component
 public final class Receivers implements QueueListener {
 
     private static final long RECENT_MILLIS = 2_000;

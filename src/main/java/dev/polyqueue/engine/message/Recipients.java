@@ -1,12 +1,13 @@
 package dev.polyqueue.engine.message;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /** Finds the consumer groups that a message goes to. Caches compiled filters. */
@@ -17,7 +18,10 @@ final class Recipients {
     private static final int MAX_CACHED_FILTERS = 10_000;
 
     private final Map<Dialect, AttributeFilter.Language> languages;
-    private final Map<Filter, AttributeFilter> compiled = new ConcurrentHashMap<>();
+    private final LoadingCache<Filter, AttributeFilter> compiled = Caffeine.newBuilder()
+            .maximumSize(MAX_CACHED_FILTERS)
+            .executor(Runnable::run)
+            .build(this::compile);
 
     /** @param languages the filter language of each dialect that has one */
     Recipients(List<AttributeFilter.Language> languages) {
@@ -44,10 +48,7 @@ final class Recipients {
         if (group.filter() == null) {
             return AttributeFilter.ALL;
         }
-        if (compiled.size() > MAX_CACHED_FILTERS) {
-            compiled.clear();
-        }
-        return compiled.computeIfAbsent(new Filter(queue.key().dialect(), group.filter()), this::compile);
+        return compiled.get(new Filter(queue.key().dialect(), group.filter()));
     }
 
     private AttributeFilter compile(Filter filter) {

@@ -1,8 +1,8 @@
 package dev.polyqueue.engine.message;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.polyqueue.engine.time.Clocks;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -30,7 +30,11 @@ public class Watermarks {
         }
     }
 
-    private final Map<Range, Mark> marks = new ConcurrentHashMap<>();
+    private final Map<Range, Mark> marks = Caffeine.newBuilder()
+            .maximumSize(MAX_RANGES)
+            .executor(Runnable::run)
+            .<Range, Mark>build()
+            .asMap();
 
     /** Forgets the marks of an account whose clock is moved. */
     Watermarks(Clocks clocks) {
@@ -81,9 +85,6 @@ public class Watermarks {
                                     MAX_FULL_SCAN_NANOS,
                                     Math.max(FULL_SCAN_NANOS, FULL_SCAN_PAUSE_FACTOR * (nanos - startedAt)))
                     : start.fullScanDue;
-            if (marks.size() > MAX_RANGES) {
-                marks.clear();
-            }
             marks.put(range, new Mark(visibleAt, id, due).notAfter(now - LATE_MILLIS));
         }
 

@@ -37,4 +37,11 @@ public class QueueLoader {
         entities.detach(entity);
         return queue;
     }
+
+    /** A locked queue, read again if a lookup has detached it meanwhile. Changes of a detached entity would be lost. */
+    QueueEntity managed(QueueEntity entity) {
+        return entities.contains(entity)
+                ? entity
+                : repository.findByQueueKey(entity.toQueue().key()).orElseThrow();
+    }
 }

@@ -105,7 +105,7 @@ public class QueueService {
     public Optional<Queue> revise(QueueKey key, Function<Queue, Optional<Revision>> revision) {
         return lock(key).flatMap(entity -> {
             Queue before = entity.toQueue();
-            return revision.apply(before).map(change -> apply(entity, before, change));
+            return revision.apply(before).map(change -> apply(loader.managed(entity), before, change));
         });
     }
 

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.time;
 
+import org.springframework.stereotype.Component;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
@@ -14,6 +15,7 @@ import org.slf4j.LoggerFactory;
  * Runs callbacks at given times of a {@link Clock}, even if the clock is moved or frozen. All callbacks share one
  * thread and must be short.
  */
+@Component
 public final class Alarms implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Alarms.class);

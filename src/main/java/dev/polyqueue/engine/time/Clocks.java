@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.time;
 
+import org.springframework.stereotype.Component;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The clock of each account. All show the time of the service, until a test moves or freezes the clock of its account.
  * A queue or topic, and every time stored with it, follows the clock of its account.
  */
+@Component
 public final class Clocks {
 
     /** @param frozenAt the time that a frozen clock shows, or null */

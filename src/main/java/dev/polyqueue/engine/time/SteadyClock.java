@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.time;
 
+import org.springframework.stereotype.Component;
 import dev.polyqueue.engine.time.SteadyClock.ReferenceTime.Lead;
 import dev.polyqueue.engine.time.SteadyClock.ReferenceTime.Reading;
 import java.time.Instant;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Follows the clock that all nodes share, but never runs backwards. If that clock is set back, this one continues from
  * where it is, and runs slower until the two agree again.
  */
+@Component
 public final class SteadyClock implements Clock {
 
     /** Nodes may differ by this much; more means that the reference clock was set. */

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.topic;
 
+import org.springframework.stereotype.Component;
 import dev.polyqueue.engine.EngineException.StoreUnavailable;
 import dev.polyqueue.engine.time.Alarms;
 import dev.polyqueue.engine.time.Clocks;
@@ -27,6 +28,7 @@ import org.springframework.scheduling.annotation.Scheduled;
  * by a signal, an alarm or a poll; pushes in progress hold no thread. A lease lasts longer than an attempt, so only one
  * node at a time attempts a push, and another node takes over if that node crashes.
  */
+@Component
 public final class Dispatcher implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Dispatcher.class);
@@ -45,16 +47,16 @@ public final class Dispatcher implements AutoCloseable {
     private volatile boolean wakeWhenPushEnds;
     private volatile boolean closed;
 
-    public Dispatcher(
+    Dispatcher(
             PushService store,
             TopicCache topics,
             PushAttempts deliveries,
-            PushLimits limits,
+            Optional<PushLimits> limits,
             Alarms alarms,
             Clocks clocks) {
         this.store = store;
         this.topics = topics;
-        this.inFlight = new InFlightPushes(limits);
+        this.inFlight = new InFlightPushes(limits.orElse(PushLimits.DEFAULT));
         this.deliveries = deliveries;
         this.clocks = clocks;
         this.alarm = alarms.create(clocks.service(), this::wake);

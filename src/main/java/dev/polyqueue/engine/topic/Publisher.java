@@ -1,11 +1,13 @@
 package dev.polyqueue.engine.topic;
 
+import org.springframework.stereotype.Component;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.UniqueIds;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Accepts messages for topics. */
+@Component
 public final class Publisher {
 
     private final Dispatcher dispatcher;

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.topic;
 
+import org.springframework.stereotype.Component;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
@@ -18,7 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Attempts single pushes, to a queue of this service or through a {@link PushSender}, and records their outcome. */
-public final class PushAttempts {
+@Component
+final class PushAttempts {
 
     private static final Logger log = LoggerFactory.getLogger(PushAttempts.class);
 
@@ -31,7 +33,7 @@ public final class PushAttempts {
     private final Random random = new Random();
 
     /** @param pushSenders one for each dialect that has topics */
-    public PushAttempts(
+    PushAttempts(
             PushService store,
             QueueService queues,
             MessageService messages,

@@ -15,7 +15,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
 
-/** Published messages and their pushes. Most statements take arrays, and so serve several topics at once. */
+/** Published messages and their pushes. In SQL, like all messages: most statements take arrays, and so serve several topics at once. */
 @Repository
 class PushRepository {
 

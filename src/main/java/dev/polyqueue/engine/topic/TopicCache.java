@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.topic;
 
+import jakarta.persistence.EntityManager;
 import dev.polyqueue.engine.database.ChangeCounter;
 import dev.polyqueue.engine.database.Transactions;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
@@ -16,6 +17,7 @@ import org.springframework.stereotype.Component;
 public class TopicCache {
 
     private final TopicRepository repository;
+    private final EntityManager entities;
     private final ChangeCounter changeCounter;
     private final Transactions transactions;
     private final Map<TopicKey, Topic> byKey = new ConcurrentHashMap<>();
@@ -23,7 +25,8 @@ public class TopicCache {
     private final AtomicLong changes = new AtomicLong();
     private volatile long lastChangeNumber = Long.MIN_VALUE;
 
-    TopicCache(TopicRepository repository, ChangeCounter changeCounter, Transactions transactions) {
+    TopicCache(TopicRepository repository, EntityManager entities, ChangeCounter changeCounter, Transactions transactions) {
+        this.entities = entities;
         this.repository = repository;
         this.changeCounter = changeCounter;
         this.transactions = transactions;
@@ -64,15 +67,25 @@ public class TopicCache {
 
     private Optional<Topic> read(Supplier<Optional<TopicEntity>> lookup) {
         long before = changes.get();
-        Optional<Topic> found = transactions.call(() -> lookup.get().map(TopicEntity::toTopic));
-        found.ifPresent(topic -> {
-            byKey.put(topic.key(), topic);
-            byId.put(topic.id(), topic);
-            if (changes.get() != before) { // something changed during the read: may be outdated
-                byKey.remove(topic.key());
-                byId.remove(topic.id());
-            }
-        });
+        Optional<Topic> found = transactions.call(() -> lookup.get().map(this::detach));
+        // a transaction also sees what it may yet roll back
+        found.ifPresent(topic -> Transactions.afterCommit(() -> remember(topic, before)));
         return found;
+    }
+
+    /** Otherwise a later lock in the same transaction would get this state of the topic instead of the current one. */
+    Topic detach(TopicEntity entity) {
+        Topic topic = entity.toTopic();
+        entities.detach(entity);
+        return topic;
+    }
+
+    private void remember(Topic topic, long expectedChanges) {
+        byKey.put(topic.key(), topic);
+        byId.put(topic.id(), topic);
+        if (changes.get() != expectedChanges) { // something changed during the read: may be outdated
+            byKey.remove(topic.key());
+            byId.remove(topic.id());
+        }
     }
 }

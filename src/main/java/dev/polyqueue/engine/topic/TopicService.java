@@ -41,7 +41,7 @@ public class TopicService {
     /** Reads the topic from the database. */
     @Transactional(readOnly = true)
     public Optional<Topic> find(TopicKey key) {
-        return repository.find(key).map(TopicEntity::toTopic);
+        return repository.find(key).map(cache::detach);
     }
 
     /** The topic, from the cache if possible. */
@@ -52,14 +52,15 @@ public class TopicService {
     /** Creates the topic; empty if the key is taken (the caller then compares with {@link #find}). */
     @Transactional
     public Optional<Topic> create(TopicKey key, TopicDefinition definition) {
-        return repository.find(key).isPresent()
+        Transactions.afterCommit(cache::forgetAll); // another server may have deleted one with this key
+        return find(key).isPresent()
                 ? Optional.empty()
                 : Optional.of(save(repository.save(new TopicEntity(key, definition, now(key)))));
     }
 
     /**
-     * Changes the definition of a topic; empty if it does not exist. The operator may be called more than once; if it throws, nothing is
-     * stored.
+     * Changes the definition of a topic; empty if it does not exist. The operator may be called more than once, and must not read
+     * topics; if it throws, nothing is stored.
      */
     @Transactional
     public Optional<Topic> change(TopicKey key, UnaryOperator<TopicDefinition> change) {
@@ -163,7 +164,7 @@ public class TopicService {
         return Instant.ofEpochMilli(clocks.now(key.account()));
     }
 
-    private static List<Topic> toTopics(List<TopicEntity> entities) {
-        return entities.stream().map(TopicEntity::toTopic).toList();
+    private List<Topic> toTopics(List<TopicEntity> entities) {
+        return entities.stream().map(cache::detach).toList();
     }
 }

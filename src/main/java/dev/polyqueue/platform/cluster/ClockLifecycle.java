@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.cluster;
 
+import org.springframework.stereotype.Component;
 import dev.polyqueue.engine.time.SteadyClock;
 import dev.polyqueue.engine.time.SteadyClock.ReferenceTime;
 import org.slf4j.Logger;
@@ -8,6 +9,7 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /** Sets the clock before anything uses it, keeps it in step with that of the database, and records the time at shutdown. */
+@Component
 final class ClockLifecycle implements SmartLifecycle {
 
     private static final Logger log = LoggerFactory.getLogger(ClockLifecycle.class);

@@ -4,35 +4,29 @@ import dev.polyqueue.engine.database.Transactions;
 import dev.polyqueue.engine.message.ReceiptHandles;
 import dev.polyqueue.engine.queue.Wakeups;
 import dev.polyqueue.engine.time.SteadyClock;
-import dev.polyqueue.engine.time.SteadyClock.ReferenceTime;
 import dev.polyqueue.engine.time.UniqueIds;
 import dev.polyqueue.platform.database.DatabaseStart;
 import dev.polyqueue.platform.database.DatabaseStatistics;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
-import javax.sql.DataSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
-import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Wires what nodes need when they share a database. */
 @Configuration(proxyBeanMethods = false)
-@Import(ClockLifecycle.class)
-public class ClusterConfiguration {
+class ClusterConfiguration {
 
     /** Behind a pooler in transaction mode, LISTEN would stay in a session that others get. Nodes then rely on polling. */
     @Bean
     Wakeups wakeups(
-            Environment environment,
             PolyqueueSettings settings,
             DatabaseStart database,
             JdbcClient jdbc,
             PlatformTransactionManager transactions,
             ClusterRow cluster) {
-        if (!isShared(environment) || !settings.cluster().notifications() || database.sharesSessions()) {
+        if (!settings.database().isGiven() || !settings.cluster().notifications() || database.sharesSessions()) {
             return Wakeups.NONE;
         }
         return new NotifiedWakeups(
@@ -59,13 +53,4 @@ public class ClusterConfiguration {
         return new UniqueIds(cluster.node(), clock);
     }
 
-    @Bean
-    ReferenceTime referenceTime(DataSource dataSource) {
-        return new DatabaseTime(dataSource);
-    }
-
-    private static boolean isShared(Environment environment) {
-        return !environment.getProperty("polyqueue.database.url", "").isBlank()
-                || !environment.getProperty("spring.datasource.url", "").isBlank();
-    }
 }

@@ -1,14 +1,15 @@
 package dev.polyqueue.platform.cluster;
 
+import org.springframework.stereotype.Service;
 import dev.polyqueue.engine.time.SteadyClock.ReferenceTime;
 import java.util.concurrent.TimeUnit;
-import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.annotation.Transactional;
 
 /** The clock of the database server, which all nodes follow. */
+@Service
 @Transactional
 class DatabaseTime implements ReferenceTime {
 
@@ -27,8 +28,8 @@ class DatabaseTime implements ReferenceTime {
 
     private final JdbcClient jdbc;
 
-    DatabaseTime(DataSource dataSource) {
-        this.jdbc = JdbcClient.create(dataSource);
+    DatabaseTime(JdbcClient jdbc) {
+        this.jdbc = jdbc;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.database;
 
+import java.util.Map;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -13,9 +14,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
 
-/** The JDBC URL of a database and the credentials for it. */
+/**
+ * The JDBC URL of a database and the credentials for it.
+ *
+ * @param properties further settings of the driver, such as {@code sslmode}
+ */
 record Database(
-        String jdbcUrl, @Nullable String user, @Nullable String password) {
+        String jdbcUrl, @Nullable String user, @Nullable String password, Map<String, String> properties) {
 
     static final String APPLICATION_NAME = "polyqueue";
 
@@ -33,6 +38,14 @@ record Database(
 
     private static final Pattern HOST = Pattern.compile("([A-Za-z0-9._%-]+|\\[[0-9A-Fa-f:.%]+])(:\\d{1,5})?");
     private static final Pattern URI = Pattern.compile("postgres(ql)?:(//)((?<user>[^@/]*)@)?(?<rest>.*)");
+
+    Database(String jdbcUrl, @Nullable String user, @Nullable String password) {
+        this(jdbcUrl, user, password, Map.of());
+    }
+
+    Database withProperties(Map<String, String> value) {
+        return new Database(jdbcUrl, user, password, Map.copyOf(value));
+    }
 
     /**
      * Parses a JDBC URL or a connection URI such as {@code postgres://user:password@host:5432/name}.
@@ -78,14 +91,15 @@ record Database(
 
     /** @param timeout how long to wait for the login and for each answer */
     Connection connect(String applicationName, Duration timeout) throws SQLException {
-        Properties properties = driverProperties(applicationName, timeout, timeout);
+        Properties all = driverProperties(applicationName, timeout, timeout);
+        properties.forEach(all::putIfAbsent);
         if (user != null) {
-            properties.setProperty("user", user);
+            all.setProperty("user", user);
         }
         if (password != null) {
-            properties.setProperty("password", password);
+            all.setProperty("password", password);
         }
-        Connection connection = new Driver().connect(jdbcUrl, properties);
+        Connection connection = new Driver().connect(jdbcUrl, all);
         if (connection == null) {
             throw new DatabaseFailure("POLYQUEUE_DATABASE_URL is not a valid PostgreSQL URL: " + display());
         }

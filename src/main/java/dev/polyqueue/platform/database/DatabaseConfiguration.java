@@ -1,7 +1,6 @@
 package dev.polyqueue.platform.database;
 
-import com.zaxxer.hikari.HikariConfig;
-import com.zaxxer.hikari.metrics.micrometer.MicrometerMetricsTrackerFactory;
+import org.springframework.data.jpa.repository.config.EnableJpaRepositories;
 import dev.polyqueue.engine.database.Batch;
 import dev.polyqueue.engine.database.DatabaseTimeouts;
 import dev.polyqueue.engine.database.Outage;
@@ -10,39 +9,30 @@ import dev.polyqueue.engine.database.TransactionRetry;
 import dev.polyqueue.engine.database.Transactions;
 import dev.polyqueue.engine.message.batch.MessageWriter;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
-import io.micrometer.core.instrument.binder.MeterBinder;
 import java.lang.reflect.Method;
-import java.time.Duration;
 import java.util.List;
-import javax.sql.DataSource;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.health.contributor.HealthIndicator;
-import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
-import org.springframework.context.annotation.Primary;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.interceptor.TransactionAttributeSource;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The connection pool and the transactions on it. */
+/**
+ * Transactions and their executors. Spring Boot configures the connection pool, Flyway and Hibernate. JPA's transaction manager also
+ * serves {@code JdbcClient}. Services open the transactions, repositories do not.
+ */
 @Configuration(proxyBeanMethods = false)
-@EnableTransactionManagement(proxyTargetClass = true)
-@Import({DatabaseStatistics.class, DatabaseMaintenance.class})
-public class DatabaseConfiguration {
-
-    private static final int POOL_SIZE = 20;
-    private static final Duration MAX_CONNECTION_WAIT = Duration.ofSeconds(5);
-    private static final Duration VALIDATION_TIMEOUT = Duration.ofSeconds(1);
+@EnableJpaRepositories(basePackages = "dev.polyqueue.engine", enableDefaultTransactions = false)
+class DatabaseConfiguration {
 
     @Bean
     DatabaseTimeouts databaseTimeouts(PolyqueueSettings settings) {
@@ -50,53 +40,15 @@ public class DatabaseConfiguration {
     }
 
     @Bean
-    DatabaseStatus databaseStatus(ObjectProvider<ReportingPool> pool, ObjectProvider<DatabaseMaintenance> maintenance) {
+    DatabaseStatus databaseStatus(PoolSupervisor pool, ObjectProvider<DatabaseMaintenance> maintenance) {
         return new DatabaseStatus(
                 outage -> {
                     if (outage == Outage.READ_ONLY) {
-                        pool.getObject().renew(); // after a failover, old connections may still lead to a standby
+                        pool.renewConnections(); // after a failover, old connections may still lead to a standby
                     }
                     maintenance.getObject().tryToStore();
                 },
                 System::nanoTime);
-    }
-
-    @Bean
-    ReportingPool connectionPool(JdbcConnectionDetails database, DatabaseTimeouts timeouts, DatabaseStatus status) {
-        HikariConfig pool = new HikariConfig();
-        pool.setPoolName("polyqueue");
-        pool.setJdbcUrl(database.getJdbcUrl());
-        pool.setUsername(database.getUsername());
-        pool.setPassword(database.getPassword());
-        pool.setMaximumPoolSize(POOL_SIZE);
-        pool.setMinimumIdle(1);
-        pool.setConnectionTimeout(MAX_CONNECTION_WAIT.toMillis());
-        pool.setValidationTimeout(VALIDATION_TIMEOUT.toMillis());
-        // The socket timeout only ends logins that nobody waits for any more. SupervisedDataSource ends calls sooner.
-        Duration longestCall = timeouts.request().plusSeconds(2L * DatabaseTimeouts.WHOLE_QUEUE_SECONDS);
-        pool.setDataSourceProperties(
-                Database.driverProperties(Database.APPLICATION_NAME, MAX_CONNECTION_WAIT, longestCall));
-        pool.addDataSourceProperty("prepareThreshold", "1");
-        return new ReportingPool(pool, status);
-    }
-
-    @Bean
-    MeterBinder connectionPoolMetrics(ReportingPool pool) {
-        return registry -> pool.setMetricsTrackerFactory(new MicrometerMetricsTrackerFactory(registry));
-    }
-
-    @Bean
-    @Primary
-    SupervisedDataSource dataSource(ReportingPool pool, DatabaseTimeouts timeouts, DatabaseStatus status) {
-        return new SupervisedDataSource(pool, timeouts, silence -> {
-            pool.renew();
-            status.failed(Outage.UNREACHABLE, silence);
-        });
-    }
-
-    @Bean
-    JdbcClient jdbcClient(DataSource dataSource) {
-        return JdbcClient.create(dataSource);
     }
 
     /** Puts {@link TransactionRetry} around every transactional method, except those that a batch executor calls. */

@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.database;
 
+import org.springframework.stereotype.Service;
 import dev.polyqueue.engine.database.DatabaseTimeouts;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -9,6 +10,7 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 
 /** Keeps the database usable when other servers freeze, and finds out whether it is. */
+@Service
 class DatabaseMaintenance {
 
     private static final Logger log = LoggerFactory.getLogger(DatabaseMaintenance.class);

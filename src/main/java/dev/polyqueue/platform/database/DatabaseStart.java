@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 
 /**
- * Opens the database and updates its schema in a background thread. The getters block until both are done.
+ * Starts the bundled database or waits for an external one, in a background thread. The getters block until it accepts connections.
  *
  * <p>Spring destroys this bean after the connection pool that depends on it, so the bundled PostgreSQL stops last.
  */
@@ -20,14 +20,12 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
     private static final Logger log = LoggerFactory.getLogger(DatabaseStart.class);
 
     private final DatabaseSource source;
-    private final Schema schema;
     private final CompletableFuture<Database> ready = new CompletableFuture<>();
     private final Thread thread = new Thread(this::run, "database-start");
     private volatile boolean sharesSessions;
 
-    DatabaseStart(DatabaseSource source, Schema schema) {
+    DatabaseStart(DatabaseSource source) {
         this.source = source;
-        this.schema = schema;
         thread.setDaemon(true);
     }
 
@@ -65,7 +63,6 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
             if (sharesSessions) {
                 log.info("Found a connection pooler in transaction mode, so polling replaces LISTEN");
             }
-            schema.bringUpToDate(database);
             ready.complete(database);
         } catch (Throwable e) { // callers that wait must see any failure
             ready.completeExceptionally(e);
@@ -87,7 +84,7 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
         return database().connect(applicationName, timeout);
     }
 
-    private Database database() {
+    Database database() {
         try {
             return ready.join();
         } catch (CompletionException e) {

@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.database;
 
+import org.springframework.stereotype.Service;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -11,6 +12,7 @@ import org.springframework.transaction.annotation.Transactional;
  * What PostgreSQL knows about its own state. Reads only its statistics, which takes a few milliseconds however large it is. The
  * columns are named like the components of the records.
  */
+@Service
 @Transactional(readOnly = true)
 public class DatabaseStatistics {
 

@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.database;
 
+import java.sql.SQLException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.time.Duration;
@@ -19,14 +20,15 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 final class MigrationTransaction {
 
-    // The lock makes servers that start together take turns. PostgreSQL has transaction_timeout from version 17 on.
+    // Under another application name, other servers do not take it for a frozen transaction and end it.
+    // PostgreSQL has transaction_timeout from version 17 on.
     private static final String BEGIN = """
             SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
             SET LOCAL statement_timeout = %1$d;
             SET LOCAL lock_timeout = 0;
+            SET LOCAL application_name = 'polyqueue migration';
             SET LOCAL idle_in_transaction_session_timeout = %1$d;
-            SELECT set_config(name, '0', true) FROM pg_settings WHERE name = 'transaction_timeout';
-            SELECT pg_advisory_xact_lock(7814706)
+            SELECT set_config(name, '0', true) FROM pg_settings WHERE name = 'transaction_timeout'
             """;
 
     private static final String END = "RESET search_path; RESET ROLE";
@@ -38,7 +40,8 @@ final class MigrationTransaction {
      * @param timeout for each statement, and for each pause between two
      * @param migration gets a data source whose connections all take part in the transaction
      */
-    static void run(Connection connection, Duration timeout, Consumer<DataSource> migration) {
+    static void run(Connection connection, Duration timeout, Consumer<DataSource> migration) throws SQLException {
+        connection.setNetworkTimeout(Runnable::run, (int) timeout.toMillis());
         DataSource dataSource = new SingleConnectionDataSource(connection, true);
         JdbcTemplate jdbc = new JdbcTemplate(dataSource);
         new TransactionTemplate(new DataSourceTransactionManager(dataSource)).executeWithoutResult(status -> {

@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.metrics;
 
+import org.springframework.stereotype.Component;
 import dev.polyqueue.engine.message.search.QueueDepths;
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.message.search.QueueDepths.Move;
@@ -15,6 +16,7 @@ import org.slf4j.LoggerFactory;
  * Caches the message counts of all queues. Counts them again when they are older than the caller wants, but not before 100 times as
  * long as counting took, so that it takes at most 1 % of the time. Concurrent callers share one count.
  */
+@Component
 public final class DepthCache {
 
     private static final Logger log = LoggerFactory.getLogger(DepthCache.class);

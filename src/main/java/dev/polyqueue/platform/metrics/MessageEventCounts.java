@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.metrics;
 
+import org.springframework.stereotype.Component;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.NewMessage;
@@ -16,6 +17,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
 /** Counts message events on this node since startup, by queue. */
+@Component
 public final class MessageEventCounts implements MessageObserver {
 
     /** What happened to a message. The names are those of the metrics. */

@@ -24,13 +24,11 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
 
-/** The beans of this package. */
+/** Registers the meters and the Prometheus collectors. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(MetricsConfiguration.Settings.class)
-@Import(DepthCache.class)
-public class MetricsConfiguration {
+class MetricsConfiguration {
 
     /**
      * The settings {@code polyqueue.metrics.*}.
@@ -47,11 +45,6 @@ public class MetricsConfiguration {
 
             @DefaultValue("5s") @DurationMin(message = "must not be negative")
             Duration refresh) {}
-
-    @Bean
-    MessageEventCounts eventCounts() {
-        return new MessageEventCounts();
-    }
 
     @Bean
     QueueCollector queueCollector(

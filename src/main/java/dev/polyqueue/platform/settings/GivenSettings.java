@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.settings;
 
+import org.apache.commons.text.similarity.LevenshteinDistance;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -91,7 +92,7 @@ final class GivenSettings {
 
     /** The existing name with the most similar spelling. */
     private static String nearest(String name, Stream<String> existing) {
-        return existing.min(Comparator.comparingInt(each -> EditDistance.between(each, name)))
+        return existing.min(Comparator.comparingInt(each -> LevenshteinDistance.getDefaultInstance().apply(each, name)))
                 .orElseThrow();
     }
 

@@ -120,7 +120,7 @@ public record PolyqueueSettings(
         }
 
         /** Whether a database is to be used instead of the bundled one. */
-        boolean isGiven() {
+        public boolean isGiven() {
             return StringUtils.hasText(url);
         }
 

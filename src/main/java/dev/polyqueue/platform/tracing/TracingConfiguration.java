@@ -12,7 +12,7 @@ import org.springframework.context.annotation.Configuration;
 /** The beans of this package. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(TracingConfiguration.Settings.class)
-public class TracingConfiguration {
+class TracingConfiguration {
 
     /**
      * The settings {@code polyqueue.tracing.*}.

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.search;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.polyqueue.engine.database.TransactionExecutor;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.MessageCounts;
@@ -45,7 +46,11 @@ class CountCache {
     private final MessageQueryRepository repository;
     private final TransactionExecutor longTransactions;
     private final Clocks clocks;
-    private final Map<Key, Count> counts = new ConcurrentHashMap<>();
+    private final Map<Key, Count> counts = Caffeine.newBuilder()
+            .maximumSize(MAX_COUNTS)
+            .executor(Runnable::run)
+            .<Key, Count>build()
+            .asMap();
     private final Map<Key, CompletableFuture<Count>> waiting = new ConcurrentHashMap<>();
 
     CountCache(MessageQueryRepository repository, TransactionExecutor longTransactions, Clocks clocks) {
@@ -105,9 +110,6 @@ class CountCache {
         long size =
                 key.scope == Scope.ALL_WITH_SIZE ? repository.size(queue.id(), key.groupId, key.channel, expired) : -1;
         long cost = System.nanoTime() - startedAt;
-        if (counts.size() > MAX_COUNTS) {
-            counts.clear();
-        }
         long validUntil = startedAt + cost + Math.max(MIN_NANOS, CACHE_FACTOR * cost);
         Count count = new Count(queue.account(), counted, size, validUntil);
         counts.put(key, count);

@@ -1,0 +1,55 @@
+package dev.polyqueue.platform.database;
+
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.stereotype.Component;
+import java.util.concurrent.CopyOnWriteArrayList;
+import dev.polyqueue.engine.database.DatabaseTimeouts;
+import org.springframework.beans.factory.DisposableBean;
+import java.time.Duration;
+import com.zaxxer.hikari.HikariDataSource;
+import java.util.List;
+import org.springframework.beans.factory.ObjectProvider;
+import java.util.Properties;
+/** Wraps the connection pool that Spring Boot has configured in a {@link SupervisedDataSource}. */
+@Component
+class PoolSupervisor implements BeanPostProcessor, DisposableBean {
+
+    // Providers, because a post-processor is created before settings can be bound
+    private final ObjectProvider<DatabaseTimeouts> timeouts;
+    private final ObjectProvider<DatabaseStatus> status;
+    private final List<SupervisedDataSource> supervised = new CopyOnWriteArrayList<>();
+
+    PoolSupervisor(ObjectProvider<DatabaseTimeouts> timeouts, ObjectProvider<DatabaseStatus> status) {
+        this.timeouts = timeouts;
+        this.status = status;
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String beanName) {
+        if (!(bean instanceof HikariDataSource pool)) {
+            return bean;
+        }
+        addDriverDefaults(pool, timeouts.getObject());
+        SupervisedDataSource dataSource = new SupervisedDataSource(pool, timeouts.getObject(), status.getObject());
+        supervised.add(dataSource);
+        return dataSource;
+    }
+
+    private static void addDriverDefaults(HikariDataSource pool, DatabaseTimeouts timeouts) {
+        // The socket timeout only ends logins that nobody waits for any more. SupervisedDataSource ends calls sooner.
+        Duration longestCall = timeouts.request().plusSeconds(2L * DatabaseTimeouts.WHOLE_QUEUE_SECONDS);
+        Properties defaults = Database.driverProperties(Database.APPLICATION_NAME, Duration.ofSeconds(5), longestCall);
+        defaults.setProperty("prepareThreshold", "1");
+        defaults.forEach(pool.getDataSourceProperties()::putIfAbsent);
+    }
+
+    /** Makes the pool replace all connections. */
+    void renewConnections() {
+        supervised.forEach(SupervisedDataSource::renewConnections);
+    }
+
+    @Override
+    public void destroy() {
+        supervised.forEach(SupervisedDataSource::stopWatchdog);
+    }
+}

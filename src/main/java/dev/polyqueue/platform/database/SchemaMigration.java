@@ -1,0 +1,150 @@
+package dev.polyqueue.platform.database;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+import java.sql.Connection;
+import org.flywaydb.core.api.CoreErrorCode;
+import org.springframework.dao.DataAccessException;
+import javax.sql.DataSource;
+import org.springframework.boot.jdbc.DataSourceUnwrapper;
+import java.time.Duration;
+import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.internal.exception.FlywayMigrateException;
+import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
+import org.flywaydb.core.api.exception.FlywayValidateException;
+import com.zaxxer.hikari.HikariDataSource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.flywaydb.core.api.output.MigrateResult;
+import org.jspecify.annotations.Nullable;
+import dev.polyqueue.engine.database.Outage;
+import java.nio.file.Path;
+import dev.polyqueue.platform.settings.PolyqueueSettings;
+import java.sql.SQLException;
+import org.springframework.transaction.TransactionException;
+import org.flywaydb.core.api.configuration.Configuration;
+/**
+ * Runs Flyway so that servers can start together and through a connection pooler, and explains its failures in one line.
+ */
+@Component
+class SchemaMigration implements FlywayMigrationStrategy {
+
+    private static final Logger log = LoggerFactory.getLogger(SchemaMigration.class);
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    private static final String INSUFFICIENT_PRIVILEGE = "42501";
+
+    /** Makes servers that start together take turns. */
+    private static final String LOCK = "SELECT pg_advisory_xact_lock(7814706)";
+
+    private static final String MAY_CREATE = """
+            SELECT coalesce(has_schema_privilege(current_schema(), 'CREATE'), false) AS allowed,
+              coalesce(current_schema(), 'public') AS schema, current_user AS role
+            """;
+
+    private final String database;
+    private final @Nullable Path bundledData;
+
+    @Autowired
+    SchemaMigration(DatabaseStart start, PolyqueueSettings settings) {
+        this(start.database(), settings.database().isGiven() ? null : settings.dataDirectory());
+    }
+
+    /** @param bundledData the data directory if the database is the bundled one */
+    SchemaMigration(Database database, @Nullable Path bundledData) {
+        this.database = database.display();
+        this.bundledData = bundledData;
+    }
+
+    /** @throws DatabaseFailure if the schema cannot be used; the database is then left as it was */
+    @Override
+    public void migrate(Flyway flyway) {
+        DataSource dataSource = flyway.getConfiguration().getDataSource();
+        // Flyway needs a connection without the short deadlines of requests
+        HikariDataSource pool = DataSourceUnwrapper.unwrap(dataSource, HikariDataSource.class);
+        try (Connection connection = (pool == null ? dataSource : pool).getConnection()) {
+            MigrationTransaction.run(connection, TIMEOUT, transaction -> migrate(flyway, transaction));
+            if (pool != null) {
+                pool.evictConnection(connection); // whose session Flyway has changed
+            }
+        } catch (FlywayException | SQLException | DataAccessException | TransactionException e) {
+            throw new DatabaseFailure(explain(e), e);
+        }
+    }
+
+    private void migrate(Flyway configured, DataSource transaction) {
+        Configuration configuration = configured.getConfiguration();
+        Flyway flyway = Flyway.configure(configuration.getClassLoader())
+                .configuration(configuration)
+                .dataSource(transaction)
+                .load();
+        // A server that has nothing to migrate takes no lock, so it holds up no other if it freezes now
+        if (flyway.validateWithResult().validationSuccessful) {
+            return;
+        }
+        JdbcTemplate jdbc = new JdbcTemplate(transaction);
+        if (configuration.getDefaultSchema() == null && configuration.getSchemas().length == 0) {
+            checkCreatePermission(jdbc);
+        }
+        jdbc.execute(LOCK);
+        MigrateResult result = flyway.migrate();
+        if (result.migrationsExecuted > 0) {
+            log.info("Migrated the database schema to version {}", result.targetSchemaVersion);
+        }
+    }
+
+    /** Flyway would retry for ten seconds, and then not say what to do. */
+    private void checkCreatePermission(JdbcTemplate jdbc) {
+        jdbc.query(MAY_CREATE, row -> {
+            if (!row.getBoolean("allowed")) {
+                String role = row.getString("role");
+                throw new DatabaseFailure("The user " + role + " has no permission to create tables in the database "
+                        + database + ". Run this as the owner of the database: GRANT USAGE, CREATE ON SCHEMA \""
+                        + row.getString("schema") + "\" TO \"" + role + "\".");
+            }
+        });
+    }
+
+    /** Says why the schema cannot be used and what to do. Flyway's messages are long and refer to its own commands. */
+    private String explain(Exception failure) {
+        if (failure instanceof FlywayException flyway
+                && flyway.getErrorCode() == CoreErrorCode.NON_EMPTY_SCHEMA_WITHOUT_SCHEMA_HISTORY_TABLE) {
+            return "The database " + database + " contains tables of another application. "
+                    + "Set POLYQUEUE_DATABASE_URL to an empty database that only Polyqueue uses.";
+        }
+        if (failure instanceof FlywayValidateException) {
+            String cannotContinue = " created by a version of Polyqueue that this one cannot continue from. "
+                    + "Start that version again, or ";
+            return bundledData == null
+                    ? "The tables in the database " + database + " were" + cannotContinue + "use an empty database."
+                    : "The data in " + bundledData.toAbsolutePath() + " was" + cannotContinue
+                            + "delete that directory, and with it all queues and messages.";
+        }
+        SQLException sql = Outage.sql(failure);
+        if (sql != null && INSUFFICIENT_PRIVILEGE.equals(sql.getSQLState())) {
+            return "Cannot read the schema of the database " + database + ": " + oneLine(sql)
+                    + ". The tables belong to another user. Set POLYQUEUE_DATABASE_USER to that user, or change the "
+                    + "owner of the tables (REASSIGN OWNED BY ... TO ...).";
+        }
+        Outage outage = Outage.of(failure);
+        if (outage != null) {
+            return outage.explanation(failure);
+        }
+        String script = failure instanceof FlywayMigrateException failed && failed.getMigration() != null
+                ? failed.getMigration().getScript() + ": "
+                : "";
+        return "Cannot migrate the schema of the database " + database + ": " + script
+                + oneLine(sql == null ? failure : sql);
+    }
+
+    private static String oneLine(Throwable failure) {
+        return String.valueOf(failure.getMessage())
+                .lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty() && !line.matches("-+"))
+                .collect(Collectors.joining(" "));
+    }
+}
