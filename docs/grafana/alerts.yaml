@@ -55,7 +55,7 @@ groups:
           summary: '{{ $value | humanize }} requests to {{ $labels.instance }} were not allowed ({{ $labels.dialect }})'
 
       - alert: PolyqueueCertificateExpires
-        expr: polyqueue_tls_certificate_expiry_timestamp_seconds - time() < 7 * 86400
+        expr: ssl_chain_expiry_seconds{source="keystore"} < 7 * 86400
         labels: {severity: critical}
         annotations:
           summary: The TLS certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}

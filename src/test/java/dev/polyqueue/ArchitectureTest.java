@@ -22,7 +22,6 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
-import dev.polyqueue.platform.DialectUrl;
 import jakarta.persistence.Entity;
 import java.sql.Connection;
 import java.time.Clock;
@@ -91,8 +90,7 @@ class ArchitectureTest {
                                 "dev.polyqueue.security.keys..",
                                 "dev.polyqueue.provisioning..",
                                 "dev.polyqueue.platform.web..",
-                                "dev.polyqueue.platform.settings.."))
-                        .and(not(type(DialectUrl.class))));
+                                "dev.polyqueue.platform.settings..")));
     }
 
     @ArchTest

@@ -1,5 +1,9 @@
 package dev.polyqueue.platform;
 
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ContextClosedEvent;
+import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.time.SteadyClock;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
@@ -21,4 +25,13 @@ class EngineConfiguration {
         return steady.wallClock();
     }
 
+    /** Ends all long polls before the web server waits for open requests, so that they do not delay the shutdown. */
+    @Bean
+    ApplicationListener<ContextClosedEvent> endLongPolls(ApplicationContext server, Receivers receivers) {
+        return closed -> {
+            if (server.equals(closed.getApplicationContext())) {
+                receivers.drain();
+            }
+        };
+    }
 }

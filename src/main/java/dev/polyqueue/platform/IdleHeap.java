@@ -1,5 +1,6 @@
 package dev.polyqueue.platform;
 
+import org.springframework.stereotype.Component;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.VMOption.Origin;
 import java.lang.management.ManagementFactory;
@@ -12,18 +13,13 @@ import org.springframework.context.ApplicationListener;
  * Makes the JVM return unused heap to the operating system after a load peak; by default it keeps most of it. Sets all
  * JVM options for this that can be changed at run time. Values given on the command line take precedence.
  */
+@Component
 final class IdleHeap implements ApplicationListener<ApplicationReadyEvent> {
 
     private static final Logger log = LoggerFactory.getLogger(IdleHeap.class);
 
     @Override
     public void onApplicationEvent(ApplicationReadyEvent event) {
-        Thread thread = new Thread(IdleHeap::setOptions, "idle-heap"); // does not delay the first request
-        thread.setDaemon(true);
-        thread.start();
-    }
-
-    private static void setOptions() {
         setOption("MinHeapFreeRatio", "10"); // first, because the minimum must never exceed the maximum
         setOption("MaxHeapFreeRatio", "30");
         setOption("G1PeriodicGCInterval", "15000");

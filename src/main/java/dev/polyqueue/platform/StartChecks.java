@@ -1,5 +1,6 @@
 package dev.polyqueue.platform;
 
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import dev.polyqueue.platform.settings.Settings;
 import org.springframework.context.ApplicationContextInitializer;
@@ -21,7 +22,9 @@ public final class StartChecks implements ApplicationContextInitializer<Configur
         ConfigurableEnvironment environment = context.getEnvironment();
         ServerPort port = ServerPort.of(environment);
         settings.check(environment);
-        PolyqueueSettings.of(environment).tls().read();
-        port.checkFree();
+        PolyqueueSettings.of(environment).tls().check();
+        if (context instanceof WebServerApplicationContext) { // not in a test with a mock web environment
+            port.checkFree();
+        }
     }
 }

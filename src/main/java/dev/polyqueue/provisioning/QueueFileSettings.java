@@ -2,7 +2,6 @@ package dev.polyqueue.provisioning;
 
 import dev.polyqueue.platform.settings.BadSetting;
 import java.util.List;
-import java.util.stream.Stream;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -26,14 +25,6 @@ record QueueFileSettings(@DefaultValue List<String> queues) {
 
     static QueueFileSettings of(Environment environment) {
         return Binder.get(environment).bindOrCreate(PREFIX, QueueFileSettings.class);
-    }
-
-    /** Whether arguments, system properties or environment variables name a file to read. */
-    static boolean isNamed(Environment environment) {
-        String files = environment.getProperty(PREFIX + ".queues", "");
-        return Stream.of(files.split(","))
-                .filter(file -> !file.isBlank())
-                .anyMatch(file -> QueueFile.of(file).isWanted());
     }
 
     /** The files to read: all except optional ones that are missing. */

@@ -5,7 +5,6 @@ import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.engine.workrequest.WorkRequestService;
-import dev.polyqueue.platform.web.BeforeWebServer;
 import dev.polyqueue.provisioning.DialectPart.Declarations;
 import dev.polyqueue.provisioning.DialectPart.EngineParts;
 import java.util.ArrayList;
@@ -18,14 +17,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
-import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
-import org.springframework.core.env.SimpleCommandLinePropertySource;
-import org.springframework.core.env.StandardEnvironment;
 
 /**
  * Reads and checks the queue files before the database starts, so that mistakes are reported at once, and applies them before
@@ -42,48 +37,28 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
     /**
      * The content of all queue files.
      *
-     * @param notices lines for the log, which is not set up yet when the files are read early
+     * @param notices lines for the log
      * @param settings the server settings that the files imply; settings from other sources override them
      */
     private record Content(
             String files, List<Declarations> declared, List<String> notices, Map<String, Object> settings) {}
 
     private final List<DialectPart> dialects;
-    private @Nullable Content content;
 
     /** @param dialects the dialects that can have a section in the files */
     public QueueFiles(List<DialectPart> dialects) {
         this.dialects = List.copyOf(dialects);
     }
 
-    /**
-     * Reads the files before Spring Boot starts, so that mistakes are reported sooner. Covers only files that are named
-     * by arguments, system properties or environment variables; {@link #initialize} reads the others.
-     *
-     * @throws dev.polyqueue.platform.settings.BadSetting with all mistakes, one per line
-     */
-    public void readEarly(String[] arguments) {
-        ConfigurableEnvironment environment = new StandardEnvironment();
-        environment.getPropertySources().addFirst(new SimpleCommandLinePropertySource(arguments));
-        if (QueueFileSettings.isNamed(environment)) {
-            ConfigDataEnvironmentPostProcessor.applyTo(environment);
-            try {
-                content = read(environment);
-            } catch (BindException badSetting) {
-                // reported by the check of all settings
-            }
-        }
-    }
-
     /** @throws dev.polyqueue.platform.settings.BadSetting with all mistakes, one per line */
     @Override
     public void initialize(GenericApplicationContext context) {
-        Content found = content != null ? content : read(context.getEnvironment());
+        Content found = read(context.getEnvironment());
         if (found != null) {
             found.notices().forEach(log::info);
             addSettings(found.settings(), context.getEnvironment());
             context.registerBean(
-                    BEAN, BeforeWebServer.class, () -> new BeforeWebServer(2, () -> apply(found, context)));
+                    BEAN, BeforeWebServer.class, () -> new BeforeWebServer(() -> apply(found, context)));
         }
     }
 

@@ -104,4 +104,19 @@ class RevisionIT {
     private Queue stored() {
         return new QueueCache(server.bean(QueueLoader.class)).find(queue.key()).orElseThrow();
     }
+
+    /** Lookups detach what they read, which here is the entity that the change has locked. */
+    @Test
+    void aChangeMayLookAtItsOwnQueue() {
+        EngineFixture shared = new EngineFixture(TestServer.shared());
+        Queue queue = shared.standard();
+
+        shared.queues.change(queue.key(), definition -> {
+            assertThat(shared.queues.find(queue.key())).isPresent();
+            return definition.withTags(Map.of("changed", "yes"));
+        });
+
+        assertThat(shared.queues.find(queue.key()).orElseThrow().definition().tags())
+                .containsEntry("changed", "yes");
+    }
 }

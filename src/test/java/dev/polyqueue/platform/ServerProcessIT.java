@@ -30,7 +30,10 @@ class ServerProcessIT {
             assertThat(temporary).isEmptyDirectory(); // files here now would be left behind by a kill
             server.stop();
             assertThat(ProcessHandle.of(postgres)).isEmpty();
-            assertThat(server.output()).contains("Ready in").doesNotContain("WARN", "ERROR");
+            assertThat(server.output())
+                    .containsSubsequence("Ready in", server.url() + "/console/", "/swagger-ui.html", "Stopping")
+                    .endsWith("Stopped" + System.lineSeparator())
+                    .doesNotContain("WARN", "ERROR");
 
             try (ServerProcess second = server.restart()) {
                 long postgresOfSecond = second.postgresPid();
@@ -101,7 +104,9 @@ class ServerProcessIT {
         try (ServerProcess server = ServerProcess.launch(directory, ServerProcess.freePort(), unknown)) {
             assertThat(server.awaitExit()).isEqualTo(1);
             assertThat(server.output().lines())
-                    .containsExactly("Cannot start. Unknown setting POLYQUEUE_SQS_REGOIN (environment variable). "
+                    .singleElement()
+                    .asString()
+                    .endsWith("Cannot start. Unknown setting POLYQUEUE_SQS_REGOIN (environment variable). "
                             + "Did you mean POLYQUEUE_SQS_REGION? --help lists all settings.");
         }
     }

@@ -1,5 +1,7 @@
 package dev.polyqueue.resilience;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -49,7 +51,7 @@ class AtomicManagementIT {
     @Test
     void createQueueOfSqs() {
         try (SqsClient sqs = Clients.sqs(server.url())) {
-            assertLeavesNoRow(() -> assertThatThrownBy(() -> sqs.createQueue(queue -> queue.queueName("half")))
+            assertLeavesNoRow("change_counter", () -> assertThatThrownBy(() -> sqs.createQueue(queue -> queue.queueName("half")))
                     .isInstanceOfSatisfying(
                             SqsException.class,
                             failure -> assertThat(failure.statusCode()).isEqualTo(500)));
@@ -59,14 +61,17 @@ class AtomicManagementIT {
         }
     }
 
-    @Test
-    void createQueueOfOci() {
+    @ParameterizedTest
+    @ValueSource(strings = {"change_counter", "work_request"})
+    void createQueueOfOci(String failingTable) {
         assertLeavesNoRow(
+                failingTable,
                 () -> assertThat(oci.post("/queues", OCI_QUEUE).status()).isEqualTo(500));
     }
 
-    @Test
-    void createConsumerGroup() {
+    @ParameterizedTest
+    @ValueSource(strings = {"change_counter", "work_request"})
+    void createConsumerGroup(String failingTable) {
         String queue = oci.get("/workRequests/" + oci.post("/queues", OCI_QUEUE).accepted())
                 .ok()
                 .at("/resources/0/identifier")
@@ -74,6 +79,7 @@ class AtomicManagementIT {
         String group = "{\"displayName\":\"half\",\"queueId\":\"" + queue + "\"}";
 
         assertLeavesNoRow(
+                failingTable,
                 () -> assertThat(oci.post("/consumerGroups", group).status()).isEqualTo(500));
 
         assertThat(oci.get("/consumerGroups?queueId=" + queue).items()).hasSize(1);
@@ -91,7 +97,7 @@ class AtomicManagementIT {
             subscription.setSubscriptionName("half");
             subscription.setEndpoint("http://127.0.0.1:1/");
 
-            assertLeavesNoRow(() ->
+            assertLeavesNoRow("change_counter", () ->
                     assertThatThrownBy(() -> topic.subscribe(subscription)).isInstanceOf(ServiceException.class));
 
             assertThatThrownBy(() -> topic.getSubscriptionAttr("half"))
@@ -104,15 +110,16 @@ class AtomicManagementIT {
         }
     }
 
-    /** Every change raises the change counter. A deferred trigger on it fails the commit, when everything has been written. */
-    private static void assertLeavesNoRow(Runnable failingRequest) {
+    /** A deferred trigger fails the commit of the transaction that writes the table, when everything has been written. Every change writes the change counter. */
+    private static void assertLeavesNoRow(String failingTable, Runnable failingRequest) {
         List<List<Map<String, Object>>> before = rows();
         jdbc.execute(
-                "CREATE CONSTRAINT TRIGGER fail AFTER UPDATE ON change_counter INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION fail()");
+                "CREATE CONSTRAINT TRIGGER fail AFTER INSERT OR UPDATE ON " + failingTable
+                + " INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION fail()");
         try {
             failingRequest.run();
         } finally {
-            jdbc.execute("DROP TRIGGER fail ON change_counter");
+            jdbc.execute("DROP TRIGGER fail ON " + failingTable);
         }
         assertThat(rows()).isEqualTo(before);
     }

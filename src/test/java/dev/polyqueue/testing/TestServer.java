@@ -25,7 +25,7 @@ public final class TestServer implements AutoCloseable {
 
     private TestServer(TestDatabase database, Consumer<SpringApplication> more, String... properties) {
         this.database = database;
-        SpringApplication application = PolyqueueApplication.application();
+        SpringApplication application = new SpringApplication(PolyqueueApplication.class);
         more.accept(application);
         Map<String, String> arguments = new LinkedHashMap<>();
         Stream.concat(

@@ -1,7 +1,6 @@
 package dev.polyqueue.api.mns;
 
 import dev.polyqueue.api.mns.xml.RequestReader;
-import dev.polyqueue.platform.DialectUrl;
 import dev.polyqueue.platform.web.RequestObserver;
 import jakarta.validation.Validator;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -16,11 +15,6 @@ class MnsConfiguration {
     @Bean
     RequestReader mnsRequestReader(Validator validator, MnsSettings settings) {
         return new RequestReader(validator, settings.strictRetention());
-    }
-
-    @Bean
-    DialectUrl mnsUrl() {
-        return new DialectUrl("MNS", "");
     }
 
     @Bean

@@ -9,7 +9,6 @@ import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.workrequest.WorkRequestService;
 import dev.polyqueue.security.keys.Keys;
 import dev.polyqueue.api.oci.filter.FilterLanguage;
-import dev.polyqueue.platform.DialectUrl;
 import dev.polyqueue.platform.web.ApiDescription;
 import dev.polyqueue.platform.web.FaultInjector;
 import dev.polyqueue.platform.web.HttpApi;
@@ -47,11 +46,6 @@ public class OciConfiguration {
     @Bean
     FilterLanguage ociFilterLanguage() {
         return new FilterLanguage();
-    }
-
-    @Bean
-    DialectUrl ociUrl() {
-        return new DialectUrl("OCI Queue", "");
     }
 
     @Bean

@@ -17,7 +17,7 @@ final class GivenSettings {
     private static final String OPTION = "--";
 
     /** Prefixes of Spring Boot's settings, whose full names are not known here. */
-    private static final List<String> PREFIXES = List.of("server.", "spring.", "logging.", "management.");
+    private static final List<String> PREFIXES = List.of("server.", "spring.", "logging.", "management.", "springdoc.", "info.");
 
     private static final Set<String> SWITCHES = Set.of("debug", "trace");
 
@@ -26,7 +26,6 @@ final class GivenSettings {
             "POLYQUEUE_(.+_)?(SERVICE_(HOST|PORT)(_.+)?|PORT_\\d+_(TCP|UDP|SCTP)(_.+)?)";
 
     private static final String SERVICE_ADDRESS = "(tcp|udp|sctp)://.*";
-
 
     private final Supplier<List<KnownSetting>> known;
 
@@ -69,7 +68,7 @@ final class GivenSettings {
      *
      * @param place where it was set, for the message; only called for an error, because finding out is slow
      * @param prefix what precedes the name where it was set, such as {@code --}
-     * @throws BadSetting if it does not exist, or has no effect here
+     * @throws BadSetting if it does not exist
      */
     void refuseUnknown(String name, Supplier<String> place, String prefix) {
         if (isOurs(name)) {
@@ -79,7 +78,6 @@ final class GivenSettings {
             }
         }
     }
-
 
     private static BadSetting unknown(String name, String place, String nearest) {
         return new BadSetting("Unknown setting " + name + " (" + place + "). Did you mean " + nearest

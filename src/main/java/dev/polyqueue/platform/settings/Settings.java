@@ -19,8 +19,8 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Checks the settings of an application. Their names, types and constraints come from the records that its configurations
- * enable.
+ * Checks the settings of an application. Their names, types and constraints come from its {@code @ConfigurationProperties}
+ * records.
  */
 public final class Settings {
 
@@ -31,28 +31,12 @@ public final class Settings {
     private final Constraints constraints = new Constraints();
 
     /**
-     * Everything is computed lazily: most users set nothing, and should not wait for these checks.
-     *
-     * @param application the class whose configurations enable the records
+     * @param application the class in whose package and subpackages the records are
      */
     public Settings(Class<?> application) {
         this.records = SingletonSupplier.of(() -> SettingsRecord.of(application));
         this.given = new GivenSettings(SingletonSupplier.of(
                 () -> records.get().stream().flatMap(SettingsRecord::settings).toList()));
-    }
-
-    /**
-     * Looks for unknown settings in the places that can be read before Spring Boot starts: arguments, environment variables and
-     * system properties.
-     *
-     * @throws BadSetting for the first unknown setting
-     */
-    public void refuseUnknown(String[] args) {
-        given.refuseUnknownArguments(List.of(args));
-        given.refuseUnknownVariables(System.getenv());
-        for (String name : System.getProperties().stringPropertyNames()) {
-            given.refuseUnknown(name, () -> SYSTEM_PROPERTY, "");
-        }
     }
 
     /**
@@ -65,7 +49,7 @@ public final class Settings {
         Binder binder = Binder.get(environment);
         try {
             for (SettingsRecord each : records.get()) {
-                if (isAnySet(each.prefix(), environment)) { // reading them all takes a tenth of the start
+                if (isAnySet(each.prefix(), environment)) { // the defaults are valid
                     binder.bindOrCreate(each.prefix(), each.type());
                     each.settings().forEach(setting -> constraints.check(setting, binder));
                 }

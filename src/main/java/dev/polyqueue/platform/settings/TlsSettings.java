@@ -1,5 +1,7 @@
 package dev.polyqueue.platform.settings;
 
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.InvalidPathException;
@@ -11,32 +13,30 @@ import java.security.SignedObject;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.pem.PemContent;
 
 /**
- * The settings {@code polyqueue.tls.*}.
+ * The settings {@code polyqueue.tls.*}. {@link SettingAliases} makes an SSL bundle of the files.
  *
  * @param certificate a PEM file with the certificate of this server, followed by those that lead to its authority. If set, the server
  *     speaks HTTPS. A new certificate is used within seconds
  * @param key a PEM file with the private key of that certificate
  * @param clientCa a PEM file with certificates of authorities. If set, clients must present a certificate that one of them has signed
+ * @param healthPort a second port, which is open only if the server speaks HTTPS. It answers the readiness and liveness probes in plain
+ *     HTTP and nothing else, for callers without a certificate. The container image sets it to 9323
  */
 public record TlsSettings(
         @Nullable String certificate,
         @Nullable String key,
-        @Nullable String clientCa) {
+        @Nullable String clientCa,
+
+        @Min(value = 1, message = "must be at least {value}")
+        @Max(value = 65_535, message = "must be at most {value}")
+        @Nullable
+        Integer healthPort) {
 
     private static final String PREFIX = "polyqueue.tls.";
-
-    /**
-     * What the files contain.
-     *
-     * @param chain the certificate of the server, and those that lead to its authority
-     * @param clientCas empty if clients need no certificate
-     */
-    public record Certificates(PrivateKey key, List<X509Certificate> chain, List<X509Certificate> clientCas) {}
 
     /** @throws BadSetting if only one of certificate and key is set */
     public TlsSettings {
@@ -53,33 +53,23 @@ public record TlsSettings(
         return text == null || text.isBlank() ? null : text.strip();
     }
 
-    public List<Path> files() {
-        return Stream.of(certificate, key, clientCa)
-                .flatMap(Stream::ofNullable)
-                .map(Path::of)
-                .toList();
-    }
-
     /**
-     * Reads the files; null if TLS is off.
+     * Checks the files, because Spring Boot's errors name neither the setting nor what is wrong with it.
      *
      * @throws BadSetting if they cannot be used
      */
-    public @Nullable Certificates read() {
-        return certificate == null || key == null ? null : read(certificate, key, clientCa);
-    }
-
-    private static Certificates read(String certificate, String key, @Nullable String clientCa) {
+    public void check() {
+        if (certificate == null || key == null) {
+            return;
+        }
         List<X509Certificate> chain = read("certificate", certificate, PemContent::getCertificates);
-        PrivateKey privateKey = read("key", key, PemContent::getPrivateKey);
-        if (!isKeyOf(chain.get(0), privateKey)) {
+        if (!isKeyOf(chain.get(0), read("key", key, PemContent::getPrivateKey))) {
             throw new BadSetting(
                     PREFIX + "key is " + key + ", which is not the key of the first certificate in " + certificate);
         }
-        return new Certificates(
-                privateKey,
-                chain,
-                clientCa == null ? List.of() : read("client-ca", clientCa, PemContent::getCertificates));
+        if (clientCa != null) {
+            read("client-ca", clientCa, PemContent::getCertificates);
+        }
     }
 
     private static <T> T read(String name, String file, Function<PemContent, @Nullable T> part) {

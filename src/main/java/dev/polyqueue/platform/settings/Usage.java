@@ -38,7 +38,7 @@ public final class Usage {
     /**
      * Returns the output that the arguments ask for, with a line break at its end, or null if the server is to start.
      *
-     * @param application the class whose configurations enable the settings
+     * @param application the class in whose package and subpackages the settings are
      */
     public static @Nullable String answer(String[] arguments, Class<?> application) {
         List<String> all = List.of(arguments);

@@ -1,5 +1,9 @@
 package dev.polyqueue.platform.database;
 
+import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import org.flywaydb.core.Flyway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,6 +11,7 @@ import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
+import org.flywaydb.core.api.configuration.FluentConfiguration;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -28,22 +33,13 @@ class SchemaIT {
 
     @Test
     void migrationScriptsRunInOrder() throws SQLException {
-        new Schema("db/schema-test", "2").bringUpToDate(target);
+        migrate("db/schema-test", target);
         assertThat(tables(database)).containsExactly("first", "flyway_schema_history", "second");
     }
 
     @Test
-    void aCurrentSchemaIsNotMigratedAgain() throws SQLException {
-        Schema schema = new Schema("db/schema-test", "2");
-        schema.bringUpToDate(target);
-        execute("UPDATE flyway_schema_history SET checksum = 1"); // Flyway itself would fail on this
-        schema.bringUpToDate(target);
-        assertThat(tables(database)).contains("first", "second");
-    }
-
-    @Test
     void theErrorNamesTheMigrationScriptThatFailed() {
-        assertThatThrownBy(() -> new Schema("db/schema-test-broken", "1").bringUpToDate(target))
+        assertThatThrownBy(() -> migrate("db/schema-test-broken", target))
                 .isInstanceOf(DatabaseFailure.class)
                 .hasMessageContaining("V1__broken.sql")
                 .hasMessageContaining("TABEL")
@@ -53,7 +49,7 @@ class SchemaIT {
     @Test
     void databasesWithTablesOfOtherApplicationsAreRefused() throws SQLException {
         execute("CREATE TABLE theirs (x int)");
-        assertThatThrownBy(() -> new Schema("db/schema-test", "2").bringUpToDate(target))
+        assertThatThrownBy(() -> migrate("db/schema-test", target))
                 .isInstanceOf(DatabaseFailure.class)
                 .hasMessage("The database " + target.jdbcUrl() + " contains tables of another application. "
                         + "Set POLYQUEUE_DATABASE_URL to an empty database that only Polyqueue uses.");
@@ -62,10 +58,9 @@ class SchemaIT {
 
     @Test
     void schemasOfIncompatibleVersionsAreRefused() throws SQLException {
-        Schema schema = new Schema("db/schema-test", "2");
-        schema.bringUpToDate(target);
+        migrate("db/schema-test", target);
         execute("UPDATE flyway_schema_history SET checksum = 1; DELETE FROM flyway_schema_history WHERE version = '2'");
-        assertThatThrownBy(() -> schema.bringUpToDate(target))
+        assertThatThrownBy(() -> migrate("db/schema-test", target))
                 .isInstanceOf(DatabaseFailure.class)
                 .hasMessage(
                         "The tables in the database " + target.jdbcUrl() + " were created by a version of Polyqueue "
@@ -73,36 +68,24 @@ class SchemaIT {
     }
 
     @Test
-    void aDatabaseFromBeforeTheBaselineIsRefusedAndLeftUntouched() throws SQLException {
-        new Schema("db/schema-test", "2").bringUpToDate(target);
-        List<Map<String, Object>> history = database.jdbc().queryForList("TABLE flyway_schema_history");
-
-        assertThatThrownBy(() -> TestServer.on(database))
-                .hasStackTraceContaining("Start that version again, or use an empty database.");
-
-        assertThat(tables(database)).containsExactly("first", "flyway_schema_history", "second");
-        assertThat(database.jdbc().queryForList("TABLE flyway_schema_history")).isEqualTo(history);
-    }
-
-    @Test
     void missingDatabasePermissionsAreReportedWithTheGrantToRun() throws SQLException {
         Database guest = guest("schema_guest_1");
-        assertThatThrownBy(() -> new Schema("db/schema-test", "2").bringUpToDate(guest))
+        assertThatThrownBy(() -> migrate("db/schema-test", guest))
                 .isInstanceOf(DatabaseFailure.class)
                 .hasMessage(
                         "The user schema_guest_1 has no permission to create tables in the database " + guest.jdbcUrl()
                                 + ". Run this as the owner of the database: GRANT USAGE, CREATE ON SCHEMA \"public\" TO \"schema_guest_1\".");
 
         execute("GRANT USAGE, CREATE ON SCHEMA public TO schema_guest_1");
-        new Schema("db/schema-test", "2").bringUpToDate(guest);
+        migrate("db/schema-test", guest);
         assertThat(tables(database)).contains("first");
     }
 
     @Test
     void tablesThatBelongToAnotherUserAreReported() throws SQLException {
-        new Schema("db/schema-test", "2").bringUpToDate(target);
+        migrate("db/schema-test", target);
         Database guest = guest("schema_guest_2");
-        assertThatThrownBy(() -> new Schema("db/schema-test", "2").bringUpToDate(guest))
+        assertThatThrownBy(() -> migrate("db/schema-test", guest))
                 .isInstanceOf(DatabaseFailure.class)
                 .hasMessageContaining("permission denied")
                 .hasMessageContaining("belong to another user")
@@ -123,14 +106,6 @@ class SchemaIT {
                 .hasSizeGreaterThan(1);
     }
 
-    /** Otherwise servers would not run a new script on an existing database. */
-    @Test
-    void theServerKnowsItsNewestMigrationScript() {
-        assertThat(Path.of("db/migration").toFile().list())
-                .anyMatch(name -> name.startsWith("V" + DatabaseInitializer.NEWEST_MIGRATION + "__"))
-                .hasSize(Integer.parseInt(DatabaseInitializer.NEWEST_MIGRATION));
-    }
-
     /** Existing databases would lack what is added to a script that they have run. Write a new one, and add it here. */
     @Test
     void migrationScriptsDoNotChange() throws IOException {
@@ -143,6 +118,63 @@ class SchemaIT {
             }
         }
         assertThat(checksums).containsExactlyInAnyOrderEntriesOf(Map.of("V1__baseline.sql", "46ed67e8"));
+    }
+
+    @Test
+    void serversThatStartTogetherTakeTurns() throws SQLException {
+        Executor threads = task -> new Thread(task).start();
+        Stream.generate(() -> CompletableFuture.runAsync(() -> migrate("db/schema-test", target), threads))
+                .limit(3)
+                .toList()
+                .forEach(CompletableFuture::join);
+
+        assertThat(tables(database)).containsExactly("first", "flyway_schema_history", "second");
+    }
+
+    @Test
+    void aServerWithNothingToMigrateDoesNotWaitForAnotherOne() throws Exception {
+        migrate("db/schema-test", target);
+        try (Connection frozen = database.connect();
+                Statement statement = frozen.createStatement()) {
+            statement.execute("SELECT pg_advisory_lock(7814706)");
+
+            assertThat(CompletableFuture.runAsync(() -> migrate("db/schema-test", target)))
+                    .succeedsWithin(Duration.ofMinutes(1));
+        }
+    }
+
+    /** Its only migration has the same version as the baseline. */
+    @Test
+    void aDatabaseFromBeforeTheBaselineIsRefusedAndLeftUntouched() throws SQLException {
+        flyway("db/schema-test", target).target("1").load().migrate();
+        List<Map<String, Object>> history = database.jdbc().queryForList("TABLE flyway_schema_history");
+
+        assertThatThrownBy(() -> TestServer.on(database))
+                .hasStackTraceContaining("Start that version again, or use an empty database.");
+
+        assertThat(tables(database)).containsExactly("first", "flyway_schema_history");
+        assertThat(database.jdbc().queryForList("TABLE flyway_schema_history")).isEqualTo(history);
+    }
+
+    @Test
+    void theRemedyForAnOldBundledDatabaseIsToDeleteItsDirectory() {
+        migrate("db/schema-test", target);
+        Path directory = Path.of("polyqueue-data");
+
+        assertThatThrownBy(() -> new SchemaMigration(target, directory)
+                        .migrate(flyway("db/migration", target).load()))
+                .hasMessageStartingWith("The data in " + directory.toAbsolutePath() + " was created by a version")
+                .hasMessageEndingWith("delete that directory, and with it all queues and messages.");
+    }
+
+    private static void migrate(String location, Database database) {
+        new SchemaMigration(database, null).migrate(flyway(location, database).load());
+    }
+
+    private static FluentConfiguration flyway(String location, Database database) {
+        return Flyway.configure()
+                .dataSource(database.jdbcUrl(), database.user(), database.password())
+                .locations(location);
     }
 
     private void execute(String sql) throws SQLException {

@@ -67,16 +67,6 @@ class SettingsTest {
                 .hasMessageContaining(message);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"foo", "-port=1", "--port=1", "--polyqueue.foo=1", "--", "--polyqueue.sqs.regoin"})
-    void anUnknownArgumentIsRefusedBeforeSpringStarts(String argument) {
-        assertThatThrownBy(() -> settings.refuseUnknown(new String[] {"--polyqueue.port=0", argument}))
-                .isInstanceOf(BadSetting.class)
-                .hasMessageContaining(argument.split("=")[0]);
-        assertThatCode(() -> settings.refuseUnknown(new String[] {"--polyqueue.port=0", "--server.port", "--debug"}))
-                .doesNotThrowAnyException();
-    }
-
     @Test
     void anUnknownSystemPropertyIsRefused() {
         StandardEnvironment environment = empty();
@@ -88,8 +78,6 @@ class SettingsTest {
         System.setProperty(UNKNOWN, "1");
         try {
             assertThatThrownBy(() -> settings.check(environment)).hasMessageContaining(UNKNOWN + " (system property)");
-            assertThatThrownBy(() -> settings.refuseUnknown(new String[0]))
-                    .hasMessageContaining(UNKNOWN + " (system property)");
         } finally {
             System.clearProperty(UNKNOWN);
         }
@@ -128,6 +116,7 @@ class SettingsTest {
                 "--polyqueue.database.wait=1s",
                 "--polyqueue.oci.keys[12].id=a",
                 "--server.port=0",
+                "--server.ssl.enabled=true",
                 "--logging.level.root=WARN",
                 "--spring.datasource.url=x",
                 "--debug"
@@ -166,7 +155,6 @@ class SettingsTest {
         "polyqueue.sqs.in-flight-limit, 0, polyqueue.sqs.in-flight-limit must be at least 1",
         "polyqueue.database.wait, 60, 'polyqueue.database.wait must have a unit, such as 60s or 60ms, but is \"60\"'",
         "polyqueue.mns.keys[1].id, a, 'polyqueue.mns.keys must be numbered from 0 without gaps, but'",
-        "server.ssl.enabled, true, Polyqueue does not support the setting server.ssl.enabled (argument).",
         "polyqueue.oci.region, Berlin, polyqueue.oci.region must be at most 40 lower-case letters",
         "polyqueue.oci.work-request-delay, -1s, polyqueue.oci.work-request-delay must not be negative",
         "polyqueue.database.wait, -1s, 'polyqueue.database.wait must not be negative, but is \"-1000ms\"'",
@@ -204,7 +192,7 @@ class SettingsTest {
     @Test
     void theDefaultsAreWithinTheirRanges() {
         for (KnownSetting known : all()) {
-            if (!known.constraints().isEmpty()) {
+            if (!known.constraints().isEmpty() && !known.defaultValue().isEmpty()) {
                 assertThatCode(() -> settings.check(arguments("--" + known.key() + "=" + known.defaultValue())))
                         .doesNotThrowAnyException();
             }

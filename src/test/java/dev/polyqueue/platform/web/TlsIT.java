@@ -1,20 +1,25 @@
 package dev.polyqueue.platform.web;
 
+import java.nio.file.Files;
+import dev.polyqueue.testing.ServerProcess;
+import java.time.Duration;
+import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.platform.settings.BadSetting;
 import dev.polyqueue.platform.settings.TlsSettings;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
+import org.springframework.boot.availability.ApplicationAvailabilityBean;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpClient.Version;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;
@@ -111,33 +116,29 @@ class TlsIT {
                 .isEqualTo(200);
     }
 
-    /** A container checks its own health without a certificate. */
     @Test
-    void plainHttpIsForLocalHealthChecksOnly() throws Exception {
+    void plainHttpIsRefused() throws Exception {
         HttpResponse<String> refused = get(certificate.client(), "http", "/?Action=ListQueues");
 
         assertThat(refused.statusCode()).isEqualTo(400);
-        assertThat(refused.body()).contains("HttpsRequired", "Begin the URL with https://");
-        assertThat(get(certificate.client(), "http", "/actuator/health/readiness")
-                        .statusCode())
-                .isEqualTo(200);
+        assertThat(refused.body()).contains("requires TLS");
     }
 
     @Test
-    void theMetricsTellWhenTheCertificateExpires() throws Exception {
-        String name = "polyqueue_tls_certificate_expiry_timestamp_seconds ";
+    void theMetricOfTheAlertTellsWhenTheCertificateExpires() throws Exception {
+        String name = "ssl_chain_expiry_seconds{";
+        Instant end = ((X509Certificate) certificate.certificate).getNotAfter().toInstant();
+        long left = Duration.between(Instant.now(), end).toSeconds();
+
         String metrics =
                 get(certificate.client(), "https", "/actuator/prometheus").body();
 
-        assertThat(metrics.lines().filter(line -> line.startsWith(name)))
+        assertThat(Path.of("docs/grafana/alerts.yaml")).content().contains(name + "source=\"keystore\"}");
+        assertThat(metrics.lines().filter(line -> line.startsWith(name) && line.contains("source=\"keystore\"")))
                 .singleElement()
-                .extracting(line -> Double.valueOf(line.substring(name.length())))
-                .isEqualTo(((X509Certificate) certificate.certificate)
-                                .getNotAfter()
-                                .getTime()
-                        / 1_000.0);
+                .satisfies(line -> assertThat(Double.valueOf(line.substring(line.lastIndexOf(' ') + 1)))
+                        .isBetween(left - 3_600.0, left + 1.0));
     }
-
 
     private static Certificate certificateOf(TestServer asked, TestCertificate trusted) throws Exception {
         try (SSLSocket socket =
@@ -148,13 +149,15 @@ class TlsIT {
     }
 
     @Test
-    void clientsNeedACertificateIfAnAuthorityIsSet() throws Exception {
+    void clientsNeedACertificateIfAnAuthorityIsSetButProbesDoNot() throws Exception {
+        int healthPort = ServerProcess.freePort();
         TestCertificate client = TestCertificate.create(directory, "RSA");
         Path authority = directory.resolve("clients.crt");
         client.write(authority, directory.resolve("clients.key"));
         try (TestServer strict = TestServer.start(
                 "polyqueue.tls.certificate=" + certificateFile(),
                 "polyqueue.tls.key=" + keyFile(),
+                "polyqueue.tls.health-port=" + healthPort,
                 "polyqueue.tls.client-ca=" + authority)) {
             URI url = URI.create("https://localhost:" + strict.port() + "/?Action=ListQueues");
             HttpRequest request = HttpRequest.newBuilder(url).build();
@@ -169,7 +172,26 @@ class TlsIT {
                     HttpClient.newBuilder().sslContext(certificate.client()).build();
             assertThatThrownBy(() -> stranger.send(request, BodyHandlers.ofString()))
                     .isInstanceOf(IOException.class);
+
+            assertThat(probe(healthPort, "/actuator/health/readiness")).isEqualTo("200 ");
+            assertThat(probe(healthPort, "/actuator/health/liveness")).isEqualTo("200 ");
+            assertThat(probe(healthPort, "/actuator/prometheus")).isEqualTo("404 ");
+            assertThat(probe(healthPort, "/")).isEqualTo("404 ");
+            strict.bean(ApplicationAvailabilityBean.class)
+                    .onApplicationEvent(new AvailabilityChangeEvent<>(this, ReadinessState.REFUSING_TRAFFIC));
+            assertThat(probe(healthPort, "/actuator/health/readiness")).isEqualTo("503 ");
         }
+    }
+
+    /** The status and the body of the response to a plain request that also looks like a call of SQS. */
+    private static String probe(int port, String path) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://localhost:" + port + path))
+                .header("Content-Type", "application/x-amz-json-1.0")
+                .header("X-Amz-Target", "AmazonSQS.ListQueues")
+                .POST(HttpRequest.BodyPublishers.ofString("{}"))
+                .build();
+        HttpResponse<String> response = HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
+        return response.statusCode() + " " + response.body();
     }
 
     @Test
@@ -188,8 +210,37 @@ class TlsIT {
     }
 
     private static void refused(String crt, String key, String message) {
-        assertThatThrownBy(() -> new TlsSettings(crt, key, null).read())
+        assertThatThrownBy(() -> new TlsSettings(crt, key, null, null).check())
                 .isInstanceOf(BadSetting.class)
                 .hasMessageContaining(message);
+    }
+
+    @Test
+    void aNewCertificateIsUsedWithoutARestartOnceItsKeyIsThere() throws Exception {
+        Path other = Files.createDirectory(directory.resolve("renewed"));
+        Path file = other.resolve("tls.crt");
+        Path key = other.resolve("tls.key");
+        certificate.write(file, key);
+        TestCertificate next = TestCertificate.create(directory, "EC");
+        try (TestServer renewed = TestServer.start("polyqueue.tls.certificate=" + file, "polyqueue.tls.key=" + key, "spring.ssl.bundle.watch.file.quiet-period=100ms")) {
+            next.write(file, other.resolve("elsewhere.key"));
+            await().during(Duration.ofSeconds(1))
+                    .until(() -> certificateOf(renewed, certificate).equals(certificate.certificate));
+
+            next.write(file, key);
+            await().ignoreExceptions()
+                    .untilAsserted(
+                            () -> assertThat(certificateOf(renewed, next)).isEqualTo(next.certificate));
+        }
+    }
+
+    @Test
+    void anSslBundleOfSpringBootWorksToo() throws Exception {
+        try (TestServer own = TestServer.start(
+                "server.ssl.bundle=own",
+                "spring.ssl.bundle.pem.own.keystore.certificate=" + certificateFile().toUri(),
+                "spring.ssl.bundle.pem.own.keystore.private-key=" + keyFile().toUri())) {
+            assertThat(certificateOf(own, certificate)).isEqualTo(certificate.certificate);
+        }
     }
 }

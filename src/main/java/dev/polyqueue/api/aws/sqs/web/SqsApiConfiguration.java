@@ -3,7 +3,6 @@ package dev.polyqueue.api.aws.sqs.web;
 import dev.polyqueue.api.aws.AwsActionHandlerMapping;
 import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.platform.DialectUrl;
 import dev.polyqueue.platform.web.ApiDetector;
 import dev.polyqueue.platform.web.RequestObserver;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -37,11 +36,6 @@ class SqsApiConfiguration {
     @Order(ApiDetector.SQS_QUERY)
     ApiDetector sqsQueryDetector(SqsSettings settings) {
         return request -> SqsQueryCall.detect(request, settings);
-    }
-
-    @Bean
-    DialectUrl sqsUrl() {
-        return new DialectUrl("SQS", "");
     }
 
     @Bean

@@ -1,18 +1,15 @@
-package dev.polyqueue.platform.web;
+package dev.polyqueue.provisioning;
 
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.SmartLifecycle;
 
-/** Runs a part of the start just before the server opens its port, so that the first client already finds its result. */
-public final class BeforeWebServer implements SmartLifecycle {
+/** Runs a task just before the server opens its port, so that the first client already finds its result. */
+final class BeforeWebServer implements SmartLifecycle {
 
-    private final int order;
     private final Runnable task;
     private volatile boolean running;
 
-    /** @param order from 1; those with lower numbers run first */
-    public BeforeWebServer(int order, Runnable task) {
-        this.order = order;
+    BeforeWebServer(Runnable task) {
         this.task = task;
     }
 
@@ -34,6 +31,6 @@ public final class BeforeWebServer implements SmartLifecycle {
 
     @Override
     public int getPhase() {
-        return WebServerApplicationContext.START_STOP_LIFECYCLE_PHASE - 10 + order;
+        return WebServerApplicationContext.START_STOP_LIFECYCLE_PHASE - 1;
     }
 }

@@ -1,0 +1,41 @@
+package dev.polyqueue;
+
+import org.springframework.context.ApplicationListener;
+import org.springframework.boot.context.event.ApplicationPreparedEvent;
+import dev.polyqueue.platform.database.DatabaseInitializer;
+import org.springframework.context.support.GenericApplicationContext;
+import dev.polyqueue.security.keys.KeysFile;
+import dev.polyqueue.platform.LifecycleLog;
+import java.util.List;
+import dev.polyqueue.api.mns.MnsKeys;
+import dev.polyqueue.api.mns.provisioning.MnsPart;
+import dev.polyqueue.api.oci.OciKeys;
+import dev.polyqueue.api.oci.provisioning.OciPart;
+import dev.polyqueue.provisioning.QueueFiles;
+import dev.polyqueue.platform.settings.SettingAliases;
+import dev.polyqueue.platform.settings.Settings;
+import dev.polyqueue.api.aws.sqs.SqsKeys;
+import dev.polyqueue.api.aws.sqs.provisioning.SqsPart;
+import dev.polyqueue.platform.StartChecks;
+/**
+ * What happens before Spring creates the first bean: settings and files are checked, so that a mistake is reported at once and leaves
+ * no data directory behind, and then the database starts in the background. Registered in {@code META-INF/spring.factories}.
+ */
+final class StartSequence implements ApplicationListener<ApplicationPreparedEvent> {
+
+    private static final Settings SETTINGS = new Settings(PolyqueueApplication.class);
+
+    @Override
+    public void onApplicationEvent(ApplicationPreparedEvent event) {
+        if (!event.getSpringApplication().getAllSources().contains(PolyqueueApplication.class)) {
+            return; // another application with this one on its class path
+        }
+        GenericApplicationContext context = (GenericApplicationContext) event.getApplicationContext();
+        new SettingAliases().initialize(context);
+        new StartChecks(SETTINGS).initialize(context);
+        new KeysFile(List.of(new SqsKeys(), new OciKeys(), new MnsKeys())).initialize(context);
+        new QueueFiles(List.of(new SqsPart(), new OciPart(), new MnsPart())).initialize(context);
+        new LifecycleLog().initialize(context);
+        new DatabaseInitializer().initialize(context);
+    }
+}

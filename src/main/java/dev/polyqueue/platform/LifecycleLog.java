@@ -1,0 +1,68 @@
+package dev.polyqueue.platform;
+
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.core.env.Environment;
+import org.springframework.context.support.GenericApplicationContext;
+import java.util.Locale;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.lang.management.ManagementFactory;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
+import org.springframework.boot.web.server.Ssl;
+import org.springframework.boot.web.server.autoconfigure.ServerProperties;
+import org.springframework.context.ApplicationEvent;
+import java.util.StringJoiner;
+
+/** Logs when the server is ready, when it begins to stop, and when it has stopped. A missing line therefore indicates a crash. */
+public final class LifecycleLog implements ApplicationContextInitializer<GenericApplicationContext> {
+
+    private static final Logger log = LoggerFactory.getLogger("polyqueue");
+
+    private volatile boolean stopping;
+
+    @Override
+    public void initialize(GenericApplicationContext context) {
+        context.addApplicationListener(event -> log(event, context));
+        // Registered before all beans, and so destroyed after them
+        context.getDefaultListableBeanFactory().registerDisposableBean("lifecycleLog", () -> {
+            if (stopping) {
+                log.info("Stopped");
+            }
+        });
+    }
+
+    private void log(ApplicationEvent event, ApplicationContext context) {
+        if (event instanceof ApplicationReadyEvent && context instanceof WebServerApplicationContext) {
+            log.info(
+                    "Polyqueue {}. Ready in {} s: {}",
+                    context.getEnvironment().getProperty("spring.application.version"),
+                    secondsSinceStart(),
+                    urls(context));
+        } else if (event instanceof ContextClosedEvent closed && context.equals(closed.getApplicationContext())) {
+            stopping = true;
+            log.info("Stopping");
+        }
+    }
+
+    private static String urls(ApplicationContext context) {
+        Environment environment = context.getEnvironment();
+        String url = (Ssl.isEnabled(context.getBean(ServerProperties.class).getSsl()) ? "https" : "http")
+                + "://localhost:" + environment.getProperty("local.server.port");
+        StringJoiner urls = new StringJoiner(", ").add("SQS, OCI Queue and MNS at " + url);
+        if (context.containsBean("queuesController")) {
+            urls.add("console at " + url + "/console/");
+        }
+        if (environment.getProperty("springdoc.swagger-ui.enabled", Boolean.class, true)) {
+            urls.add("Swagger UI at " + url + "/swagger-ui.html");
+        }
+        return urls.toString();
+    }
+
+    /** Since the JVM started, which is the time that the user has waited. */
+    private static String secondsSinceStart() {
+        return String.format(Locale.ROOT, "%.1f", ManagementFactory.getRuntimeMXBean().getUptime() / 1000.0);
+    }
+}

@@ -1,0 +1,90 @@
+package dev.polyqueue.platform.tls;
+
+import org.springframework.stereotype.Component;
+import org.apache.catalina.connector.Connector;
+import org.springframework.boot.health.actuate.endpoint.HealthDescriptor;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
+import org.springframework.http.HttpStatus;
+import java.io.IOException;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import dev.polyqueue.platform.settings.PolyqueueSettings;
+import org.springframework.boot.web.server.WebServerFactoryCustomizer;
+import org.apache.catalina.connector.Request;
+import org.apache.catalina.connector.Response;
+import org.apache.catalina.valves.ValveBase;
+import org.springframework.boot.health.contributor.Status;
+import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
+import org.springframework.boot.web.server.Ssl;
+import org.springframework.boot.web.server.autoconfigure.ServerProperties;
+import org.apache.coyote.AbstractProtocol;
+import jakarta.servlet.ServletException;
+
+/**
+ * Answers probes in plain HTTP while the server's port needs TLS, and perhaps a client certificate. {@code management.server.port} can
+ * do that too, but takes the metrics along.
+ */
+@Component
+final class HealthPort implements WebServerFactoryCustomizer<TomcatServletWebServerFactory> {
+
+    private static final Map<String, String> HEALTH_GROUPS =
+            Map.of("/actuator/health/readiness", "readiness", "/actuator/health/liveness", "liveness");
+
+    private final @Nullable Integer port;
+    private final ServerProperties server;
+    private final ObjectProvider<HealthEndpoint> health;
+
+    HealthPort(PolyqueueSettings settings, ServerProperties server, ObjectProvider<HealthEndpoint> health) {
+        this.port = settings.tls().healthPort();
+        this.server = server;
+        this.health = health;
+    }
+
+    @Override
+    public void customize(TomcatServletWebServerFactory factory) {
+        if (port == null || !Ssl.isEnabled(server.getSsl())) {
+            return;
+        }
+        Connector connector = new Connector();
+        connector.setPort(port);
+        AbstractProtocol<?> protocol = (AbstractProtocol<?>) connector.getProtocolHandler();
+        protocol.setAddress(server.getAddress());
+        protocol.setMinSpareThreads(1);
+        protocol.setMaxThreads(4);
+        protocol.setMaxConnections(64);
+        protocol.setConnectionTimeout(2_000);
+        connector.setProperty("maxKeepAliveRequests", "1");
+        factory.addAdditionalConnectors(connector);
+        factory.addEngineValves(new ProbeValve(connector));
+    }
+
+    private HttpStatus probe(Request request) {
+        String name = HEALTH_GROUPS.get(String.valueOf(request.getRequestURI()));
+        HealthDescriptor result = name == null ? null : health.getObject().healthForPath(name);
+        if (result == null) {
+            return HttpStatus.NOT_FOUND;
+        }
+        return result.getStatus().equals(Status.UP) ? HttpStatus.OK : HttpStatus.SERVICE_UNAVAILABLE;
+    }
+
+    /** Answers every request to the port itself, so that none can reach an API without TLS. */
+    private final class ProbeValve extends ValveBase {
+
+        private final Connector connector;
+
+        ProbeValve(Connector connector) {
+            super(true);
+            this.connector = connector;
+        }
+
+        @Override
+        public void invoke(Request request, Response response) throws IOException, ServletException {
+            if (connector.equals(request.getConnector())) {
+                response.setStatus(probe(request).value());
+            } else {
+                getNext().invoke(request, response);
+            }
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package dev.polyqueue.platform;
+
+import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.junit.jupiter.api.Test;
+import dev.polyqueue.testing.TestDatabase;
+import dev.polyqueue.testing.TestPostgres;
+import java.net.URI;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.springframework.boot.test.web.server.LocalManagementPort;
+
+/**
+ * The server is an ordinary Spring Boot application: it runs under {@code @SpringBootTest}, and Spring Boot's settings work. Isolated,
+ * because the logging system cannot be set up while another server starts.
+ */
+@Isolated
+@DirtiesContext
+@SpringBootTest(
+        webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
+        properties = {
+            "server.server-header=queues",
+            "spring.datasource.hikari.maximum-pool-size=7",
+            "spring.datasource.hikari.data-source-properties.currentSchema=own",
+            "spring.flyway.table=migrations",
+            "management.server.port=0",
+            "management.endpoints.web.base-path=/manage"
+        })
+class SpringBootSettingsIT {
+
+    private static final HttpClient HTTP = HttpClient.newHttpClient();
+    private static TestDatabase database;
+
+    @LocalServerPort
+    private int port;
+
+    @LocalManagementPort
+    private int managementPort;
+
+    @DynamicPropertySource
+    static void database(DynamicPropertyRegistry properties) {
+        database = TestPostgres.newDatabase();
+        database.jdbc().execute("CREATE SCHEMA own");
+        properties.add("spring.datasource.url", database::url);
+        properties.add("spring.datasource.username", database::user);
+        properties.add("spring.datasource.password", database::password);
+        properties.add("spring.flyway.installed-by", () -> "somebody");
+    }
+
+    @Test
+    void queuesAreStoredWhereTheDataSourceSettingsSay() throws Exception {
+        assertThat(get(port, "/?Action=CreateQueue&QueueName=orders").statusCode())
+                .isEqualTo(200);
+
+        assertThat(database.jdbc().queryForList("SELECT name FROM own.queue", String.class))
+                .containsExactly("orders");
+    }
+
+    @Test
+    void theTestToolsAreOffAsWithAnyDatabaseOfYourOwn() throws Exception {
+        assertThat(get(port, "/_polyqueue/clock").statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void hikariSettingsReachThePool() throws Exception {
+        assertThat(get(managementPort, "/manage/prometheus").body())
+                .contains("hikaricp_connections_max{pool=\"polyqueue\"} 7.0");
+    }
+
+    @Test
+    void flywaySettingsReachTheMigration() {
+        assertThat(database.jdbc().queryForList("SELECT DISTINCT installed_by FROM own.migrations", String.class))
+                .containsExactly("somebody");
+    }
+
+    @Test
+    void serverSettingsReachTomcat() throws Exception {
+        assertThat(get(port, "/?Action=ListQueues").headers().firstValue("Server"))
+                .contains("queues");
+    }
+
+    @Test
+    void theActuatorMovesToTheManagementPortAndTheApisDoNot() throws Exception {
+        assertThat(get(managementPort, "/manage/health/readiness").statusCode()).isEqualTo(200);
+        assertThat(get(port, "/manage/health/readiness").statusCode()).isNotEqualTo(200);
+        assertThat(get(managementPort, "/?Action=ListQueues").statusCode()).isBetween(400, 499);
+    }
+
+    private static HttpResponse<String> get(int port, String path) throws Exception {
+        return HTTP.send(
+                HttpRequest.newBuilder(URI.create("http://localhost:" + port + path)).build(),
+                HttpResponse.BodyHandlers.ofString());
+    }
+}
