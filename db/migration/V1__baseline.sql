@@ -1,7 +1,7 @@
 -- Queues, topics and what else is managed rather than sent, and what all nodes share.
 
 CREATE SEQUENCE queue_number;
-CREATE SEQUENCE group_number AS integer;
+CREATE SEQUENCE consumer_group_number AS integer;
 CREATE SEQUENCE topic_number;
 CREATE SEQUENCE subscription_number;
 
@@ -30,12 +30,12 @@ CREATE TABLE queue (
 );
 CREATE INDEX queue_account ON queue (account);
 
--- Every queue has a consumer group named 'primary'. A dead-letter group is a group like any other, except that nothing is sent to it.
+-- Every queue has a consumer group named 'primary'. A dead-letter group is a consumer group like any other, except that nothing is sent to it.
 CREATE TABLE consumer_group (
-    group_id          integer     PRIMARY KEY,      -- where its deliveries are now; a purge gives it a new one
+    consumer_group_id integer     PRIMARY KEY,      -- where its deliveries are now; a purge gives it a new one
     queue_id          bigint      NOT NULL REFERENCES queue (id) ON DELETE CASCADE,
     name              text        NOT NULL COLLATE "C",
-    dead_letters_of   text        COLLATE "C",      -- the name of the group whose dead-letter group this is
+    dead_letters_of   text        COLLATE "C",      -- the name of the consumer group whose dead-letter group this is
     enabled           boolean     NOT NULL,
     filter            text,
     max_receive_count integer,                      -- null: the queue's
@@ -130,7 +130,7 @@ CREATE TABLE snapshot (
     name     text   NOT NULL COLLATE "C",
     taken_at bigint NOT NULL,                       -- by the clock of the account
     used_at  bigint NOT NULL,                       -- when the account was used last, in real time
-    queues   jsonb  NOT NULL,                       -- rows of queue; "groups" has those of consumer_group, with the new IDs
+    queues   jsonb  NOT NULL,                       -- rows of queue; "consumer_groups" has those of consumer_group, with the new IDs
     topics   jsonb  NOT NULL,                       -- rows of topic; "subscriptions" has those of subscription
     messages bigint NOT NULL,
     PRIMARY KEY (account, name)
@@ -217,7 +217,7 @@ CREATE TABLE delivery (
     id                bigint  NOT NULL,             -- grows with the time of sending
     sent_at           bigint  NOT NULL,
     first_received_at bigint,
-    group_id          integer NOT NULL,
+    consumer_group_id integer NOT NULL,
     bucket            integer NOT NULL DEFAULT 0,   -- the priority, or the number of the channel; -1: received before
     receive_count     integer NOT NULL DEFAULT 0,
     previous_receives integer NOT NULL DEFAULT 0,   -- how many of them were in the queue that it was dead-lettered from
@@ -225,18 +225,18 @@ CREATE TABLE delivery (
     channel           text    COLLATE "C",
     attributes        bytea,
     body              bytea,                        -- null: the message is in payload
-    PRIMARY KEY (group_id, bucket, visible_at, id) INCLUDE (receive_count)
+    PRIMARY KEY (consumer_group_id, bucket, visible_at, id) INCLUDE (receive_count)
 ) WITH (fillfactor = 90, autovacuum_vacuum_scale_factor = 0.02, autovacuum_vacuum_threshold = 2000,
         autovacuum_vacuum_cost_delay = 0, autovacuum_analyze_scale_factor = 0.5);
 ALTER TABLE delivery ALTER body SET STORAGE EXTERNAL; -- compressing costs more time than writing
 
 -- Where the deliveries are now whose older receipts name another key.
 CREATE TABLE moved_delivery (
-    id         bigint  NOT NULL,
-    visible_at bigint  NOT NULL,
-    group_id   integer NOT NULL,
-    bucket     integer NOT NULL,
-    PRIMARY KEY (group_id, id)
+    id                bigint  NOT NULL,
+    visible_at        bigint  NOT NULL,
+    consumer_group_id integer NOT NULL,
+    bucket            integer NOT NULL,
+    PRIMARY KEY (consumer_group_id, id)
 ) WITH (fillfactor = 70, autovacuum_vacuum_scale_factor = 0.05, autovacuum_vacuum_cost_delay = 0);
 
 -- Messages that went to two or more consumer groups, stored once.
@@ -256,61 +256,61 @@ CREATE TABLE fifo_delivery (
     id                bigint  NOT NULL,
     sent_at           bigint  NOT NULL,
     first_received_at bigint,
-    group_id          integer NOT NULL,
+    consumer_group_id integer NOT NULL,
     receive_count     integer NOT NULL DEFAULT 0,
     previous_receives integer NOT NULL DEFAULT 0,
     message_group     text    NOT NULL COLLATE "C",
     source            text,
     attributes        bytea,
     body              bytea   NOT NULL,
-    PRIMARY KEY (group_id, message_group, sequence)
+    PRIMARY KEY (consumer_group_id, message_group, sequence)
 ) WITH (fillfactor = 80, autovacuum_vacuum_scale_factor = 0.02, autovacuum_vacuum_threshold = 2000,
         autovacuum_vacuum_cost_delay = 0, autovacuum_analyze_scale_factor = 0.5);
 ALTER TABLE fifo_delivery ALTER body SET STORAGE EXTERNAL;
 
 -- One row for each message group, which is locked by whoever changes its messages. The version is part of the key, so that
 -- the newest one is found quickly although an old snapshot, such as that of a backup, keeps all others alive.
-CREATE TABLE fifo_group (
-    version        bigint  NOT NULL,                -- grows with every change
-    ready_at       bigint  NOT NULL,                -- when the first message is visible; 9000000000000000000 and more: empty
-    first_sequence bigint  NOT NULL,                -- no message before it
-    last_sequence  bigint  NOT NULL DEFAULT 0,      -- the highest that a receive has seen; no later message gets a lower one
-    group_id       integer NOT NULL,
-    message_group  text    NOT NULL COLLATE "C",
-    PRIMARY KEY (group_id, message_group, version)
+CREATE TABLE fifo_message_group (
+    version           bigint  NOT NULL,             -- grows with every change
+    ready_at          bigint  NOT NULL,             -- when the first message is visible; 9000000000000000000 and more: empty
+    first_sequence    bigint  NOT NULL,             -- no message before it
+    last_sequence     bigint  NOT NULL DEFAULT 0,   -- the highest that a receive has seen; no later message gets a lower one
+    consumer_group_id integer NOT NULL,
+    message_group     text    NOT NULL COLLATE "C",
+    PRIMARY KEY (consumer_group_id, message_group, version)
 ) WITH (fillfactor = 60, autovacuum_vacuum_threshold = 500, autovacuum_vacuum_scale_factor = 0.05,
         autovacuum_vacuum_cost_delay = 0);
 -- Both are partial so that PostgreSQL cannot use them to find a message group by its name, which would read the whole queue.
-CREATE INDEX fifo_group_ready ON fifo_group (group_id, ready_at, first_sequence) WHERE ready_at < 9000000000000000000;
-CREATE INDEX fifo_group_empty ON fifo_group (group_id, ready_at) WHERE ready_at >= 9000000000000000000;
+CREATE INDEX fifo_message_group_ready ON fifo_message_group (consumer_group_id, ready_at, first_sequence) WHERE ready_at < 9000000000000000000;
+CREATE INDEX fifo_message_group_empty ON fifo_message_group (consumer_group_id, ready_at) WHERE ready_at >= 9000000000000000000;
 
 -- Deduplication IDs of the last minutes. They outlive their messages, but not a purge.
 CREATE TABLE fifo_deduplication (
-    expires_at    bigint  NOT NULL,
-    id            bigint  NOT NULL,
-    sequence      bigint  NOT NULL,
-    group_id      integer NOT NULL,
-    scope         text    NOT NULL COLLATE "C",     -- the message group, or empty for the whole queue
-    deduplication text    NOT NULL COLLATE "C",
-    PRIMARY KEY (group_id, scope, deduplication)
+    expires_at        bigint  NOT NULL,
+    id                bigint  NOT NULL,
+    sequence          bigint  NOT NULL,
+    consumer_group_id integer NOT NULL,
+    scope             text    NOT NULL COLLATE "C", -- the message group, or empty for the whole queue
+    deduplication     text    NOT NULL COLLATE "C",
+    PRIMARY KEY (consumer_group_id, scope, deduplication)
 ) WITH (fillfactor = 90, autovacuum_vacuum_scale_factor = 0.05, autovacuum_vacuum_cost_delay = 0);
 CREATE INDEX fifo_deduplication_expiry ON fifo_deduplication (expires_at);
 
 -- What receives from FIFO queues got that can be repeated with the same attempt ID, on any node.
 CREATE TABLE receive_attempt (
-    expires_at bigint  NOT NULL,
-    group_id   integer NOT NULL,
-    attempt_id text    NOT NULL COLLATE "C",
-    receipts   bytea   NOT NULL,                    -- in the order of the response
-    PRIMARY KEY (group_id, attempt_id)
+    expires_at        bigint  NOT NULL,
+    consumer_group_id integer NOT NULL,
+    attempt_id        text    NOT NULL COLLATE "C",
+    receipts          bytea   NOT NULL,             -- in the order of the response
+    PRIMARY KEY (consumer_group_id, attempt_id)
 );
 CREATE INDEX receive_attempt_expiry ON receive_attempt (expires_at);
 
 -- Consumer groups that were purged or deleted, whose deliveries are removed in small steps.
-CREATE TABLE discarded_group (
-    group_id integer PRIMARY KEY,
-    queue_id bigint  NOT NULL,
-    since    bigint  NOT NULL
+CREATE TABLE discarded_consumer_group (
+    consumer_group_id integer PRIMARY KEY,
+    queue_id          bigint  NOT NULL,
+    since             bigint  NOT NULL
 );
 
 -- Messages published to a topic that some subscription has not got yet.
@@ -343,17 +343,17 @@ CREATE INDEX push_due ON push (topic_id, subscription_id, due_at, publication_id
 -- When the disk is full, messages can still be received, and queues be purged to free it. Both write to tables that are
 -- often empty, and the first row of an empty table needs new disk space. So these tables always keep their first page.
 ALTER TABLE moved_delivery SET (vacuum_truncate = off);
-INSERT INTO moved_delivery (group_id, id, bucket, visible_at) VALUES (0, 0, 0, 0);
-DELETE FROM moved_delivery WHERE group_id = 0;
-ALTER TABLE discarded_group SET (vacuum_truncate = off);
-INSERT INTO discarded_group (group_id, queue_id, since) VALUES (0, 0, 0);
-DELETE FROM discarded_group WHERE group_id = 0;
+INSERT INTO moved_delivery (consumer_group_id, id, bucket, visible_at) VALUES (0, 0, 0, 0);
+DELETE FROM moved_delivery WHERE consumer_group_id = 0;
+ALTER TABLE discarded_consumer_group SET (vacuum_truncate = off);
+INSERT INTO discarded_consumer_group (consumer_group_id, queue_id, since) VALUES (0, 0, 0);
+DELETE FROM discarded_consumer_group WHERE consumer_group_id = 0;
 
 -- Rows that belong to no queue. PostgreSQL plans statements by the number of rows that vacuum and ANALYZE have counted. Queues are
 -- often empty then, and for an empty table PostgreSQL would read the whole index for each deletion, including the entries of all
 -- messages that were deleted since the last vacuum.
-INSERT INTO delivery (group_id, bucket, visible_at, id, sent_at) SELECT 0, 0, 0, number, 0 FROM generate_series(1, 100) AS number;
-INSERT INTO moved_delivery (group_id, id, bucket, visible_at) SELECT 0, number, 0, 0 FROM generate_series(1, 100) AS number;
-INSERT INTO fifo_delivery (group_id, message_group, sequence, visible_at, id, sent_at, body)
+INSERT INTO delivery (consumer_group_id, bucket, visible_at, id, sent_at) SELECT 0, 0, 0, number, 0 FROM generate_series(1, 100) AS number;
+INSERT INTO moved_delivery (consumer_group_id, id, bucket, visible_at) SELECT 0, number, 0, 0 FROM generate_series(1, 100) AS number;
+INSERT INTO fifo_delivery (consumer_group_id, message_group, sequence, visible_at, id, sent_at, body)
 SELECT 0, '', number, 0, number, 0, '' FROM generate_series(1, 100) AS number;
 ANALYZE delivery, moved_delivery, fifo_delivery;

@@ -122,7 +122,7 @@ class ConsumerGroupIT {
         JdbcTemplate jdbc = server.database().jdbc();
         for (ConsumerGroup group : queue.groups()) {
             assertThat(jdbc.queryForObject(
-                            "SELECT count(*) FROM delivery WHERE group_id = ? AND body IS NULL",
+                            "SELECT count(*) FROM delivery WHERE consumer_group_id = ? AND body IS NULL",
                             Integer.class,
                             group.id()))
                     .isEqualTo(1);

@@ -256,7 +256,7 @@ class FifoQueueIT {
         server.database()
                 .jdbc()
                 .update(
-                        "UPDATE fifo_delivery SET sequence = sequence + 1000000000000 WHERE group_id = ?",
+                        "UPDATE fifo_delivery SET sequence = sequence + 1000000000000 WHERE consumer_group_id = ?",
                         queue.primary().id());
         Delivery ahead = engine.receive(queue, 1).get(0);
         engine.delete(queue, ahead.receipt(), ReceiptRule.IN_FLIGHT);

@@ -79,14 +79,14 @@ class MessageMaintenanceIT {
         engine.queues.delete(deleted.key());
         assertThat(rows("delivery", purged) + rows("fifo_delivery", deleted)).isEqualTo(2);
 
-        jdbc.update("UPDATE discarded_group SET since = since - 11000");
+        jdbc.update("UPDATE discarded_consumer_group SET since = since - 11000");
         removeAll(maintenance::removeDiscarded);
 
         assertThat(rows("delivery", purged)).isZero();
-        for (String table : new String[] {"fifo_delivery", "fifo_group", "fifo_deduplication"}) {
+        for (String table : new String[] {"fifo_delivery", "fifo_message_group", "fifo_deduplication"}) {
             assertThat(rows(table, deleted)).isZero();
         }
-        assertThat(jdbc.queryForObject("SELECT count(*) FROM discarded_group", Integer.class))
+        assertThat(jdbc.queryForObject("SELECT count(*) FROM discarded_consumer_group", Integer.class))
                 .isZero();
     }
 
@@ -97,7 +97,7 @@ class MessageMaintenanceIT {
         for (Delivery delivery : engine.receive(queue, 2)) {
             engine.change(queue, delivery.receipt(), 60_000, ReceiptRule.ANY);
         }
-        jdbc.update("DELETE FROM delivery WHERE id = (SELECT min(id) FROM delivery WHERE group_id = ?)", group(queue));
+        jdbc.update("DELETE FROM delivery WHERE id = (SELECT min(id) FROM delivery WHERE consumer_group_id = ?)", group(queue));
         removeAll(maintenance::removeOldMoves);
         assertThat(rows("moved_delivery", queue)).isEqualTo(1);
     }
@@ -134,7 +134,7 @@ class MessageMaintenanceIT {
 
     private static int rows(String table, Queue queue) {
         Integer count = jdbc.queryForObject(
-                "SELECT count(*) FROM " + table + " WHERE group_id = ?", Integer.class, group(queue));
+                "SELECT count(*) FROM " + table + " WHERE consumer_group_id = ?", Integer.class, group(queue));
         return count == null ? 0 : count;
     }
 }

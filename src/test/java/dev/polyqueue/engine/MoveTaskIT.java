@@ -277,7 +277,7 @@ class MoveTaskIT {
         JdbcTemplate jdbc = server.database().jdbc();
         jdbc.execute("""
                 CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE ''refused''; END';
-                CREATE TRIGGER refuse BEFORE DELETE ON delivery FOR EACH ROW WHEN (OLD.group_id = %d)
+                CREATE TRIGGER refuse BEFORE DELETE ON delivery FOR EACH ROW WHEN (OLD.consumer_group_id = %d)
                 EXECUTE FUNCTION refuse()
                 """.formatted(broken.primary().id()));
 
@@ -320,7 +320,7 @@ class MoveTaskIT {
 
     private static boolean lock(Connection connection, Queue queue, String option) throws SQLException {
         try (Statement select = connection.createStatement();
-                ResultSet locked = select.executeQuery("SELECT 1 FROM fifo_group WHERE group_id = "
+                ResultSet locked = select.executeQuery("SELECT 1 FROM fifo_message_group WHERE consumer_group_id = "
                         + queue.primary().id() + " FOR UPDATE " + option)) {
             return locked.next();
         }

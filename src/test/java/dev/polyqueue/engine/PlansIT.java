@@ -65,50 +65,50 @@ class PlansIT {
     private static final Map<String, List<String>> HOT = Map.ofEntries(
             Map.entry(
                     "DeliveryRepository.LOCK_VISIBLE",
-                    List.of("delivery_pkey", "group_id = bucket = ROW(visible_at, id) >=")),
+                    List.of("delivery_pkey", "consumer_group_id = bucket = ROW(visible_at, id) >=")),
             Map.entry(
                     "MessageQueryRepository.COUNT_IN_FLIGHT",
-                    List.of("delivery_pkey", "group_id = bucket = visible_at >")),
-            Map.entry("DeliveryRepository.DELETE", List.of("delivery_pkey", "group_id = bucket = visible_at = id =")),
-            Map.entry("DeliveryRepository.HIDE", List.of("delivery_pkey", "group_id = bucket = visible_at = id =")),
-            Map.entry("DeliveryRepository.FIND_MOVED", List.of("moved_delivery_pkey", "group_id = id =")),
-            Map.entry("MessageGroupRepository.LOCK", List.of("fifo_group_pkey", "group_id = message_group =")),
-            Map.entry("MessageGroupRepository.UPDATE_HEADS", List.of("fifo_group_pkey", "group_id = message_group =")),
-            Map.entry("MessageGroupRepository.LOCK_READY", List.of("fifo_group_ready", "group_id = ready_at")),
+                    List.of("delivery_pkey", "consumer_group_id = bucket = visible_at >")),
+            Map.entry("DeliveryRepository.DELETE", List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
+            Map.entry("DeliveryRepository.HIDE", List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
+            Map.entry("DeliveryRepository.FIND_MOVED", List.of("moved_delivery_pkey", "consumer_group_id = id =")),
+            Map.entry("MessageGroupRepository.LOCK", List.of("fifo_message_group_pkey", "consumer_group_id = message_group =")),
+            Map.entry("MessageGroupRepository.UPDATE_HEADS", List.of("fifo_message_group_pkey", "consumer_group_id = message_group =")),
+            Map.entry("MessageGroupRepository.LOCK_READY", List.of("fifo_message_group_ready", "consumer_group_id = ready_at")),
             Map.entry(
                     "FifoDeliveryRepository.HEADS",
-                    List.of("fifo_delivery_pkey", "group_id = message_group = sequence")),
+                    List.of("fifo_delivery_pkey", "consumer_group_id = message_group = sequence")),
             Map.entry(
                     "FifoDeliveryRepository.CLAIM",
-                    List.of("fifo_delivery_pkey", "group_id = message_group = sequence")),
+                    List.of("fifo_delivery_pkey", "consumer_group_id = message_group = sequence")),
             Map.entry(
                     "FifoDeliveryRepository.DELETE_IN_FLIGHT",
-                    List.of("fifo_delivery_pkey", "group_id = message_group = sequence")),
+                    List.of("fifo_delivery_pkey", "consumer_group_id = message_group = sequence")),
             Map.entry(
                     "FifoDeliveryRepository.HIDE_IN_FLIGHT",
-                    List.of("fifo_delivery_pkey", "group_id = message_group = sequence")),
+                    List.of("fifo_delivery_pkey", "consumer_group_id = message_group = sequence")),
             Map.entry(
                     "FifoDeliveryRepository.REMOVE",
-                    List.of("fifo_delivery_pkey", "group_id = message_group = sequence")),
+                    List.of("fifo_delivery_pkey", "consumer_group_id = message_group = sequence")),
             Map.entry(
                     "FifoDeliveryRepository.EXISTING",
-                    List.of("fifo_delivery_pkey", "group_id = message_group = sequence")),
+                    List.of("fifo_delivery_pkey", "consumer_group_id = message_group = sequence")),
             Map.entry(
                     "ReceiveAttemptRepository.READ",
-                    List.of("fifo_delivery_pkey", "group_id = message_group = sequence")),
-            Map.entry("DeliveryRepository.CLAIM", List.of("delivery_pkey", "group_id = bucket = visible_at = id =")),
-            Map.entry("MessageTransfer.REMOVE", List.of("delivery_pkey", "group_id = bucket = visible_at = id =")),
+                    List.of("fifo_delivery_pkey", "consumer_group_id = message_group = sequence")),
+            Map.entry("DeliveryRepository.CLAIM", List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
+            Map.entry("MessageTransfer.REMOVE", List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
             Map.entry(
                     "MessageSearchRepository.OLDEST_FIRST",
-                    List.of("delivery_pkey", "group_id = bucket = ROW(visible_at, id) >")),
+                    List.of("delivery_pkey", "consumer_group_id = bucket = ROW(visible_at, id) >")),
             Map.entry(
                     "MessageSearchRepository.NEWEST_FIRST",
-                    List.of("delivery_pkey", "group_id = bucket = ROW(visible_at, id) <")),
+                    List.of("delivery_pkey", "consumer_group_id = bucket = ROW(visible_at, id) <")),
             Map.entry(
                     "MessageSearchRepository.FIFO",
-                    List.of("fifo_delivery_pkey", "group_id = ROW(message_group, sequence) >")),
+                    List.of("fifo_delivery_pkey", "consumer_group_id = ROW(message_group, sequence) >")),
             Map.entry(
-                    "MessageSearchRepository.FIND", List.of("delivery_pkey", "group_id = bucket = visible_at = id =")),
+                    "MessageSearchRepository.FIND", List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
             Map.entry("PushRepository.LEASE", List.of("push_due", "topic_id = subscription_id = due_at")));
 
     private static final Map<String, Field> STATEMENTS = new ClassFileImporter()

@@ -207,7 +207,7 @@ class FrozenServerIT {
         frozen.pause();
         int pid = Sql.awaitBackend(database, """
                 wait_event = '%s' AND pid IN (
-                  SELECT pid FROM pg_locks WHERE relation = 'fifo_group'::regclass AND mode = 'RowShareLock')
+                  SELECT pid FROM pg_locks WHERE relation = 'fifo_message_group'::regclass AND mode = 'RowShareLock')
                 AND backend_xid IS NOT NULL
                 """.formatted(waitEvent));
         return new Freeze(pid, started);

@@ -29,8 +29,8 @@ class AccountRepository {
 
     /** Maintenance then removes the messages in small steps. */
     private static final String EMPTY = """
-            INSERT INTO discarded_group (group_id, queue_id, since)
-            SELECT consumer_group.group_id, consumer_group.queue_id, :since
+            INSERT INTO discarded_consumer_group (consumer_group_id, queue_id, since)
+            SELECT consumer_group.consumer_group_id, consumer_group.queue_id, :since
             FROM queue JOIN consumer_group ON consumer_group.queue_id = queue.id WHERE queue.account = :account;
             DELETE FROM consumer_group WHERE queue_id IN (SELECT id FROM queue WHERE account = :account);
             DELETE FROM topic WHERE account = :account
@@ -46,9 +46,9 @@ class AccountRepository {
     private static final String KEEP = """
             INSERT INTO snapshot (account, name, taken_at, used_at, queues, topics, messages)
             SELECT :account, :name, :now, :usedAt,
-              (SELECT coalesce(jsonb_agg(to_jsonb(queue) || jsonb_build_object('groups', (
+              (SELECT coalesce(jsonb_agg(to_jsonb(queue) || jsonb_build_object('consumer_groups', (
                  SELECT jsonb_agg(to_jsonb(consumer_group)
-                                  || jsonb_build_object('source', group_id, 'group_id', nextval('group_number')))
+                                  || jsonb_build_object('source', consumer_group_id, 'consumer_group_id', nextval('consumer_group_number')))
                  FROM consumer_group WHERE queue_id = queue.id))), '[]')
                FROM queue WHERE account = :account),
               (SELECT coalesce(jsonb_agg(to_jsonb(topic) || jsonb_build_object('subscriptions', (
@@ -58,10 +58,10 @@ class AccountRepository {
             """;
 
     private static final String COPIES = """
-            SELECT copy.queue_id, copy.source, copy.group_id FROM snapshot
+            SELECT copy.queue_id, copy.source, copy.consumer_group_id FROM snapshot
             CROSS JOIN LATERAL jsonb_array_elements(snapshot.queues) AS kept(queue)
-            CROSS JOIN LATERAL jsonb_to_recordset(kept.queue -> 'groups')
-                       AS copy(queue_id int8, source int4, group_id int4)
+            CROSS JOIN LATERAL jsonb_to_recordset(kept.queue -> 'consumer_groups')
+                       AS copy(queue_id int8, source int4, consumer_group_id int4)
             WHERE snapshot.account = :account AND snapshot.name = :name
             """;
 
@@ -110,20 +110,20 @@ class AccountRepository {
 
     private static final String RESTORE_GROUPS = """
             WITH kept AS MATERIALIZED (
-              SELECT consumer.*, queue.id AS current_queue_id, nextval('group_number') AS new_id FROM snapshot
+              SELECT consumer.*, queue.id AS current_queue_id, nextval('consumer_group_number') AS new_id FROM snapshot
               CROSS JOIN LATERAL jsonb_array_elements(snapshot.queues) AS definition(queue)
               CROSS JOIN LATERAL jsonb_populate_record(NULL::queue, definition.queue) AS kept_queue
               JOIN queue ON queue.dialect = kept_queue.dialect AND queue.account = kept_queue.account
                 AND queue.region = kept_queue.region AND queue.name = kept_queue.name
-              CROSS JOIN LATERAL jsonb_populate_recordset(NULL::consumer_group, definition.queue -> 'groups') AS consumer
+              CROSS JOIN LATERAL jsonb_populate_recordset(NULL::consumer_group, definition.queue -> 'consumer_groups') AS consumer
               WHERE snapshot.account = :account AND snapshot.name = :name),
             restored AS (
-              INSERT INTO consumer_group (queue_id, name, group_id, dead_letters_of, enabled, filter,
+              INSERT INTO consumer_group (queue_id, name, consumer_group_id, dead_letters_of, enabled, filter,
                 max_receive_count, attributes, tags, created_at, modified_at)
               SELECT current_queue_id, name, new_id, dead_letters_of, enabled, filter, max_receive_count,
                 attributes, tags, created_at, modified_at
               FROM kept)
-            SELECT current_queue_id, group_id, new_id FROM kept
+            SELECT current_queue_id, consumer_group_id, new_id FROM kept
             """;
 
     private static final String RESTORE_TOPICS = """
@@ -157,10 +157,10 @@ class AccountRepository {
               WHERE account = coalesce(:account, account) AND name = coalesce(:name, name) AND used_at <= :usedUntil
               RETURNING queues),
             discarded AS (
-              INSERT INTO discarded_group (group_id, queue_id, since)
-              SELECT copy.group_id, 0, :since FROM removed
+              INSERT INTO discarded_consumer_group (consumer_group_id, queue_id, since)
+              SELECT copy.consumer_group_id, 0, :since FROM removed
               CROSS JOIN LATERAL jsonb_array_elements(removed.queues) AS kept(queue)
-              CROSS JOIN LATERAL jsonb_to_recordset(kept.queue -> 'groups') AS copy(group_id int4))
+              CROSS JOIN LATERAL jsonb_to_recordset(kept.queue -> 'consumer_groups') AS copy(consumer_group_id int4))
             SELECT count(*) FROM removed
             """;
 
@@ -176,33 +176,33 @@ class AccountRepository {
             WITH copy AS MATERIALIZED (
               SELECT * FROM unnest(:queueId::int8[], :source::int4[], :target::int4[]) AS copy(queue_id, source, target)),
             standard AS (
-              INSERT INTO delivery (visible_at, id, sent_at, first_received_at, group_id, bucket, receive_count,
+              INSERT INTO delivery (visible_at, id, sent_at, first_received_at, consumer_group_id, bucket, receive_count,
                                     previous_receives, source, channel, attributes, body)
               SELECT delivery.visible_at + :shift, delivery.id, delivery.sent_at + :shift,
                      delivery.first_received_at + :shift, copy.target, delivery.bucket, delivery.receive_count,
                      delivery.previous_receives, delivery.source, delivery.channel,
                      coalesce(delivery.attributes, payload.attributes), coalesce(delivery.body, payload.body)
-              FROM copy JOIN delivery ON delivery.group_id = copy.source
+              FROM copy JOIN delivery ON delivery.consumer_group_id = copy.source
               LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = copy.queue_id AND payload.id = delivery.id
               RETURNING 1),
             fifo AS (
-              INSERT INTO fifo_delivery (sequence, visible_at, id, sent_at, first_received_at, group_id, receive_count,
+              INSERT INTO fifo_delivery (sequence, visible_at, id, sent_at, first_received_at, consumer_group_id, receive_count,
                                          previous_receives, message_group, source, attributes, body)
               SELECT message.sequence, message.visible_at + :shift, message.id, message.sent_at + :shift,
                      message.first_received_at + :shift, copy.target, message.receive_count, message.previous_receives,
                      message.message_group, message.source, message.attributes, message.body
-              FROM copy JOIN fifo_delivery AS message ON message.group_id = copy.source
+              FROM copy JOIN fifo_delivery AS message ON message.consumer_group_id = copy.source
               RETURNING 1),
             message_groups AS (
-              INSERT INTO fifo_group (version, ready_at, first_sequence, group_id, message_group)
-              SELECT fifo_group.version, fifo_group.ready_at + :shift, fifo_group.first_sequence, copy.target,
-                     fifo_group.message_group
-              FROM copy JOIN fifo_group ON fifo_group.group_id = copy.source
-              WHERE fifo_group.ready_at < 9000000000000000000),
+              INSERT INTO fifo_message_group (version, ready_at, first_sequence, consumer_group_id, message_group)
+              SELECT fifo_message_group.version, fifo_message_group.ready_at + :shift, fifo_message_group.first_sequence, copy.target,
+                     fifo_message_group.message_group
+              FROM copy JOIN fifo_message_group ON fifo_message_group.consumer_group_id = copy.source
+              WHERE fifo_message_group.ready_at < 9000000000000000000),
             deduplication AS (
-              INSERT INTO fifo_deduplication (expires_at, id, sequence, group_id, scope, deduplication)
+              INSERT INTO fifo_deduplication (expires_at, id, sequence, consumer_group_id, scope, deduplication)
               SELECT used.expires_at + :expiryShift, used.id, used.sequence, copy.target, used.scope, used.deduplication
-              FROM copy JOIN fifo_deduplication AS used ON used.group_id = copy.source)
+              FROM copy JOIN fifo_deduplication AS used ON used.consumer_group_id = copy.source)
             SELECT (SELECT count(*) FROM standard) + (SELECT count(*) FROM fifo)
             """;
 

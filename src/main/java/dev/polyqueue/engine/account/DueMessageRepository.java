@@ -28,10 +28,10 @@ class DueMessageRepository {
             JOIN consumer_group ON consumer_group.queue_id = queue.id
             CROSS JOIN LATERAL (
               SELECT visible_at, sent_at FROM delivery
-              WHERE queue.kind = 'STANDARD' AND group_id = consumer_group.group_id
+              WHERE queue.kind = 'STANDARD' AND consumer_group_id = consumer_group.consumer_group_id
               UNION ALL
               SELECT visible_at, sent_at FROM fifo_delivery
-              WHERE queue.kind = 'FIFO' AND group_id = consumer_group.group_id) AS message
+              WHERE queue.kind = 'FIFO' AND consumer_group_id = consumer_group.consumer_group_id) AS message
             WHERE queue.account = :account
             """;
 
@@ -40,36 +40,36 @@ class DueMessageRepository {
               DELETE FROM delivery WHERE ctid = ANY (ARRAY(
                 SELECT delivery.ctid FROM queue
                 JOIN consumer_group ON consumer_group.queue_id = queue.id
-                JOIN delivery ON delivery.group_id = consumer_group.group_id
+                JOIN delivery ON delivery.consumer_group_id = consumer_group.consumer_group_id
                 WHERE queue.account = :account AND queue.kind = 'STANDARD'
                   AND delivery.sent_at <= :now - queue.retention_ms
                 FOR UPDATE OF delivery SKIP LOCKED))
-              RETURNING group_id, id)
+              RETURNING consumer_group_id, id)
             SELECT consumer_group.queue_id, array_agg(gone.id)
-            FROM gone JOIN consumer_group ON consumer_group.group_id = gone.group_id
+            FROM gone JOIN consumer_group ON consumer_group.consumer_group_id = gone.consumer_group_id
             GROUP BY consumer_group.queue_id
             """;
 
     /** Locks message groups in the same order as everywhere else to avoid deadlocks. */
     private static final String LOCK_EXPIRED_GROUPS = """
-            SELECT fifo_group.group_id, fifo_group.message_group FROM queue
+            SELECT fifo_message_group.consumer_group_id, fifo_message_group.message_group FROM queue
             JOIN consumer_group ON consumer_group.queue_id = queue.id
-            JOIN fifo_group ON fifo_group.group_id = consumer_group.group_id
+            JOIN fifo_message_group ON fifo_message_group.consumer_group_id = consumer_group.consumer_group_id
             WHERE queue.account = :account AND queue.kind = 'FIFO' AND EXISTS (
               SELECT 1 FROM fifo_delivery
-              WHERE fifo_delivery.group_id = fifo_group.group_id
-                AND fifo_delivery.message_group = fifo_group.message_group
+              WHERE fifo_delivery.consumer_group_id = fifo_message_group.consumer_group_id
+                AND fifo_delivery.message_group = fifo_message_group.message_group
                 AND fifo_delivery.sent_at <= :now - queue.retention_ms)
-            ORDER BY fifo_group.group_id, fifo_group.message_group FOR UPDATE OF fifo_group
+            ORDER BY fifo_message_group.consumer_group_id, fifo_message_group.message_group FOR UPDATE OF fifo_message_group
             """;
 
     private static final String REMOVE_EXPIRED_FIFO = """
             WITH gone AS (
               DELETE FROM fifo_delivery
-              USING unnest(:groupId::int4[], :messageGroup::text[]) AS locked(group_id, message_group),
+              USING unnest(:groupId::int4[], :messageGroup::text[]) AS locked(consumer_group_id, message_group),
                     consumer_group, queue
-              WHERE fifo_delivery.group_id = locked.group_id AND fifo_delivery.message_group = locked.message_group
-                AND consumer_group.group_id = locked.group_id AND queue.id = consumer_group.queue_id
+              WHERE fifo_delivery.consumer_group_id = locked.consumer_group_id AND fifo_delivery.message_group = locked.message_group
+                AND consumer_group.consumer_group_id = locked.consumer_group_id AND queue.id = consumer_group.queue_id
                 AND fifo_delivery.sent_at <= :now - queue.retention_ms
               RETURNING queue.id AS queue_id, fifo_delivery.id)
             SELECT queue_id, array_agg(id) FROM gone GROUP BY queue_id

@@ -27,8 +27,8 @@ class SelectedMessageRepository {
             DELETE FROM delivery WHERE ctid = ANY (ARRAY(
               SELECT delivery.ctid
               FROM unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
-                   AS seen(group_id, bucket, visible_at, id)
-              JOIN delivery ON delivery.group_id = seen.group_id AND delivery.bucket = seen.bucket
+                   AS seen(consumer_group_id, bucket, visible_at, id)
+              JOIN delivery ON delivery.consumer_group_id = seen.consumer_group_id AND delivery.bucket = seen.bucket
                 AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
               FOR UPDATE OF delivery SKIP LOCKED))
             RETURNING id
@@ -40,32 +40,32 @@ class SelectedMessageRepository {
               WHERE ctid = ANY (ARRAY(
                 SELECT delivery.ctid
                 FROM unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
-                     AS seen(group_id, bucket, visible_at, id)
-                JOIN delivery ON delivery.group_id = seen.group_id AND delivery.bucket = seen.bucket
+                     AS seen(consumer_group_id, bucket, visible_at, id)
+                JOIN delivery ON delivery.consumer_group_id = seen.consumer_group_id AND delivery.bucket = seen.bucket
                   AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
                 FOR UPDATE OF delivery SKIP LOCKED))
-              RETURNING group_id, id, bucket, visible_at),
+              RETURNING consumer_group_id, id, bucket, visible_at),
             moved AS (
-              INSERT INTO moved_delivery (group_id, id, bucket, visible_at)
-              SELECT group_id, id, bucket, visible_at FROM released
-              ON CONFLICT (group_id, id) DO UPDATE SET bucket = EXCLUDED.bucket, visible_at = EXCLUDED.visible_at)
+              INSERT INTO moved_delivery (consumer_group_id, id, bucket, visible_at)
+              SELECT consumer_group_id, id, bucket, visible_at FROM released
+              ON CONFLICT (consumer_group_id, id) DO UPDATE SET bucket = EXCLUDED.bucket, visible_at = EXCLUDED.visible_at)
             SELECT id FROM released
             """;
 
     // Locks the row of the group that they return to, because messages moved there during a purge would be lost.
     private static final String RETURN_TO_GROUP = """
-            WITH target AS (SELECT group_id FROM consumer_group WHERE group_id = :targetGroupId FOR SHARE),
+            WITH target AS (SELECT consumer_group_id FROM consumer_group WHERE consumer_group_id = :targetGroupId FOR SHARE),
             removed AS (
               DELETE FROM delivery WHERE visible_at <= :now AND EXISTS (SELECT 1 FROM target) AND ctid = ANY (ARRAY(
                 SELECT delivery.ctid
                 FROM unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
-                     AS seen(group_id, bucket, visible_at, id)
-                JOIN delivery ON delivery.group_id = seen.group_id AND delivery.bucket = seen.bucket
+                     AS seen(consumer_group_id, bucket, visible_at, id)
+                JOIN delivery ON delivery.consumer_group_id = seen.consumer_group_id AND delivery.bucket = seen.bucket
                   AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
                 FOR UPDATE OF delivery SKIP LOCKED))
               RETURNING delivery.*)
-            INSERT INTO delivery (group_id, bucket, visible_at, id, sent_at, channel, attributes, body)
-            SELECT target.group_id, removed.bucket, :now, removed.id, :now, removed.channel, removed.attributes, removed.body
+            INSERT INTO delivery (consumer_group_id, bucket, visible_at, id, sent_at, channel, attributes, body)
+            SELECT target.consumer_group_id, removed.bucket, :now, removed.id, :now, removed.channel, removed.attributes, removed.body
             FROM removed, target
             RETURNING id
             """;
@@ -73,8 +73,8 @@ class SelectedMessageRepository {
     private static final String FIFO_DELETE = """
             DELETE FROM fifo_delivery AS message
             USING unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[], :visibleAt::int8[])
-                  AS seen(group_id, message_group, sequence, visible_at)
-            WHERE message.group_id = seen.group_id AND message.message_group = seen.message_group
+                  AS seen(consumer_group_id, message_group, sequence, visible_at)
+            WHERE message.consumer_group_id = seen.consumer_group_id AND message.message_group = seen.message_group
               AND message.sequence = seen.sequence AND message.visible_at = seen.visible_at
             RETURNING message.id
             """;
@@ -82,8 +82,8 @@ class SelectedMessageRepository {
     private static final String FIFO_RELEASE = """
             UPDATE fifo_delivery AS message SET visible_at = :now
             FROM unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[], :visibleAt::int8[])
-                 AS seen(group_id, message_group, sequence, visible_at)
-            WHERE message.group_id = seen.group_id AND message.message_group = seen.message_group
+                 AS seen(consumer_group_id, message_group, sequence, visible_at)
+            WHERE message.consumer_group_id = seen.consumer_group_id AND message.message_group = seen.message_group
               AND message.sequence = seen.sequence AND message.visible_at = seen.visible_at
             RETURNING message.id
             """;

@@ -23,9 +23,9 @@ import org.jspecify.annotations.NullUnmarked;
 class ConsumerGroupEntity {
 
     @Id
-    @GeneratedValue(generator = "group_number")
-    @SequenceGenerator(name = "group_number", sequenceName = "group_number", allocationSize = 1)
-    private Integer groupId;
+    @GeneratedValue(generator = "consumer_group_number")
+    @SequenceGenerator(name = "consumer_group_number", sequenceName = "consumer_group_number", allocationSize = 1)
+    private Integer consumerGroupId;
 
     @ManyToOne(fetch = FetchType.LAZY, optional = false)
     private QueueEntity queue;
@@ -81,7 +81,7 @@ class ConsumerGroupEntity {
 
     ConsumerGroup toConsumerGroup() {
         return new ConsumerGroup(
-                groupId,
+                consumerGroupId,
                 name,
                 name.equals(ConsumerGroup.PRIMARY),
                 deadLettersOf,

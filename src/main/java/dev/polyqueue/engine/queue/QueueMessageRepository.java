@@ -12,31 +12,31 @@ import org.springframework.stereotype.Repository;
 class QueueMessageRepository {
 
     private static final String DISCARD = """
-            INSERT INTO discarded_group (group_id, queue_id, since) SELECT unnest(:groupIds::int4[]), :queueId, :since
+            INSERT INTO discarded_consumer_group (consumer_group_id, queue_id, since) SELECT unnest(:groupIds::int4[]), :queueId, :since
             """;
 
     /** Locks in the same order as everywhere else to avoid deadlocks. */
     private static final String LOCK_MESSAGE_GROUPS = """
-            SELECT message_group FROM fifo_group
-            WHERE group_id = :groupId
-            ORDER BY group_id, message_group
+            SELECT message_group FROM fifo_message_group
+            WHERE consumer_group_id = :groupId
+            ORDER BY consumer_group_id, message_group
             FOR UPDATE
             """;
 
     private static final String DELAY_WAITING = """
             UPDATE fifo_delivery SET visible_at = sent_at + :delay
-            WHERE group_id = :groupId AND receive_count = 0
+            WHERE consumer_group_id = :groupId AND receive_count = 0
             """;
 
     private static final String READY_WAITING = """
-            UPDATE fifo_group
+            UPDATE fifo_message_group
             SET version = version + 1, ready_at = coalesce((
               SELECT fifo_delivery.visible_at FROM fifo_delivery
-              WHERE fifo_delivery.group_id = fifo_group.group_id
-                AND fifo_delivery.message_group = fifo_group.message_group
+              WHERE fifo_delivery.consumer_group_id = fifo_message_group.consumer_group_id
+                AND fifo_delivery.message_group = fifo_message_group.message_group
               ORDER BY fifo_delivery.sequence
-              LIMIT 1), fifo_group.ready_at)
-            WHERE fifo_group.group_id = :groupId
+              LIMIT 1), fifo_message_group.ready_at)
+            WHERE fifo_message_group.consumer_group_id = :groupId
             """;
 
     private final JdbcClient jdbc;

@@ -33,7 +33,7 @@ final class MessageMover {
               SELECT '', visible_at, id, sent_at, source,
                      coalesce(octet_length(attributes), 0) + coalesce(octet_length(body), 0), bucket
               FROM delivery
-              WHERE group_id = :groupId AND bucket = part.bucket AND (visible_at, id) > (:afterVisibleAt, :afterId) AND visible_at <= :visibleAt
+              WHERE consumer_group_id = :groupId AND bucket = part.bucket AND (visible_at, id) > (:afterVisibleAt, :afterId) AND visible_at <= :visibleAt
               ORDER BY visible_at, id LIMIT :limit) AS message
             ORDER BY visible_at, id LIMIT :limit
             """;
@@ -41,14 +41,14 @@ final class MessageMover {
     private static final String NEXT_FIFO = """
             SELECT message_group, visible_at, sequence, sent_at, source,
                    coalesce(octet_length(attributes), 0) + octet_length(body), 0
-            FROM fifo_delivery WHERE group_id = :groupId AND (message_group, sequence) > (:afterMessageGroup, :afterSequence)
+            FROM fifo_delivery WHERE consumer_group_id = :groupId AND (message_group, sequence) > (:afterMessageGroup, :afterSequence)
             ORDER BY message_group, sequence LIMIT :limit
             """;
 
     private static final String LOCK_MESSAGE_GROUPS = """
             SELECT wanted.message_group FROM unnest(:messageGroup::text[]) AS wanted(message_group)
             CROSS JOIN LATERAL (
-              SELECT 1 FROM fifo_group WHERE group_id = :groupId AND message_group = wanted.message_group
+              SELECT 1 FROM fifo_message_group WHERE consumer_group_id = :groupId AND message_group = wanted.message_group
               ORDER BY version DESC LIMIT 1 FOR UPDATE SKIP LOCKED) AS latest
             """;
 

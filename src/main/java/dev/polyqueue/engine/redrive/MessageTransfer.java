@@ -45,8 +45,8 @@ public class MessageTransfer {
             SELECT '', delivery.visible_at, delivery.id, delivery.sent_at, delivery.source,
                    coalesce(octet_length(delivery.attributes), 0) + coalesce(octet_length(delivery.body), 0), delivery.bucket
             FROM unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
-                 AS seen(group_id, bucket, visible_at, id)
-            JOIN delivery ON delivery.group_id = seen.group_id AND delivery.bucket = seen.bucket
+                 AS seen(consumer_group_id, bucket, visible_at, id)
+            JOIN delivery ON delivery.consumer_group_id = seen.consumer_group_id AND delivery.bucket = seen.bucket
               AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
             """;
 
@@ -54,12 +54,12 @@ public class MessageTransfer {
     private static final String SEEN_FIFO = """
             SELECT message.message_group, message.visible_at, message.sequence, message.sent_at, message.source,
                    coalesce(octet_length(message.attributes), 0) + octet_length(message.body), 0
-            FROM unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[]) AS seen(group_id, message_group, sequence)
-            JOIN fifo_delivery AS message ON message.group_id = seen.group_id AND message.message_group = seen.message_group
+            FROM unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[]) AS seen(consumer_group_id, message_group, sequence)
+            JOIN fifo_delivery AS message ON message.consumer_group_id = seen.consumer_group_id AND message.message_group = seen.message_group
               AND message.sequence = seen.sequence
             WHERE NOT EXISTS (
               SELECT 1 FROM fifo_delivery AS earlier
-              WHERE earlier.group_id = seen.group_id AND earlier.message_group = seen.message_group
+              WHERE earlier.consumer_group_id = seen.consumer_group_id AND earlier.message_group = seen.message_group
                 AND earlier.sequence <= seen.sequence AND earlier.visible_at > :now)
             """;
 
@@ -67,8 +67,8 @@ public class MessageTransfer {
             DELETE FROM delivery WHERE ctid = ANY (ARRAY(
               SELECT delivery.ctid
               FROM unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
-                   AS wanted(group_id, bucket, visible_at, id)
-              JOIN delivery ON delivery.group_id = wanted.group_id AND delivery.bucket = wanted.bucket
+                   AS wanted(consumer_group_id, bucket, visible_at, id)
+              JOIN delivery ON delivery.consumer_group_id = wanted.consumer_group_id AND delivery.bucket = wanted.bucket
                 AND delivery.visible_at = wanted.visible_at AND delivery.id = wanted.id
               FOR UPDATE OF delivery SKIP LOCKED))
             RETURNING bucket, visible_at, id, receive_count, coalesce(first_received_at, 0), sent_at, source,

@@ -44,7 +44,7 @@ public class DatabaseStatistics {
               extract(epoch FROM greatest(last_vacuum, last_autovacuum)) * 1000 AS vacuumed
             FROM pg_stat_user_tables
             WHERE schemaname = current_schema() AND relname IN
-              ('delivery', 'payload', 'moved_delivery', 'fifo_delivery', 'fifo_group', 'publication', 'push')
+              ('delivery', 'payload', 'moved_delivery', 'fifo_delivery', 'fifo_message_group', 'publication', 'push')
             ORDER BY name
             """;
 

@@ -97,8 +97,8 @@ class ReplaceIT {
             other.setAutoCommit(false);
             try (Statement lock = other.createStatement()) { // keeps the original from being deleted
                 lock.execute(
-                        "SELECT 1 FROM fifo_group JOIN consumer_group USING (group_id) JOIN queue ON queue.id = queue_id"
-                                + " WHERE queue.name = 'ordered-dead.fifo' FOR UPDATE OF fifo_group");
+                        "SELECT 1 FROM fifo_message_group JOIN consumer_group USING (consumer_group_id) JOIN queue ON queue.id = queue_id"
+                                + " WHERE queue.name = 'ordered-dead.fifo' FOR UPDATE OF fifo_message_group");
             }
             CompletableFuture<JsonNode> done = CompletableFuture.supplyAsync(() -> client.post(
                     "/ordered-dead.fifo/messages/" + key + "/replace?toSource=true",

@@ -117,7 +117,7 @@ class SchemaIT {
                 checksums.put(script.getFileName().toString(), "%08x".formatted(checksum.getValue()));
             }
         }
-        assertThat(checksums).containsExactlyInAnyOrderEntriesOf(Map.of("V1__baseline.sql", "46ed67e8"));
+        assertThat(checksums).containsExactlyInAnyOrderEntriesOf(Map.of("V1__baseline.sql", "41b9f70e"));
     }
 
     @Test

@@ -45,43 +45,43 @@ public class FifoDeliveryRepository {
                 FROM unnest(:groupId::int4[], :messageGroup::text[], :scope::text[], :deduplication::text[], :visibleAt::int8[],
                             :id::int8[], :proposedSequence::int8[], :sentAt::int8[], :receives::int4[],
                             :firstReceivedAt::int8[], :source::text[], :attributes::bytea[], :body::bytea[])
-                     WITH ORDINALITY AS sent(group_id, message_group, scope, deduplication, visible_at, id, proposed,
+                     WITH ORDINALITY AS sent(consumer_group_id, message_group, scope, deduplication, visible_at, id, proposed,
                                            sent_at, receives, first_received_at, source, attributes, body, position)
-                WINDOW same_group AS (PARTITION BY group_id, message_group ORDER BY position)) AS message
+                WINDOW same_group AS (PARTITION BY consumer_group_id, message_group ORDER BY position)) AS message
               LEFT JOIN LATERAL (
-                SELECT version, ready_at, first_sequence, last_sequence FROM fifo_group
-                WHERE group_id = message.group_id AND message_group = message.message_group
+                SELECT version, ready_at, first_sequence, last_sequence FROM fifo_message_group
+                WHERE consumer_group_id = message.consumer_group_id AND message_group = message.message_group
                 ORDER BY version DESC LIMIT 1) AS latest ON true
               LEFT JOIN LATERAL (
                 SELECT sequence FROM fifo_delivery
-                WHERE latest.ready_at < 9000000000000000000 AND group_id = message.group_id
+                WHERE latest.ready_at < 9000000000000000000 AND consumer_group_id = message.consumer_group_id
                   AND message_group = message.message_group AND sequence >= latest.first_sequence
                 ORDER BY sequence DESC LIMIT 1) AS last ON true),
             admitted AS (
-              INSERT INTO fifo_deduplication AS taken (group_id, scope, deduplication, id, sequence, expires_at)
-              SELECT group_id, scope, deduplication, id, sequence, sent_at + :window FROM numbered
+              INSERT INTO fifo_deduplication AS taken (consumer_group_id, scope, deduplication, id, sequence, expires_at)
+              SELECT consumer_group_id, scope, deduplication, id, sequence, sent_at + :window FROM numbered
               WHERE deduplication IS NOT NULL
-              ON CONFLICT (group_id, scope, deduplication) DO UPDATE
+              ON CONFLICT (consumer_group_id, scope, deduplication) DO UPDATE
                 SET id = EXCLUDED.id, sequence = EXCLUDED.sequence, expires_at = EXCLUDED.expires_at
                 WHERE taken.expires_at <= EXCLUDED.expires_at - :window
               RETURNING id),
             accepted AS MATERIALIZED (
               SELECT * FROM numbered WHERE deduplication IS NULL OR id = ANY (ARRAY(SELECT id FROM admitted))),
             heads AS MATERIALIZED (
-              SELECT DISTINCT ON (group_id, message_group) group_id, message_group, version, sequence, visible_at
-              FROM accepted WHERE first ORDER BY group_id, message_group, sequence),
+              SELECT DISTINCT ON (consumer_group_id, message_group) consumer_group_id, message_group, version, sequence, visible_at
+              FROM accepted WHERE first ORDER BY consumer_group_id, message_group, sequence),
             refilled AS (
-              UPDATE fifo_group
+              UPDATE fifo_message_group
               SET version = heads.version + 1, ready_at = heads.visible_at, first_sequence = heads.sequence
-              FROM heads WHERE fifo_group.group_id = heads.group_id
-                AND fifo_group.message_group = heads.message_group AND fifo_group.version = heads.version),
+              FROM heads WHERE fifo_message_group.consumer_group_id = heads.consumer_group_id
+                AND fifo_message_group.message_group = heads.message_group AND fifo_message_group.version = heads.version),
             created AS (
-              INSERT INTO fifo_group (group_id, message_group, version, ready_at, first_sequence)
-              SELECT group_id, message_group, sequence, visible_at, sequence FROM heads WHERE version IS NULL),
+              INSERT INTO fifo_message_group (consumer_group_id, message_group, version, ready_at, first_sequence)
+              SELECT consumer_group_id, message_group, sequence, visible_at, sequence FROM heads WHERE version IS NULL),
             inserted AS (
-              INSERT INTO fifo_delivery (group_id, message_group, sequence, visible_at, id, sent_at, receive_count,
+              INSERT INTO fifo_delivery (consumer_group_id, message_group, sequence, visible_at, id, sent_at, receive_count,
                                          previous_receives, first_received_at, source, attributes, body)
-              SELECT group_id, message_group, sequence, visible_at, id, sent_at, receives, receives,
+              SELECT consumer_group_id, message_group, sequence, visible_at, id, sent_at, receives, receives,
                      nullif(first_received_at, 0), source, attributes, body
               FROM accepted
               RETURNING id, sequence)
@@ -92,9 +92,9 @@ public class FifoDeliveryRepository {
             """;
 
     private static final String ORIGINALS = """
-            SELECT original.group_id, original.scope, original.deduplication, original.id, original.sequence
-            FROM unnest(:groupId::int4[], :scope::text[], :deduplication::text[]) AS duplicate(group_id, scope, deduplication)
-            JOIN fifo_deduplication AS original ON original.group_id = duplicate.group_id
+            SELECT original.consumer_group_id, original.scope, original.deduplication, original.id, original.sequence
+            FROM unnest(:groupId::int4[], :scope::text[], :deduplication::text[]) AS duplicate(consumer_group_id, scope, deduplication)
+            JOIN fifo_deduplication AS original ON original.consumer_group_id = duplicate.consumer_group_id
               AND original.scope = duplicate.scope AND original.deduplication = duplicate.deduplication
             """;
 
@@ -104,7 +104,7 @@ public class FifoDeliveryRepository {
             FROM unnest(:messageGroup::text[], :firstSequence::int8[]) WITH ORDINALITY AS ready(message_group, first_sequence, position)
             CROSS JOIN LATERAL (
               SELECT * FROM fifo_delivery
-              WHERE group_id = :groupId AND message_group = ready.message_group AND sequence >= ready.first_sequence
+              WHERE consumer_group_id = :groupId AND message_group = ready.message_group AND sequence >= ready.first_sequence
               ORDER BY sequence LIMIT :perGroup) AS head
             ORDER BY ready.position, head.sequence
             """;
@@ -112,8 +112,8 @@ public class FifoDeliveryRepository {
     private static final String CLAIM = """
             UPDATE fifo_delivery AS message
             SET visible_at = :hiddenUntil, receive_count = receive_count + 1, first_received_at = coalesce(first_received_at, :now)
-            FROM unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[]) AS key(group_id, message_group, sequence)
-            WHERE message.group_id = key.group_id AND message.message_group = key.message_group
+            FROM unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[]) AS key(consumer_group_id, message_group, sequence)
+            WHERE message.consumer_group_id = key.consumer_group_id AND message.message_group = key.message_group
               AND message.sequence = key.sequence
             RETURNING message.message_group, message.sequence, message.id, message.receive_count,
                       message.first_received_at, message.sent_at, message.source, message.attributes, message.body
@@ -122,34 +122,34 @@ public class FifoDeliveryRepository {
     private static final String DELETE_IN_FLIGHT = """
             DELETE FROM fifo_delivery AS message
             USING unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[], :receives::int4[], :now::int8[])
-                  AS key(group_id, message_group, sequence, receives, now)
-            WHERE message.group_id = key.group_id AND message.message_group = key.message_group
+                  AS key(consumer_group_id, message_group, sequence, receives, now)
+            WHERE message.consumer_group_id = key.consumer_group_id AND message.message_group = key.message_group
               AND message.sequence = key.sequence AND message.receive_count = key.receives AND message.visible_at > key.now
-            RETURNING message.group_id, message.message_group, message.sequence, message.receive_count
+            RETURNING message.consumer_group_id, message.message_group, message.sequence, message.receive_count
             """;
 
     private static final String HIDE_IN_FLIGHT = """
             UPDATE fifo_delivery AS message SET visible_at = key.hidden_until
             FROM unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[], :receives::int4[], :now::int8[],
-                        :hiddenUntil::int8[]) AS key(group_id, message_group, sequence, receives, now, hidden_until)
-            WHERE message.group_id = key.group_id AND message.message_group = key.message_group
+                        :hiddenUntil::int8[]) AS key(consumer_group_id, message_group, sequence, receives, now, hidden_until)
+            WHERE message.consumer_group_id = key.consumer_group_id AND message.message_group = key.message_group
               AND message.sequence = key.sequence AND message.receive_count = key.receives AND message.visible_at > key.now
-            RETURNING message.group_id, message.message_group, message.sequence, message.receive_count
+            RETURNING message.consumer_group_id, message.message_group, message.sequence, message.receive_count
             """;
 
     private static final String REMOVE = """
             DELETE FROM fifo_delivery AS message
-            USING unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[]) AS key(group_id, message_group, sequence)
-            WHERE message.group_id = key.group_id AND message.message_group = key.message_group
+            USING unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[]) AS key(consumer_group_id, message_group, sequence)
+            WHERE message.consumer_group_id = key.consumer_group_id AND message.message_group = key.message_group
               AND message.sequence = key.sequence
             RETURNING message.message_group, message.sequence, message.id, message.receive_count,
                       message.first_received_at, message.sent_at, message.source, message.attributes, message.body
             """;
 
     private static final String EXISTING = """
-            SELECT message.group_id, message.message_group, message.sequence
-            FROM unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[]) AS key(group_id, message_group, sequence)
-            JOIN fifo_delivery AS message ON message.group_id = key.group_id AND message.message_group = key.message_group
+            SELECT message.consumer_group_id, message.message_group, message.sequence
+            FROM unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[]) AS key(consumer_group_id, message_group, sequence)
+            JOIN fifo_delivery AS message ON message.consumer_group_id = key.consumer_group_id AND message.message_group = key.message_group
               AND message.sequence = key.sequence
             """;
 

@@ -26,40 +26,40 @@ import org.springframework.stereotype.Repository;
 public class MessageGroupRepository {
 
     private static final String LOCK_CONSUMER_GROUPS = """
-            SELECT group_id FROM consumer_group WHERE group_id = ANY (:groupId::int4[]) ORDER BY group_id FOR NO KEY UPDATE
+            SELECT consumer_group_id FROM consumer_group WHERE consumer_group_id = ANY (:groupId::int4[]) ORDER BY consumer_group_id FOR NO KEY UPDATE
             """;
 
     private static final String LOCK = """
-            SELECT count(*) FROM unnest(:groupId::int4[], :messageGroup::text[]) AS wanted(group_id, message_group)
+            SELECT count(*) FROM unnest(:groupId::int4[], :messageGroup::text[]) AS wanted(consumer_group_id, message_group)
             CROSS JOIN LATERAL (
-              SELECT 1 FROM fifo_group WHERE group_id = wanted.group_id AND message_group = wanted.message_group
+              SELECT 1 FROM fifo_message_group WHERE consumer_group_id = wanted.consumer_group_id AND message_group = wanted.message_group
               ORDER BY version DESC LIMIT 1 FOR UPDATE) AS latest
             """;
 
     private static final String TRY_LOCK_CONSUMER_GROUP = """
-            SELECT EXISTS (SELECT 1 FROM consumer_group WHERE group_id = :groupId FOR NO KEY UPDATE SKIP LOCKED),
-                   EXISTS (SELECT 1 FROM consumer_group WHERE group_id = :groupId)
+            SELECT EXISTS (SELECT 1 FROM consumer_group WHERE consumer_group_id = :groupId FOR NO KEY UPDATE SKIP LOCKED),
+                   EXISTS (SELECT 1 FROM consumer_group WHERE consumer_group_id = :groupId)
             """;
 
     private static final String TRY_LOCK = """
             SELECT bool_and(
-                     EXISTS (SELECT 1 FROM fifo_group WHERE group_id = :groupId AND message_group = wanted.name FOR UPDATE SKIP LOCKED)
-                     OR NOT EXISTS (SELECT 1 FROM fifo_group WHERE group_id = :groupId AND message_group = wanted.name)), true
+                     EXISTS (SELECT 1 FROM fifo_message_group WHERE consumer_group_id = :groupId AND message_group = wanted.name FOR UPDATE SKIP LOCKED)
+                     OR NOT EXISTS (SELECT 1 FROM fifo_message_group WHERE consumer_group_id = :groupId AND message_group = wanted.name)), true
             FROM unnest(:messageGroup::text[]) AS wanted(name)
             """;
 
     private static final String LOCK_READY = """
-            SELECT message_group, ready_at, first_sequence FROM fifo_group
-            WHERE group_id = :groupId AND (ready_at, first_sequence) >= (:startReadyAt, :startSequence) AND ready_at <= :now
+            SELECT message_group, ready_at, first_sequence FROM fifo_message_group
+            WHERE consumer_group_id = :groupId AND (ready_at, first_sequence) >= (:startReadyAt, :startSequence) AND ready_at <= :now
               AND ready_at < 9000000000000000000
-              AND EXISTS (SELECT 1 FROM consumer_group WHERE group_id = :groupId)
+              AND EXISTS (SELECT 1 FROM consumer_group WHERE consumer_group_id = :groupId)
             ORDER BY ready_at, first_sequence LIMIT :limit FOR UPDATE SKIP LOCKED
             """;
 
     // A ready_at of 9000000000000000000 and more says that the message group is empty, and since when.
     private static final String UPDATE_HEADS = """
             WITH head AS MATERIALIZED (
-              SELECT latest.group_id, latest.message_group, latest.version,
+              SELECT latest.consumer_group_id, latest.message_group, latest.version,
                      coalesce(message.sequence, latest.first_sequence) AS sequence,
                      CASE WHEN message.sequence IS NULL AND latest.ready_at < 9000000000000000000
                             THEN 9000000000000000000 + changed.now
@@ -69,27 +69,27 @@ public class MessageGroupRepository {
                           ELSE latest.ready_at END AS next_ready_at,
                      greatest(latest.last_sequence, (
                        SELECT max(sequence) FROM fifo_delivery
-                       WHERE :received AND group_id = latest.group_id AND message_group = latest.message_group
+                       WHERE :received AND consumer_group_id = latest.consumer_group_id AND message_group = latest.message_group
                          AND sequence >= latest.first_sequence)) AS last_sequence
               FROM unnest(:groupId::int4[], :messageGroup::text[], :now::int8[])
-                   AS changed(group_id, message_group, now)
+                   AS changed(consumer_group_id, message_group, now)
               CROSS JOIN LATERAL (
-                SELECT * FROM fifo_group
-                WHERE group_id = changed.group_id AND message_group = changed.message_group
+                SELECT * FROM fifo_message_group
+                WHERE consumer_group_id = changed.consumer_group_id AND message_group = changed.message_group
                 ORDER BY version DESC LIMIT 1) AS latest
               LEFT JOIN LATERAL (
                 SELECT sequence, visible_at FROM fifo_delivery
-                WHERE group_id = latest.group_id AND message_group = latest.message_group
+                WHERE consumer_group_id = latest.consumer_group_id AND message_group = latest.message_group
                   AND sequence >= latest.first_sequence
                 ORDER BY sequence LIMIT 1) AS message ON true)
-            UPDATE fifo_group
+            UPDATE fifo_message_group
             SET version = head.version + 1, ready_at = head.next_ready_at, first_sequence = head.sequence,
                 last_sequence = head.last_sequence
             FROM head
-            WHERE fifo_group.group_id = head.group_id AND fifo_group.message_group = head.message_group
-              AND fifo_group.version = head.version
+            WHERE fifo_message_group.consumer_group_id = head.consumer_group_id AND fifo_message_group.message_group = head.message_group
+              AND fifo_message_group.version = head.version
               AND (head.next_ready_at, head.sequence, head.last_sequence)
-                  <> (fifo_group.ready_at, fifo_group.first_sequence, fifo_group.last_sequence)
+                  <> (fifo_message_group.ready_at, fifo_message_group.first_sequence, fifo_message_group.last_sequence)
             """;
 
     /**

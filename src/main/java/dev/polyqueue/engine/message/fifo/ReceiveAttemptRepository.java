@@ -27,12 +27,12 @@ class ReceiveAttemptRepository {
 
     private static final String FIND = """
             SELECT receipts FROM receive_attempt
-            WHERE group_id = :groupId AND attempt_id = :attemptId AND expires_at > :now FOR UPDATE
+            WHERE consumer_group_id = :groupId AND attempt_id = :attemptId AND expires_at > :now FOR UPDATE
             """;
 
     private static final String SAVE = """
-            INSERT INTO receive_attempt (group_id, attempt_id, expires_at, receipts) VALUES (:groupId, :attemptId, :expiresAt, :receipts)
-            ON CONFLICT (group_id, attempt_id) DO UPDATE
+            INSERT INTO receive_attempt (consumer_group_id, attempt_id, expires_at, receipts) VALUES (:groupId, :attemptId, :expiresAt, :receipts)
+            ON CONFLICT (consumer_group_id, attempt_id) DO UPDATE
               SET expires_at = EXCLUDED.expires_at, receipts = EXCLUDED.receipts
             """;
 
@@ -45,8 +45,8 @@ class ReceiveAttemptRepository {
               SELECT message.*, receipt.position,
                      sum(octet_length(message.body) + coalesce(octet_length(message.attributes), 0)) OVER () AS bytes
               FROM unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[], :receives::int4[]) WITH ORDINALITY
-                   AS receipt(group_id, message_group, sequence, receives, position)
-              JOIN fifo_delivery AS message ON message.group_id = receipt.group_id
+                   AS receipt(consumer_group_id, message_group, sequence, receives, position)
+              JOIN fifo_delivery AS message ON message.consumer_group_id = receipt.consumer_group_id
                 AND message.message_group = receipt.message_group AND message.sequence = receipt.sequence
                 AND message.receive_count = receipt.receives AND message.visible_at = :hiddenUntil) AS untouched
             ORDER BY position

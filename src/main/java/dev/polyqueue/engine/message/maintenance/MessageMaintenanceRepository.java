@@ -27,45 +27,45 @@ class MessageMaintenanceRepository {
                 JOIN consumer_group ON consumer_group.queue_id = queue.id
                 CROSS JOIN LATERAL (
                   WITH RECURSIVE walk AS (
-                    (SELECT bucket FROM delivery WHERE group_id = consumer_group.group_id
-                     ORDER BY group_id, bucket LIMIT 1)
+                    (SELECT bucket FROM delivery WHERE consumer_group_id = consumer_group.consumer_group_id
+                     ORDER BY consumer_group_id, bucket LIMIT 1)
                     UNION ALL
                     SELECT (SELECT delivery.bucket FROM delivery
-                            WHERE delivery.group_id = consumer_group.group_id AND delivery.bucket > walk.bucket
-                            ORDER BY delivery.group_id, delivery.bucket LIMIT 1)
+                            WHERE delivery.consumer_group_id = consumer_group.consumer_group_id AND delivery.bucket > walk.bucket
+                            ORDER BY delivery.consumer_group_id, delivery.bucket LIMIT 1)
                     FROM walk WHERE walk.bucket IS NOT NULL)
                   SELECT bucket FROM walk WHERE bucket IS NOT NULL) AS used(bucket)
                 CROSS JOIN LATERAL (
                   SELECT ctid AS row_id FROM delivery
-                  WHERE group_id = consumer_group.group_id AND bucket = used.bucket
+                  WHERE consumer_group_id = consumer_group.consumer_group_id AND bucket = used.bucket
                     AND visible_at <= coalesce(own.time, :now) - queue.retention_ms
                   ORDER BY visible_at, id LIMIT :limit FOR UPDATE SKIP LOCKED) AS expired
                 WHERE queue.kind = 'STANDARD'))
-              RETURNING group_id, id)
+              RETURNING consumer_group_id, id)
             SELECT consumer_group.queue_id, array_agg(gone.id)
-            FROM gone JOIN consumer_group ON consumer_group.group_id = gone.group_id
+            FROM gone JOIN consumer_group ON consumer_group.consumer_group_id = gone.consumer_group_id
             GROUP BY consumer_group.queue_id
             """;
 
     /** Locks message groups whose first message has expired, and returns the time of their account with them. */
     private static final String LOCK_EXPIRED_GROUPS = """
-            SELECT fifo_group.group_id, fifo_group.message_group, coalesce(own.time, :now)
-            FROM fifo_group
-            JOIN consumer_group ON consumer_group.group_id = fifo_group.group_id
+            SELECT fifo_message_group.consumer_group_id, fifo_message_group.message_group, coalesce(own.time, :now)
+            FROM fifo_message_group
+            JOIN consumer_group ON consumer_group.consumer_group_id = fifo_message_group.consumer_group_id
             JOIN queue ON queue.id = consumer_group.queue_id
             LEFT JOIN unnest(:accounts::text[], :times::int8[]) AS own(account, time) ON own.account = queue.account
-            WHERE (fifo_group.group_id, fifo_group.message_group) IN (
-              SELECT expired.group_id, expired.message_group
+            WHERE (fifo_message_group.consumer_group_id, fifo_message_group.message_group) IN (
+              SELECT expired.consumer_group_id, expired.message_group
               FROM queue
               LEFT JOIN unnest(:accounts::text[], :times::int8[]) AS own(account, time) ON own.account = queue.account
               JOIN consumer_group ON consumer_group.queue_id = queue.id
               CROSS JOIN LATERAL (
-                SELECT group_id, message_group FROM fifo_group
-                WHERE group_id = consumer_group.group_id
+                SELECT consumer_group_id, message_group FROM fifo_message_group
+                WHERE consumer_group_id = consumer_group.consumer_group_id
                   AND ready_at <= coalesce(own.time, :now) - queue.retention_ms AND ready_at < 9000000000000000000
                 ORDER BY ready_at LIMIT :limit) AS expired
               WHERE queue.kind = 'FIFO')
-            ORDER BY fifo_group.group_id, fifo_group.message_group LIMIT :limit FOR UPDATE OF fifo_group SKIP LOCKED
+            ORDER BY fifo_message_group.consumer_group_id, fifo_message_group.message_group LIMIT :limit FOR UPDATE OF fifo_message_group SKIP LOCKED
             """;
 
     /** Deletes the expired messages of a locked message group. */
@@ -73,8 +73,8 @@ class MessageMaintenanceRepository {
             WITH gone AS (
               DELETE FROM fifo_delivery
               USING consumer_group, queue
-              WHERE fifo_delivery.group_id = :groupId AND fifo_delivery.message_group = :messageGroup
-                AND consumer_group.group_id = :groupId AND queue.id = consumer_group.queue_id
+              WHERE fifo_delivery.consumer_group_id = :groupId AND fifo_delivery.message_group = :messageGroup
+                AND consumer_group.consumer_group_id = :groupId AND queue.id = consumer_group.queue_id
                 AND fifo_delivery.sent_at <= :now - queue.retention_ms
               RETURNING queue.id AS queue_id, fifo_delivery.id)
             SELECT queue_id, array_agg(id) FROM gone GROUP BY queue_id
@@ -82,13 +82,13 @@ class MessageMaintenanceRepository {
 
     /** Removes message groups that have been empty for a while. */
     private static final String EMPTY_GROUPS = """
-            DELETE FROM fifo_group WHERE ctid = ANY (ARRAY(
+            DELETE FROM fifo_message_group WHERE ctid = ANY (ARRAY(
               SELECT empty.row_id
               FROM queue
               JOIN consumer_group ON consumer_group.queue_id = queue.id
               CROSS JOIN LATERAL (
-                SELECT ctid AS row_id FROM fifo_group
-                WHERE group_id = consumer_group.group_id
+                SELECT ctid AS row_id FROM fifo_message_group
+                WHERE consumer_group_id = consumer_group.consumer_group_id
                   AND ready_at > 9000000000000000000 + :from AND ready_at <= 9000000000000000000 + :until
                   AND ready_at >= 9000000000000000000
                 ORDER BY ready_at LIMIT :limit FOR UPDATE SKIP LOCKED) AS empty
@@ -97,24 +97,24 @@ class MessageMaintenanceRepository {
 
     /** Locks a discarded group that no node uses any more. */
     private static final String DISCARDED = """
-            SELECT group_id, queue_id FROM discarded_group WHERE since <= :until
+            SELECT consumer_group_id, queue_id FROM discarded_consumer_group WHERE since <= :until
             ORDER BY since LIMIT 1 FOR UPDATE SKIP LOCKED
             """;
 
     /** Each deletes some rows of a discarded group. */
     private static final List<String> DISCARDED_ROWS = List.of(
             "DELETE FROM delivery WHERE ctid = ANY (ARRAY("
-                    + "SELECT ctid FROM delivery WHERE group_id = :groupId LIMIT :limit))",
+                    + "SELECT ctid FROM delivery WHERE consumer_group_id = :groupId LIMIT :limit))",
             "DELETE FROM fifo_delivery WHERE ctid = ANY (ARRAY("
-                    + "SELECT ctid FROM fifo_delivery WHERE group_id = :groupId LIMIT :limit))",
-            "DELETE FROM fifo_group WHERE ctid = ANY (ARRAY("
-                    + "SELECT ctid FROM fifo_group WHERE group_id = :groupId LIMIT :limit))",
+                    + "SELECT ctid FROM fifo_delivery WHERE consumer_group_id = :groupId LIMIT :limit))",
+            "DELETE FROM fifo_message_group WHERE ctid = ANY (ARRAY("
+                    + "SELECT ctid FROM fifo_message_group WHERE consumer_group_id = :groupId LIMIT :limit))",
             "DELETE FROM fifo_deduplication WHERE ctid = ANY (ARRAY("
-                    + "SELECT ctid FROM fifo_deduplication WHERE group_id = :groupId LIMIT :limit))",
+                    + "SELECT ctid FROM fifo_deduplication WHERE consumer_group_id = :groupId LIMIT :limit))",
             "DELETE FROM moved_delivery WHERE ctid = ANY (ARRAY("
-                    + "SELECT ctid FROM moved_delivery WHERE group_id = :groupId LIMIT :limit))",
+                    + "SELECT ctid FROM moved_delivery WHERE consumer_group_id = :groupId LIMIT :limit))",
             "DELETE FROM receive_attempt WHERE ctid = ANY (ARRAY("
-                    + "SELECT ctid FROM receive_attempt WHERE group_id = :groupId LIMIT :limit))");
+                    + "SELECT ctid FROM receive_attempt WHERE consumer_group_id = :groupId LIMIT :limit))");
 
     /** Deletes some payloads of a deleted queue. */
     private static final String DISCARDED_PAYLOADS = """
@@ -123,7 +123,7 @@ class MessageMaintenanceRepository {
               SELECT ctid FROM payload WHERE queue_id = :queueId LIMIT :limit))
             """;
 
-    private static final String FORGET_GROUP = "DELETE FROM discarded_group WHERE group_id = :groupId";
+    private static final String FORGET_GROUP = "DELETE FROM discarded_consumer_group WHERE consumer_group_id = :groupId";
 
     private static final String OLD_DEDUPLICATION = """
             DELETE FROM fifo_deduplication WHERE ctid = ANY (ARRAY(
@@ -139,19 +139,19 @@ class MessageMaintenanceRepository {
 
     /** The next entries of moved_delivery, and whether each delivery is still at that position. */
     private static final String MOVES = """
-            SELECT group_id, id, EXISTS (
+            SELECT consumer_group_id, id, EXISTS (
               SELECT 1 FROM delivery
-              WHERE delivery.group_id = moved_delivery.group_id AND delivery.bucket = moved_delivery.bucket
+              WHERE delivery.consumer_group_id = moved_delivery.consumer_group_id AND delivery.bucket = moved_delivery.bucket
                 AND delivery.visible_at = moved_delivery.visible_at AND delivery.id = moved_delivery.id)
-            FROM moved_delivery WHERE (group_id, id) > (:groupId, :id) ORDER BY group_id, id LIMIT :limit
+            FROM moved_delivery WHERE (consumer_group_id, id) > (:groupId, :id) ORDER BY consumer_group_id, id LIMIT :limit
             """;
 
     /** Deletes an entry of moved_delivery if its delivery is still not at that position. */
     private static final String OLD_MOVE = """
             DELETE FROM moved_delivery
-            WHERE group_id = :groupId AND id = :id AND NOT EXISTS (
+            WHERE consumer_group_id = :groupId AND id = :id AND NOT EXISTS (
               SELECT 1 FROM delivery
-              WHERE delivery.group_id = moved_delivery.group_id AND delivery.bucket = moved_delivery.bucket
+              WHERE delivery.consumer_group_id = moved_delivery.consumer_group_id AND delivery.bucket = moved_delivery.bucket
                 AND delivery.visible_at = moved_delivery.visible_at AND delivery.id = moved_delivery.id)
             """;
 
@@ -162,7 +162,7 @@ class MessageMaintenanceRepository {
             DELETE FROM payload WHERE queue_id = :queueId AND id = ANY (ARRAY(
               SELECT id FROM payload WHERE queue_id = :queueId
               EXCEPT
-              SELECT delivery.id FROM consumer_group JOIN delivery ON delivery.group_id = consumer_group.group_id
+              SELECT delivery.id FROM consumer_group JOIN delivery ON delivery.consumer_group_id = consumer_group.consumer_group_id
               WHERE consumer_group.queue_id = :queueId))
             """;
 

@@ -34,32 +34,32 @@ class MessageQueryRepository {
     private static final String NEXT_VISIBLE = """
             SELECT waiting.position, min(next.visible_at)
             FROM unnest(:groupId::int4[], :bucketing::text[], :bucket::int4[], :after::int8[], :until::int8[])
-                 WITH ORDINALITY AS waiting(group_id, bucketing, bucket, after, until, position)
+                 WITH ORDINALITY AS waiting(consumer_group_id, bucketing, bucket, after, until, position)
             CROSS JOIN LATERAL (
-              (SELECT ready_at AS visible_at FROM fifo_group
-               WHERE waiting.bucketing = 'FIFO' AND group_id = waiting.group_id
+              (SELECT ready_at AS visible_at FROM fifo_message_group
+               WHERE waiting.bucketing = 'FIFO' AND consumer_group_id = waiting.consumer_group_id
                  AND ready_at > waiting.after AND ready_at <= waiting.until AND ready_at < 9000000000000000000
                ORDER BY ready_at LIMIT 1)
               UNION ALL
               (SELECT visible_at FROM delivery
-               WHERE waiting.bucketing = 'NONE' AND group_id = waiting.group_id AND bucket = -1
+               WHERE waiting.bucketing = 'NONE' AND consumer_group_id = waiting.consumer_group_id AND bucket = -1
                  AND visible_at > waiting.after AND visible_at <= waiting.until ORDER BY visible_at LIMIT 1)
               UNION ALL
               (SELECT visible_at FROM delivery
-               WHERE waiting.bucketing IN ('NONE', 'CHANNEL') AND group_id = waiting.group_id AND bucket = waiting.bucket
+               WHERE waiting.bucketing IN ('NONE', 'CHANNEL') AND consumer_group_id = waiting.consumer_group_id AND bucket = waiting.bucket
                  AND visible_at > waiting.after AND visible_at <= waiting.until ORDER BY visible_at LIMIT 1)
               UNION ALL
               (SELECT bucket.visible_at FROM (
                  WITH RECURSIVE walk AS (
-                   (SELECT bucket FROM delivery WHERE group_id = waiting.group_id ORDER BY group_id, bucket LIMIT 1)
+                   (SELECT bucket FROM delivery WHERE consumer_group_id = waiting.consumer_group_id ORDER BY consumer_group_id, bucket LIMIT 1)
                    UNION ALL
                    SELECT (SELECT delivery.bucket FROM delivery
-                           WHERE delivery.group_id = waiting.group_id AND delivery.bucket > walk.bucket
-                           ORDER BY delivery.group_id, delivery.bucket LIMIT 1)
+                           WHERE delivery.consumer_group_id = waiting.consumer_group_id AND delivery.bucket > walk.bucket
+                           ORDER BY delivery.consumer_group_id, delivery.bucket LIMIT 1)
                    FROM walk WHERE walk.bucket IS NOT NULL)
                  SELECT bucket FROM walk WHERE bucket IS NOT NULL) AS used(bucket) CROSS JOIN LATERAL (
                  SELECT visible_at FROM delivery
-                 WHERE group_id = waiting.group_id AND bucket = used.bucket
+                 WHERE consumer_group_id = waiting.consumer_group_id AND bucket = used.bucket
                    AND visible_at > waiting.after AND visible_at <= waiting.until ORDER BY visible_at LIMIT 1) AS bucket
                WHERE waiting.bucketing = 'ANY')) AS next
             GROUP BY waiting.position
@@ -68,16 +68,16 @@ class MessageQueryRepository {
     private static final String CHANNELS = """
             SELECT next.channel FROM (
               WITH RECURSIVE walk AS (
-                (SELECT bucket FROM delivery WHERE group_id = :groupId ORDER BY group_id, bucket LIMIT 1)
+                (SELECT bucket FROM delivery WHERE consumer_group_id = :groupId ORDER BY consumer_group_id, bucket LIMIT 1)
                 UNION ALL
                 SELECT (SELECT delivery.bucket FROM delivery
-                        WHERE delivery.group_id = :groupId AND delivery.bucket > walk.bucket
-                        ORDER BY delivery.group_id, delivery.bucket LIMIT 1)
+                        WHERE delivery.consumer_group_id = :groupId AND delivery.bucket > walk.bucket
+                        ORDER BY delivery.consumer_group_id, delivery.bucket LIMIT 1)
                 FROM walk WHERE walk.bucket IS NOT NULL)
               SELECT bucket FROM walk WHERE bucket IS NOT NULL) AS used(bucket)
             CROSS JOIN LATERAL (
               SELECT channel FROM delivery
-              WHERE group_id = :groupId AND bucket = used.bucket AND sent_at > :sentAfter
+              WHERE consumer_group_id = :groupId AND bucket = used.bucket AND sent_at > :sentAfter
               ORDER BY visible_at, id LIMIT 1) AS next
             WHERE next.channel IS NOT NULL ORDER BY next.channel
             """;
@@ -88,16 +88,16 @@ class MessageQueryRepository {
                    coalesce(next.body, payload.body)
             FROM (
               WITH RECURSIVE walk AS (
-                (SELECT bucket FROM delivery WHERE group_id = :groupId ORDER BY group_id, bucket LIMIT 1)
+                (SELECT bucket FROM delivery WHERE consumer_group_id = :groupId ORDER BY consumer_group_id, bucket LIMIT 1)
                 UNION ALL
                 SELECT (SELECT delivery.bucket FROM delivery
-                        WHERE delivery.group_id = :groupId AND delivery.bucket > walk.bucket
-                        ORDER BY delivery.group_id, delivery.bucket LIMIT 1)
+                        WHERE delivery.consumer_group_id = :groupId AND delivery.bucket > walk.bucket
+                        ORDER BY delivery.consumer_group_id, delivery.bucket LIMIT 1)
                 FROM walk WHERE walk.bucket IS NOT NULL)
               SELECT bucket FROM walk WHERE bucket IS NOT NULL) AS used(bucket)
             CROSS JOIN LATERAL (
               SELECT * FROM delivery
-              WHERE group_id = :groupId AND bucket = used.bucket AND visible_at <= :now AND sent_at > :sentAfter
+              WHERE consumer_group_id = :groupId AND bucket = used.bucket AND visible_at <= :now AND sent_at > :sentAfter
               ORDER BY visible_at, id LIMIT :limit) AS next
             LEFT JOIN payload ON next.body IS NULL AND payload.queue_id = :queueId AND payload.id = next.id
             ORDER BY next.bucket, next.visible_at, next.id LIMIT :limit
@@ -107,12 +107,12 @@ class MessageQueryRepository {
             SELECT head.message_group, head.sequence, head.id, head.receive_count, coalesce(head.first_received_at, 0),
                    head.sent_at, head.source, head.attributes, head.body
             FROM (
-              SELECT message_group, ready_at, first_sequence FROM fifo_group
-              WHERE group_id = :groupId AND ready_at <= :now AND ready_at < 9000000000000000000
+              SELECT message_group, ready_at, first_sequence FROM fifo_message_group
+              WHERE consumer_group_id = :groupId AND ready_at <= :now AND ready_at < 9000000000000000000
               ORDER BY ready_at, first_sequence LIMIT :limit) AS ready
             CROSS JOIN LATERAL (
               SELECT *, bool_and(visible_at <= :now) OVER (ORDER BY sequence) AS deliverable FROM fifo_delivery
-              WHERE group_id = :groupId AND message_group = ready.message_group AND sequence >= ready.first_sequence
+              WHERE consumer_group_id = :groupId AND message_group = ready.message_group AND sequence >= ready.first_sequence
               ORDER BY sequence LIMIT :limit) AS head
             WHERE head.deliverable ORDER BY ready.ready_at, ready.first_sequence, head.sequence LIMIT :limit
             """;
@@ -131,10 +131,10 @@ class MessageQueryRepository {
                 FROM delivery
                 LEFT JOIN payload
                   ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
-                WHERE delivery.group_id = :groupId AND delivery.sent_at > :sentAfter
+                WHERE delivery.consumer_group_id = :groupId AND delivery.sent_at > :sentAfter
                   AND (delivery.visible_at <= :now
                        OR CASE WHEN delivery.receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END)
-                ORDER BY delivery.group_id, delivery.bucket, delivery.visible_at, delivery.id LIMIT :limit) AS found)
+                ORDER BY delivery.consumer_group_id, delivery.bucket, delivery.visible_at, delivery.id LIMIT :limit) AS found)
               AS measured
             WHERE before < :bytes ORDER BY id
             """;
@@ -149,7 +149,7 @@ class MessageQueryRepository {
                 SELECT message_group, sequence, id, receive_count, coalesce(first_received_at, 0) AS first_received_at,
                        sent_at, source, attributes, body, visible_at
                 FROM fifo_delivery
-                WHERE group_id = :groupId AND sent_at > :sentAfter
+                WHERE consumer_group_id = :groupId AND sent_at > :sentAfter
                   AND (visible_at <= :now OR CASE WHEN receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END)
                 ORDER BY sequence LIMIT :limit) AS found) AS measured
             WHERE before < :bytes ORDER BY sequence
@@ -160,26 +160,26 @@ class MessageQueryRepository {
             SELECT count(*) FILTER (WHERE visible_at <= :now),
                    count(*) FILTER (WHERE visible_at > :now AND receive_count > 0),
                    count(*) FILTER (WHERE visible_at > :now AND receive_count = 0)
-            FROM delivery WHERE group_id = :groupId
+            FROM delivery WHERE consumer_group_id = :groupId
             """;
 
     private static final String COUNT_UNEXPIRED = """
             SELECT count(*) FILTER (WHERE visible_at <= :now),
                    count(*) FILTER (WHERE visible_at > :now AND receive_count > 0),
                    count(*) FILTER (WHERE visible_at > :now AND receive_count = 0)
-            FROM delivery WHERE group_id = :groupId AND sent_at > :sentAfter
+            FROM delivery WHERE consumer_group_id = :groupId AND sent_at > :sentAfter
             """;
 
     private static final String COUNT_IN_FLIGHT = """
             SELECT count(*) FROM delivery
-            WHERE group_id = :groupId AND bucket = -1 AND visible_at > :now AND sent_at > :sentAfter
+            WHERE consumer_group_id = :groupId AND bucket = -1 AND visible_at > :now AND sent_at > :sentAfter
             """;
 
     private static final String COUNT_CHANNEL = """
             SELECT count(*) FILTER (WHERE visible_at <= :now),
                    count(*) FILTER (WHERE visible_at > :now AND receive_count > 0),
                    count(*) FILTER (WHERE visible_at > :now AND receive_count = 0)
-            FROM delivery WHERE group_id = :groupId AND sent_at > :sentAfter
+            FROM delivery WHERE consumer_group_id = :groupId AND sent_at > :sentAfter
               AND bucket = :bucket AND channel = :channel
             """;
 
@@ -187,7 +187,7 @@ class MessageQueryRepository {
             SELECT count(*) FILTER (WHERE visible_at <= :now),
                    count(*) FILTER (WHERE visible_at > :now AND receive_count > 0),
                    count(*) FILTER (WHERE visible_at > :now AND receive_count = 0)
-            FROM fifo_delivery WHERE group_id = :groupId AND sent_at > :sentAfter
+            FROM fifo_delivery WHERE consumer_group_id = :groupId AND sent_at > :sentAfter
             """;
 
     // The four bytes after the first hold the size of the user attributes, see PackedAttributes.
@@ -199,7 +199,7 @@ class MessageQueryRepository {
                      coalesce(delivery.attributes, payload.attributes) AS attributes
               FROM delivery
               LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
-              WHERE delivery.group_id = :groupId AND delivery.sent_at > :sentAfter
+              WHERE delivery.consumer_group_id = :groupId AND delivery.sent_at > :sentAfter
                 AND (:channel::text IS NULL OR delivery.bucket = :bucket AND delivery.channel = :channel)) AS message
             """;
 

@@ -64,7 +64,7 @@ class MessageSearchRepository {
                     FROM delivery
                     LEFT JOIN payload
                       ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
-                    WHERE delivery.group_id = :groupId AND delivery.bucket = :bucket
+                    WHERE delivery.consumer_group_id = :groupId AND delivery.bucket = :bucket
                       AND (delivery.visible_at, delivery.id) > (:visibleAt, :id) AND delivery.visible_at <= :last
                     ORDER BY delivery.visible_at, delivery.id LIMIT :rows) AS next) AS step
                 WHERE coalesce(bytes_before, 0) < :maxBytes) AS marked
@@ -99,7 +99,7 @@ class MessageSearchRepository {
                     FROM delivery
                     LEFT JOIN payload
                       ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
-                    WHERE delivery.group_id = :groupId AND delivery.bucket = :bucket
+                    WHERE delivery.consumer_group_id = :groupId AND delivery.bucket = :bucket
                       AND (delivery.visible_at, delivery.id) < (:visibleAt, :id) AND delivery.visible_at > :last
                     ORDER BY delivery.visible_at DESC, delivery.id DESC LIMIT :rows) AS next) AS step
                 WHERE coalesce(bytes_before, 0) < :maxBytes) AS marked
@@ -129,7 +129,7 @@ class MessageSearchRepository {
                   SELECT *, sum(octet_length(body)) OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS bytes_before
                   FROM (
                     SELECT * FROM fifo_delivery
-                    WHERE group_id = :groupId AND (message_group, sequence) > (:messageGroup, :sequence)
+                    WHERE consumer_group_id = :groupId AND (message_group, sequence) > (:messageGroup, :sequence)
                       AND message_group <= :lastGroup
                     ORDER BY message_group, sequence LIMIT :rows) AS next) AS step
                 WHERE coalesce(bytes_before, 0) < :maxBytes) AS marked
@@ -138,13 +138,13 @@ class MessageSearchRepository {
             """;
 
     private static final String NEXT_BUCKET = """
-            SELECT bucket FROM delivery WHERE group_id = :groupId AND bucket > :bucket
-            ORDER BY group_id, bucket LIMIT 1
+            SELECT bucket FROM delivery WHERE consumer_group_id = :groupId AND bucket > :bucket
+            ORDER BY consumer_group_id, bucket LIMIT 1
             """;
 
     private static final String PREVIOUS_BUCKET = """
-            SELECT bucket FROM delivery WHERE group_id = :groupId AND bucket < :bucket
-            ORDER BY group_id DESC, bucket DESC LIMIT 1
+            SELECT bucket FROM delivery WHERE consumer_group_id = :groupId AND bucket < :bucket
+            ORDER BY consumer_group_id DESC, bucket DESC LIMIT 1
             """;
 
     private static final String FIND = """
@@ -155,26 +155,26 @@ class MessageSearchRepository {
                    octet_length(coalesce(delivery.body, payload.body))
             FROM delivery
             LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
-            WHERE delivery.group_id = :groupId AND delivery.bucket = :bucket AND delivery.visible_at = :visibleAt
+            WHERE delivery.consumer_group_id = :groupId AND delivery.bucket = :bucket AND delivery.visible_at = :visibleAt
               AND delivery.id = :id
             """;
 
     // Reads the index of the whole group, but no row except the right one.
     private static final String FIND_POSITION = """
-            SELECT bucket, visible_at, id FROM delivery WHERE group_id = :groupId AND id = ANY (:ids::int8[]) LIMIT 1
+            SELECT bucket, visible_at, id FROM delivery WHERE consumer_group_id = :groupId AND id = ANY (:ids::int8[]) LIMIT 1
             """;
 
     // The first sequence number of a message is its id, unless that of its message group was higher.
     private static final String FIND_SEQUENCE = """
             SELECT message_group, sequence FROM fifo_delivery
-            WHERE group_id = :groupId AND sequence = ANY (:ids::int8[]) LIMIT 1
+            WHERE consumer_group_id = :groupId AND sequence = ANY (:ids::int8[]) LIMIT 1
             """;
 
     private static final String FIND_FIFO = """
             SELECT 0, visible_at, id, message_group, sequence, receive_count, first_received_at, sent_at, source, NULL,
                    attributes, CASE WHEN :withBody::boolean THEN body END, octet_length(body)
             FROM fifo_delivery
-            WHERE group_id = :groupId AND message_group = :messageGroup AND sequence = :sequence
+            WHERE consumer_group_id = :groupId AND message_group = :messageGroup AND sequence = :sequence
             """;
 
     private static final String GROUPS = """
@@ -183,19 +183,19 @@ class MessageSearchRepository {
                    substring(first.body FROM 1 FOR :bodyBytes), octet_length(first.body), counted.messages,
                    chosen.first_sequence
             FROM (
-              SELECT message_group, first_sequence FROM fifo_group
-              WHERE group_id = :groupId AND ready_at > :readyAfter AND ready_at < 9000000000000000000
+              SELECT message_group, first_sequence FROM fifo_message_group
+              WHERE consumer_group_id = :groupId AND ready_at > :readyAfter AND ready_at < 9000000000000000000
                 AND first_sequence > :after AND (:pattern = '' OR message_group ~ :pattern)
                 AND position(:exact IN message_group) > 0
               ORDER BY first_sequence LIMIT :limit) AS chosen
             CROSS JOIN LATERAL (
               SELECT * FROM fifo_delivery
-              WHERE group_id = :groupId AND message_group = chosen.message_group AND sequence >= chosen.first_sequence
+              WHERE consumer_group_id = :groupId AND message_group = chosen.message_group AND sequence >= chosen.first_sequence
               ORDER BY sequence LIMIT 1) AS first
             CROSS JOIN LATERAL (
               SELECT count(*) AS messages FROM (
                 SELECT 1 FROM fifo_delivery
-                WHERE group_id = :groupId AND message_group = chosen.message_group AND sequence >= chosen.first_sequence
+                WHERE consumer_group_id = :groupId AND message_group = chosen.message_group AND sequence >= chosen.first_sequence
                 LIMIT :maxCounted) AS few) AS counted
             ORDER BY chosen.first_sequence
             """;
@@ -206,26 +206,26 @@ class MessageSearchRepository {
                    first.first_received_at, first.sent_at, first.source, NULL, NULL::bytea,
                    substring(first.body FROM 1 FOR :bodyBytes), octet_length(first.body), counted.messages, 0
             FROM (
-              SELECT first.* FROM fifo_group
+              SELECT first.* FROM fifo_message_group
               CROSS JOIN LATERAL (
                 SELECT * FROM fifo_delivery
-                WHERE group_id = :groupId AND message_group = fifo_group.message_group AND sequence >= fifo_group.first_sequence
+                WHERE consumer_group_id = :groupId AND message_group = fifo_message_group.message_group AND sequence >= fifo_message_group.first_sequence
                 ORDER BY sequence LIMIT 1) AS first
-              WHERE fifo_group.group_id = :groupId AND ready_at > :readyAfter AND ready_at < 9000000000000000000
-                AND first.receive_count > 0 AND (:pattern = '' OR fifo_group.message_group ~ :pattern)
-                AND position(:exact IN fifo_group.message_group) > 0
+              WHERE fifo_message_group.consumer_group_id = :groupId AND ready_at > :readyAfter AND ready_at < 9000000000000000000
+                AND first.receive_count > 0 AND (:pattern = '' OR fifo_message_group.message_group ~ :pattern)
+                AND position(:exact IN fifo_message_group.message_group) > 0
               ORDER BY first.receive_count DESC, first.sequence LIMIT :limit) AS first
             CROSS JOIN LATERAL (
               SELECT count(*) AS messages FROM (
                 SELECT 1 FROM fifo_delivery
-                WHERE group_id = :groupId AND message_group = first.message_group AND sequence >= first.sequence
+                WHERE consumer_group_id = :groupId AND message_group = first.message_group AND sequence >= first.sequence
                 LIMIT :maxCounted) AS few) AS counted
             ORDER BY first.receive_count DESC, first.sequence
             """;
 
     private static final String COUNT_GROUPS = """
-            SELECT count(*), count(*) FILTER (WHERE ready_at > :now) FROM fifo_group
-            WHERE group_id = :groupId AND ready_at < 9000000000000000000
+            SELECT count(*), count(*) FILTER (WHERE ready_at > :now) FROM fifo_message_group
+            WHERE consumer_group_id = :groupId AND ready_at < 9000000000000000000
             """;
 
     private final JdbcClient jdbc;

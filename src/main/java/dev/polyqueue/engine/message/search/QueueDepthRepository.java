@@ -38,12 +38,12 @@ class QueueDepthRepository implements QueueDepths {
               SELECT count(*) FILTER (WHERE visible_at <= clock.now) AS visible,
                      count(*) FILTER (WHERE visible_at > clock.now AND receive_count > 0) AS in_flight,
                      count(*) FILTER (WHERE visible_at > clock.now AND receive_count = 0) AS delayed, min(id) AS oldest
-              FROM delivery WHERE queue.kind = 'STANDARD' AND group_id = consumer_group.group_id
+              FROM delivery WHERE queue.kind = 'STANDARD' AND consumer_group_id = consumer_group.consumer_group_id
               UNION ALL
               SELECT count(*) FILTER (WHERE visible_at <= clock.now),
                      count(*) FILTER (WHERE visible_at > clock.now AND receive_count > 0),
                      count(*) FILTER (WHERE visible_at > clock.now AND receive_count = 0), min(id)
-              FROM fifo_delivery WHERE queue.kind = 'FIFO' AND group_id = consumer_group.group_id) AS counts
+              FROM fifo_delivery WHERE queue.kind = 'FIFO' AND consumer_group_id = consumer_group.consumer_group_id) AS counts
             GROUP BY queue.id
             """;
 

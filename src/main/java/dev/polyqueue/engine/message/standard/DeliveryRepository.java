@@ -33,7 +33,7 @@ public class DeliveryRepository {
     // Also counts the queues that are as the sender knows them, so that messages reach all current consumer groups.
     private static final String INSERT = """
             WITH inserted AS (
-              INSERT INTO delivery (group_id, bucket, visible_at, id, sent_at, channel, attributes, body)
+              INSERT INTO delivery (consumer_group_id, bucket, visible_at, id, sent_at, channel, attributes, body)
               SELECT * FROM unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[], :sentAt::int8[],
                                    :channel::text[], :attributes::bytea[], :body::bytea[]))
             SELECT count(*) FROM unnest(:queueId::int8[], :queueVersion::int8[]) AS known(id, version)
@@ -56,10 +56,10 @@ public class DeliveryRepository {
                               (SELECT octet_length(payload.body) + coalesce(octet_length(payload.attributes), 0)
                                FROM payload WHERE payload.queue_id = :queueId AND payload.id = delivery.id)) AS bytes
               FROM delivery
-              WHERE group_id = :groupId AND bucket = start.bucket AND (visible_at, id) >= (start.visible_at, start.id)
+              WHERE consumer_group_id = :groupId AND bucket = start.bucket AND (visible_at, id) >= (start.visible_at, start.id)
                 AND visible_at <= :now AND (:anyChannel OR channel = :channel)
               ORDER BY visible_at, id LIMIT :limit FOR UPDATE SKIP LOCKED) AS visible
-            WHERE EXISTS (SELECT 1 FROM consumer_group WHERE group_id = :groupId) LIMIT :limit
+            WHERE EXISTS (SELECT 1 FROM consumer_group WHERE consumer_group_id = :groupId) LIMIT :limit
             """;
 
     // Unless the buckets have a meaning, received messages move to one of their own. For a delivery that is
@@ -69,14 +69,14 @@ public class DeliveryRepository {
               UPDATE delivery
               SET bucket = CASE WHEN :receivedApart THEN -1 ELSE delivery.bucket END, visible_at = :hiddenUntil,
                   receive_count = receive_count + 1, first_received_at = coalesce(first_received_at, :now)
-              FROM unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[]) AS key(group_id, bucket, visible_at, id)
-              WHERE delivery.group_id = key.group_id AND delivery.bucket = key.bucket
+              FROM unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[]) AS key(consumer_group_id, bucket, visible_at, id)
+              WHERE delivery.consumer_group_id = key.consumer_group_id AND delivery.bucket = key.bucket
                 AND delivery.visible_at = key.visible_at AND delivery.id = key.id
               RETURNING delivery.*),
             moved AS (
-              INSERT INTO moved_delivery (group_id, id, bucket, visible_at)
-              SELECT group_id, id, bucket, visible_at FROM claimed WHERE receive_count > 1
-              ON CONFLICT (group_id, id) DO UPDATE SET bucket = EXCLUDED.bucket, visible_at = EXCLUDED.visible_at)
+              INSERT INTO moved_delivery (consumer_group_id, id, bucket, visible_at)
+              SELECT consumer_group_id, id, bucket, visible_at FROM claimed WHERE receive_count > 1
+              ON CONFLICT (consumer_group_id, id) DO UPDATE SET bucket = EXCLUDED.bucket, visible_at = EXCLUDED.visible_at)
             SELECT bucket, visible_at, id, receive_count, first_received_at, sent_at, source, channel,
                    coalesce(claimed.attributes, shared.attributes), coalesce(claimed.body, shared.body)
             FROM claimed LEFT JOIN LATERAL (
@@ -88,52 +88,52 @@ public class DeliveryRepository {
             WITH deleted AS (
               DELETE FROM delivery
               USING unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[], :receives::int4[])
-                    AS key(group_id, bucket, visible_at, id, receives)
-              WHERE delivery.group_id = key.group_id AND delivery.bucket = key.bucket
+                    AS key(consumer_group_id, bucket, visible_at, id, receives)
+              WHERE delivery.consumer_group_id = key.consumer_group_id AND delivery.bucket = key.bucket
                 AND delivery.visible_at = key.visible_at AND delivery.id = key.id
                 AND (key.receives < 0 OR delivery.receive_count = key.receives)
-              RETURNING delivery.group_id, delivery.id),
+              RETURNING delivery.consumer_group_id, delivery.id),
             forgotten AS (
               DELETE FROM moved_delivery USING deleted
-              WHERE moved_delivery.group_id = deleted.group_id AND moved_delivery.id = deleted.id)
-            SELECT group_id, id FROM deleted
+              WHERE moved_delivery.consumer_group_id = deleted.consumer_group_id AND moved_delivery.id = deleted.id)
+            SELECT consumer_group_id, id FROM deleted
             """;
 
     private static final String HIDE = """
             WITH hidden AS (
               UPDATE delivery SET visible_at = key.hidden_until
               FROM unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[], :receives::int4[],
-                          :hiddenUntil::int8[]) AS key(group_id, bucket, visible_at, id, receives, hidden_until)
-              WHERE delivery.group_id = key.group_id AND delivery.bucket = key.bucket
+                          :hiddenUntil::int8[]) AS key(consumer_group_id, bucket, visible_at, id, receives, hidden_until)
+              WHERE delivery.consumer_group_id = key.consumer_group_id AND delivery.bucket = key.bucket
                 AND delivery.visible_at = key.visible_at AND delivery.id = key.id
                 AND (key.receives < 0 OR delivery.receive_count = key.receives)
-              RETURNING delivery.group_id, delivery.id, delivery.bucket, delivery.visible_at),
+              RETURNING delivery.consumer_group_id, delivery.id, delivery.bucket, delivery.visible_at),
             moved AS (
-              INSERT INTO moved_delivery (group_id, id, bucket, visible_at)
-              SELECT group_id, id, bucket, visible_at FROM hidden
-              ON CONFLICT (group_id, id) DO UPDATE SET bucket = EXCLUDED.bucket, visible_at = EXCLUDED.visible_at)
-            SELECT group_id, id FROM hidden
+              INSERT INTO moved_delivery (consumer_group_id, id, bucket, visible_at)
+              SELECT consumer_group_id, id, bucket, visible_at FROM hidden
+              ON CONFLICT (consumer_group_id, id) DO UPDATE SET bucket = EXCLUDED.bucket, visible_at = EXCLUDED.visible_at)
+            SELECT consumer_group_id, id FROM hidden
             """;
 
     private static final String FIND_MOVED = """
-            SELECT moved_delivery.group_id, moved_delivery.id, moved_delivery.bucket, moved_delivery.visible_at
-            FROM unnest(:groupId::int4[], :id::int8[]) AS wanted(group_id, id)
-            JOIN moved_delivery ON moved_delivery.group_id = wanted.group_id AND moved_delivery.id = wanted.id
+            SELECT moved_delivery.consumer_group_id, moved_delivery.id, moved_delivery.bucket, moved_delivery.visible_at
+            FROM unnest(:groupId::int4[], :id::int8[]) AS wanted(consumer_group_id, id)
+            JOIN moved_delivery ON moved_delivery.consumer_group_id = wanted.consumer_group_id AND moved_delivery.id = wanted.id
             """;
 
     private static final String TRY_LOCK_TARGET = """
-            SELECT EXISTS (SELECT 1 FROM consumer_group WHERE group_id = :groupId FOR KEY SHARE SKIP LOCKED),
-                   EXISTS (SELECT 1 FROM consumer_group WHERE group_id = :groupId)
+            SELECT EXISTS (SELECT 1 FROM consumer_group WHERE consumer_group_id = :groupId FOR KEY SHARE SKIP LOCKED),
+                   EXISTS (SELECT 1 FROM consumer_group WHERE consumer_group_id = :groupId)
             """;
 
     private static final String DEAD_LETTER = """
             WITH removed AS (
               DELETE FROM delivery
-              USING unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[]) AS key(group_id, bucket, visible_at, id)
-              WHERE delivery.group_id = key.group_id AND delivery.bucket = key.bucket
+              USING unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[]) AS key(consumer_group_id, bucket, visible_at, id)
+              WHERE delivery.consumer_group_id = key.consumer_group_id AND delivery.bucket = key.bucket
                 AND delivery.visible_at = key.visible_at AND delivery.id = key.id
               RETURNING delivery.*)
-            INSERT INTO delivery (group_id, bucket, visible_at, id, sent_at, receive_count, previous_receives,
+            INSERT INTO delivery (consumer_group_id, bucket, visible_at, id, sent_at, receive_count, previous_receives,
                                   first_received_at, source, channel, attributes, body)
             SELECT :targetGroupId, removed.bucket, :now, removed.id, removed.sent_at, removed.receive_count,
                    removed.receive_count, removed.first_received_at, :source, removed.channel, removed.attributes, removed.body
@@ -142,18 +142,18 @@ public class DeliveryRepository {
 
     // Locks the row of the dead-letter group, because messages moved there during a purge would be lost.
     private static final String MOVE_EXHAUSTED = """
-            WITH target AS (SELECT group_id FROM consumer_group WHERE group_id = :targetGroupId FOR SHARE),
+            WITH target AS (SELECT consumer_group_id FROM consumer_group WHERE consumer_group_id = :targetGroupId FOR SHARE),
             exhausted AS MATERIALIZED (
               SELECT ctid AS row_id FROM delivery
-              WHERE group_id = :groupId AND visible_at <= :now AND receive_count >= :maxReceiveCount
+              WHERE consumer_group_id = :groupId AND visible_at <= :now AND receive_count >= :maxReceiveCount
               LIMIT :limit FOR UPDATE SKIP LOCKED),
             removed AS (
               DELETE FROM delivery USING exhausted
               WHERE delivery.ctid = exhausted.row_id AND EXISTS (SELECT 1 FROM target)
               RETURNING delivery.*)
-            INSERT INTO delivery (group_id, bucket, visible_at, id, sent_at, receive_count, first_received_at, channel,
+            INSERT INTO delivery (consumer_group_id, bucket, visible_at, id, sent_at, receive_count, first_received_at, channel,
                                   attributes, body)
-            SELECT target.group_id, removed.bucket, removed.visible_at, removed.id, removed.sent_at,
+            SELECT target.consumer_group_id, removed.bucket, removed.visible_at, removed.id, removed.sent_at,
                    removed.receive_count, removed.first_received_at, removed.channel, removed.attributes, removed.body
             FROM removed, target
             RETURNING id
@@ -161,9 +161,9 @@ public class DeliveryRepository {
 
     private static final String PURGE_CHANNEL = """
             DELETE FROM delivery
-            USING unnest(:groupId::int4[]) AS consumer_group(group_id),
+            USING unnest(:groupId::int4[]) AS consumer_group(consumer_group_id),
                   unnest(:bucket::int4[], :channel::text[]) AS channel(bucket, name)
-            WHERE delivery.group_id = consumer_group.group_id AND delivery.bucket = channel.bucket
+            WHERE delivery.consumer_group_id = consumer_group.consumer_group_id AND delivery.bucket = channel.bucket
               AND delivery.channel = channel.name
             """;
 
@@ -171,15 +171,15 @@ public class DeliveryRepository {
     private static final String VISIBLE_BUCKETS = """
             SELECT used.bucket FROM (
               WITH RECURSIVE walk AS (
-                (SELECT bucket FROM delivery WHERE group_id = :groupId ORDER BY group_id, bucket LIMIT 1)
+                (SELECT bucket FROM delivery WHERE consumer_group_id = :groupId ORDER BY consumer_group_id, bucket LIMIT 1)
                 UNION ALL
                 SELECT (SELECT delivery.bucket FROM delivery
-                        WHERE delivery.group_id = :groupId AND delivery.bucket > walk.bucket
-                        ORDER BY delivery.group_id, delivery.bucket LIMIT 1)
+                        WHERE delivery.consumer_group_id = :groupId AND delivery.bucket > walk.bucket
+                        ORDER BY delivery.consumer_group_id, delivery.bucket LIMIT 1)
                 FROM walk WHERE walk.bucket IS NOT NULL)
               SELECT bucket FROM walk WHERE bucket IS NOT NULL) AS used(bucket)
             WHERE EXISTS (
-              SELECT 1 FROM delivery WHERE group_id = :groupId AND bucket = used.bucket AND visible_at <= :now)
+              SELECT 1 FROM delivery WHERE consumer_group_id = :groupId AND bucket = used.bucket AND visible_at <= :now)
             """;
 
     /** A message that went to two or more consumer groups, and is stored once. */
