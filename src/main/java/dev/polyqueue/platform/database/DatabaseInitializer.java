@@ -28,7 +28,8 @@ public final class DatabaseInitializer implements ApplicationContextInitializer<
             return new EmbeddedDatabase(settings.dataDirectory());
         }
         Map<String, String> properties = Binder.get(environment)
-                .bindOrCreate(DRIVER_PROPERTIES, Bindable.mapOf(String.class, String.class));
+                .bind(DRIVER_PROPERTIES, Bindable.mapOf(String.class, String.class))
+                .orElseGet(Map::of);
         Database database = Database.parse(given.url(), given.user(), given.password());
         return new ExternalDatabase(database.withProperties(properties), given.patience());
     }

@@ -67,11 +67,11 @@ class SchemaMigration implements FlywayMigrationStrategy {
         HikariDataSource pool = DataSourceUnwrapper.unwrap(dataSource, HikariDataSource.class);
         try (Connection connection = (pool == null ? dataSource : pool).getConnection()) {
             MigrationTransaction.run(connection, TIMEOUT, transaction -> migrate(flyway, transaction));
-            if (pool != null) {
-                pool.evictConnection(connection); // whose session Flyway has changed
-            }
         } catch (FlywayException | SQLException | DataAccessException | TransactionException e) {
             throw new DatabaseFailure(explain(e), e);
+        }
+        if (pool != null) {
+            pool.getHikariPoolMXBean().softEvictConnections(); // the migration has reset the session's search path and role
         }
     }
 

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.platform.settings.BadSetting;
 import dev.polyqueue.platform.settings.TlsSettings;
