@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
 /** Counts message events on this node since startup, by queue. */
-@Component
+@Component("eventCounts")
 public final class MessageEventCounts implements MessageObserver {
 
     /** What happened to a message. The names are those of the metrics. */
