@@ -60,12 +60,14 @@ USER 10001:10001
 ENV POLYQUEUE_DATA_DIR=/var/lib/polyqueue/data
 # Where ElasticMQ's image has its configuration, so that its users can keep their mount
 ENV POLYQUEUE_QUEUES=optional:/opt/elasticmq.conf
+# Open only with TLS, when the health check cannot use the main port
+ENV POLYQUEUE_TLS_HEALTH_PORT=9323
 VOLUME /var/lib/polyqueue
 EXPOSE 9324
 STOPSIGNAL SIGTERM
 # Uses only the shell, which starts in milliseconds
 HEALTHCHECK --interval=5s --timeout=5s --start-period=60s --retries=6 CMD ["bash", "-c", \
-  "exec 3<>/dev/tcp/127.0.0.1/${POLYQUEUE_PORT:-9324} && printf 'GET /actuator/health/readiness HTTP/1.0\\r\\n\\r\\n' >&3 && read -r status <&3 && [[ $status == *' 200'* ]]"]
+  "ready() { exec 3<>/dev/tcp/127.0.0.1/$1 && printf 'GET /actuator/health/readiness HTTP/1.0\\r\\n\\r\\n' >&3 && read -r status <&3 && [[ $status == *' 200'* ]]; }; ready ${MANAGEMENT_SERVER_PORT:-${SERVER_PORT:-${POLYQUEUE_PORT:-9324}}} || ready $POLYQUEUE_TLS_HEALTH_PORT"]
 # UseCompressedOops is explicit because Java turns it off for very large heaps, such as half the memory of a large machine,
 # and the AOT cache would then not fit
 ENTRYPOINT ["java", "-XX:AOTCache=/opt/polyqueue/polyqueue.aot", "-Xlog:aot*=off", "-Xlog:cds*=off", \

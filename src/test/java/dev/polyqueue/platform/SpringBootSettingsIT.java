@@ -8,6 +8,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.junit.jupiter.api.Test;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
+import dev.polyqueue.testing.TestServer;
 import java.net.URI;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,6 +31,7 @@ import org.springframework.boot.test.web.server.LocalManagementPort;
             "spring.datasource.hikari.maximum-pool-size=7",
             "spring.datasource.hikari.data-source-properties.currentSchema=own",
             "spring.flyway.table=migrations",
+            "spring.flyway.installed-by=somebody",
             "management.server.port=0",
             "management.endpoints.web.base-path=/manage"
         })
@@ -51,7 +53,7 @@ class SpringBootSettingsIT {
         properties.add("spring.datasource.url", database::url);
         properties.add("spring.datasource.username", database::user);
         properties.add("spring.datasource.password", database::password);
-        properties.add("spring.flyway.installed-by", () -> "somebody");
+        properties.add("spring.autoconfigure.exclude", TestServer::autoConfigurationsOfTestLibraries);
     }
 
     @Test

@@ -46,8 +46,8 @@ public final class TestServer implements AutoCloseable {
         return application.run(arguments);
     }
 
-    /** They are on the class path of the tests, but not on that of the server. */
-    private static String autoConfigurationsOfTestLibraries() {
+    /** The value for {@code spring.autoconfigure.exclude}: they are on the class path of the tests, but not on that of the server. */
+    public static String autoConfigurationsOfTestLibraries() {
         return ImportCandidates.load(AutoConfiguration.class, null).getCandidates().stream()
                 .filter(name -> name.startsWith("io.awspring.") || name.contains(".testcontainers."))
                 .collect(Collectors.joining(","));
