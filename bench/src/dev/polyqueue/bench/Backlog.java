@@ -14,15 +14,15 @@ enum Backlog {
     IN_FLIGHT("in flight", 14_400_000, true);
 
     private static final String INSERT = """
-            INSERT INTO delivery (group_id, bucket, visible_at, id, sent_at, receive_count, first_received_at, body)
-            SELECT g.group_id, ?, ? + i / 1000, i, ?, ?, ?, convert_to(rpad(i::text, 100, '.'), 'UTF8')
+            INSERT INTO delivery (consumer_group_id, bucket, visible_at, id, sent_at, receive_count, first_received_at, body)
+            SELECT g.consumer_group_id, ?, ? + i / 1000, i, ?, ?, ?, convert_to(rpad(i::text, 100, '.'), 'UTF8')
             FROM consumer_group g JOIN queue q ON q.id = g.queue_id, generate_series(1, ?) AS i
             WHERE q.name = ? AND g.is_primary
             """;
 
     private static final String DELETE = """
-            DELETE FROM delivery WHERE group_id IN (
-              SELECT g.group_id FROM consumer_group g JOIN queue q ON q.id = g.queue_id WHERE q.name = ?)
+            DELETE FROM delivery WHERE consumer_group_id IN (
+              SELECT g.consumer_group_id FROM consumer_group g JOIN queue q ON q.id = g.queue_id WHERE q.name = ?)
             """;
 
     /** Where the store keeps messages that were received before. */

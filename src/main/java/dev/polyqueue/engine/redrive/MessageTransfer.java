@@ -76,8 +76,8 @@ public class MessageTransfer {
             """;
 
     private static final String ORIGINS = """
-            SELECT source FROM delivery WHERE group_id = :groupId AND source IS NOT NULL
-            UNION SELECT source FROM fifo_delivery WHERE group_id = :groupId AND source IS NOT NULL
+            SELECT source FROM delivery WHERE consumer_group_id = :groupId AND source IS NOT NULL
+            UNION SELECT source FROM fifo_delivery WHERE consumer_group_id = :groupId AND source IS NOT NULL
             """;
 
     private final JdbcClient jdbc;
