@@ -1,5 +1,9 @@
 package dev.polyqueue.resilience;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.io.UncheckedIOException;
 import static org.awaitility.Awaitility.await;
 
 import java.net.URI;
@@ -107,5 +111,19 @@ final class Clients {
                 .stream()
                 .mapToInt(Integer::parseInt)
                 .sum();
+    }
+
+    /** The value of a gauge without tags, by its name in Prometheus. */
+    static double gauge(String serverUrl, String name) {
+        try (InputStream metrics = URI.create(serverUrl + "/actuator/prometheus").toURL().openStream()) {
+            return new String(metrics.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith(name))
+                    .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                    .findFirst()
+                    .orElse(Double.NaN);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -12,12 +12,8 @@ import java.util.concurrent.TimeUnit;
 /** Many receivers, each with its own connection, that wait for one message each. A single thread reads all responses. */
 final class IdlePolls implements AutoCloseable {
 
-    /**
-     * A response to a receiver.
-     *
-     * @param time when it arrived, as {@link System#nanoTime()}
-     */
-    record Wake(String queueUrl, long time, RawConnection.Answer answer) {}
+    /** A response to a receiver. */
+    record Wake(String queueUrl, RawConnection.Answer answer) {}
 
     private record Poll(String queueUrl, RawConnection connection) {}
 
@@ -82,7 +78,7 @@ final class IdlePolls implements AutoCloseable {
                     Poll poll = (Poll) key.attachment();
                     RawConnection.Answer answer = poll.connection.read();
                     if (answer != null) {
-                        wakes.add(new Wake(poll.queueUrl, System.nanoTime(), answer));
+                        wakes.add(new Wake(poll.queueUrl, answer));
                     }
                 });
             }

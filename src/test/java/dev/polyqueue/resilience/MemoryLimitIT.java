@@ -1,5 +1,6 @@
 package dev.polyqueue.resilience;
 
+import java.util.Objects;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -147,6 +148,24 @@ class MemoryLimitIT {
         });
     }
 
+    /** Far more than the heap has room for. The oldest are cut, so that new connections are still accepted. */
+    @Test
+    void sevenThousandRequestsThatAnnounceABodyAndSendNothingDoNoHarm() {
+        String queueUrl = Clients.createQueue(sqs, "beside-silent");
+        for (int i = 1; i <= 7_000; i++) {
+            RawConnection silent = new RawConnection(server.url());
+            connections.add(silent);
+            silent.send("POST / HTTP/1.1\r\nHost: localhost\r\nContent-Length: 65536\r\n\r\n");
+            if (i % 500 == 0) {
+                try (RawConnection other = new RawConnection(server.url())) {
+                    other.send(RawConnection.request(
+                            "SendMessage", "{\"QueueUrl\":\"" + queueUrl + "\",\"MessageBody\":\"x\"}"));
+                    assertThat(await().until(other::read, Objects::nonNull).status()).isEqualTo(200);
+                }
+            }
+        }
+    }
+
     @Test
     void peeksAndExportsFitIntoTheHeap() {
         String queueUrl = fill(sqs, "shown");
@@ -254,7 +273,7 @@ class MemoryLimitIT {
     /** Connects first, because the server may not live long. */
     private void neverRead(ServerProcess target, String path) {
         List<RawConnection> added = Stream.generate(() -> new RawConnection(target.url()))
-                .limit(CLIENTS)
+                .limit(2 * CLIENTS)
                 .toList();
         connections.addAll(added);
         added.forEach(connection -> connection.send("GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n"));
@@ -265,13 +284,7 @@ class MemoryLimitIT {
     }
 
     private static double gauge(String name) {
-        return get("/actuator/prometheus")
-                .body()
-                .lines()
-                .filter(line -> line.startsWith("polyqueue_memory_budget_" + name + "_bytes"))
-                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
-                .findFirst()
-                .orElse(Double.NaN);
+        return Clients.gauge(server.url(), "polyqueue_memory_budget_" + name + "_bytes");
     }
 
     private static HttpRequest.Builder request(String path) {

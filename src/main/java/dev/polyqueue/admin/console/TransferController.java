@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.console;
 
+import dev.polyqueue.platform.web.StreamedResponse;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.admin.console.MessageSender.Sent;
 import dev.polyqueue.engine.EngineException;
@@ -110,7 +111,7 @@ class TransferController {
                         .filename(apis.queueName(queue) + ".ndjson", StandardCharsets.UTF_8)
                         .build()
                         .toString());
-        Download.begin(request.startAsync(), new Export(source, found -> view(queue, filter, found)), memory);
+        StreamedResponse.begin(request, new Export(source, found -> view(queue, filter, found)), memory::close);
     }
 
     private Export.Source selected(Queue queue, ConsumerGroup group, String keys) {

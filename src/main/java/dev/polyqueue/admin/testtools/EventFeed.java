@@ -20,7 +20,7 @@ final class EventFeed implements AutoCloseable {
     private final Executor executor;
     private final Consumer<List<MessageEvent>> consumer;
     private final Runnable end;
-    /** How often the consumer has to be called. The first call is that of {@link #start}. */
+    /** How often the consumer has to be called. The first call is that of {@link #startUntil}. */
     private final AtomicInteger calls = new AtomicInteger(1);
     /** The number of the last event that was read. */
     private volatile long position;
@@ -43,11 +43,6 @@ final class EventFeed implements AutoCloseable {
         this.end = history.listen(accounts, this::wake);
     }
 
-    /** Calls the consumer now and after new events. */
-    void start() {
-        executor.execute(this::run);
-    }
-
     /** Calls the consumer soon, even if there are no new events. */
     void wake() {
         if (calls.getAndIncrement() == 0) {
@@ -67,7 +62,7 @@ final class EventFeed implements AutoCloseable {
                     over = true;
                     wake();
                 });
-        start();
+        executor.execute(this::run);
         return response;
     }
 

@@ -1,5 +1,8 @@
 package dev.polyqueue.admin.testtools;
 
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import dev.polyqueue.platform.web.StreamedResponse;
 import dev.polyqueue.platform.web.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
 import java.io.IOException;
@@ -23,7 +26,6 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
 /** Shows what happened to messages, and waits for it. Never touches a message. */
 @RestController
@@ -98,38 +100,27 @@ class EventsController {
 
     /** Sends the selected events as they happen, the past ones first. */
     @GetMapping(produces = MediaType.TEXT_EVENT_STREAM_VALUE)
-    SseEmitter stream(
+    void stream(
             TestAccounts accounts,
             @RequestParam Map<String, String> parameters,
             @RequestParam(defaultValue = "0") long after,
-            @RequestHeader(name = "Last-Event-ID", required = false) @Nullable Long lastId) {
+            @RequestHeader(name = "Last-Event-ID", required = false) @Nullable Long lastId,
+            HttpServletRequest request,
+            HttpServletResponse response)
+            throws IOException {
         EventFilter filter = EventFilter.of(parameters, Set.of("account", "after"), apis);
-        SseEmitter emitter = new SseEmitter(0L);
-        EventFeed feed = new EventFeed(
+        response.setContentType(MediaType.TEXT_EVENT_STREAM_VALUE);
+        response.setHeader("X-Accel-Buffering", "no"); // else nginx holds the events back
+        EventStream events = new EventStream(
                 history,
                 accounts.names(),
                 lastId == null ? after : lastId,
-                executor,
-                events -> send(events, filter, emitter));
-        emitter.onCompletion(feed::close);
-        feed.start();
-        return emitter;
+                filter,
+                event -> EventView.of(event, apis),
+                executor);
+        StreamedResponse.begin(request, events, events::close);
     }
 
-    private void send(List<MessageEvent> events, EventFilter filter, SseEmitter emitter) {
-        try {
-            for (MessageEvent event : events) {
-                if (filter.selects(event)) {
-                    emitter.send(SseEmitter.event()
-                            .id(String.valueOf(event.number()))
-                            .name(event.type().label())
-                            .data(EventView.of(event, apis), MediaType.APPLICATION_JSON));
-                }
-            }
-        } catch (IOException | IllegalStateException disconnected) {
-            emitter.completeWithError(disconnected);
-        }
-    }
 
     /** Each view has a copy of the body, so it is created only when it is written. */
     private Iterable<EventView> views(List<MessageEvent> events) {

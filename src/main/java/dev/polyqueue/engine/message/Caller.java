@@ -11,4 +11,9 @@ public interface Caller {
     default String address() {
         return "";
     }
+
+    /** Takes one of the server's limited slots for long polls until the request is answered. False if there is none. */
+    default boolean mayWait() {
+        return true;
+    }
 }

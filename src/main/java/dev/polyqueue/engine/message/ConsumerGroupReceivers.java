@@ -253,7 +253,7 @@ final class ConsumerGroupReceivers implements Claim {
                     chosen.add(receiver);
                 } else {
                     each.remove();
-                    receiver.future().cancel(false);
+                    receiver.future().complete(List.of()); // a client that only seems gone gets an answer
                 }
             }
         }
@@ -372,6 +372,15 @@ final class ConsumerGroupReceivers implements Claim {
             remaining = remove(receiver -> receiver.state() != State.CLAIMING);
         }
         remaining.forEach(newSuccessor);
+    }
+
+    /** Answers the waiting receivers whose clients seem to have disconnected with an empty list. */
+    void endAbandonedWaits() {
+        List<Receiver> ended;
+        synchronized (this) {
+            ended = remove(receiver -> receiver.state() == State.WAITING && !receiver.isCallerWaiting());
+        }
+        ended.forEach(receiver -> receiver.future().complete(List.of()));
     }
 
     /** Answers the waiting receivers with an empty list. The others are answered after their next claim. */

@@ -1,6 +1,7 @@
 package dev.polyqueue.engine.message;
 
 import org.springframework.stereotype.Component;
+import dev.polyqueue.engine.EngineException.Overloaded;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
@@ -67,13 +68,30 @@ public final class Receivers implements QueueListener {
         wakeups.onAnnounced(groupId -> receiversOf(groupId).forEach(ConsumerGroupReceivers::wake));
     }
 
-    /** Serves a request. The future completes when there are messages, or with an empty list when the wait is over. */
+    /**
+     * Serves a request. The future completes when there are messages, or with an empty list when the wait is over. If the server has
+     * no room for another long poll, it fails with {@link Overloaded} instead of waiting, so that clients back off.
+     */
     public CompletableFuture<List<Delivery>> add(Receive receive) {
         long realNow = clocks.service().now(); // read first, so that its deadline is never the later one
         long now = clocks.now(receive.queue().account());
-        Receiver receiver = new Receiver(receive, draining ? 0 : receive.waitMillis(), now, realNow);
+        boolean noRoom = receive.waitMillis() > 0 && !receive.caller().mayWait();
+        Receiver receiver = new Receiver(receive, draining || noRoom ? 0 : receive.waitMillis(), now, realNow);
         add(receiver, receive.queue(), receive.group());
-        return receiver.future();
+        return noRoom ? receiver.future().thenApply(Receivers::throttleIfEmpty) : receiver.future();
+    }
+
+    private static List<Delivery> throttleIfEmpty(List<Delivery> deliveries) {
+        if (deliveries.isEmpty()) {
+            throw new Overloaded();
+        }
+        return deliveries;
+    }
+
+    /** Frees the connections of clients that have left. Claims check for themselves, so this is not urgent. */
+    @Scheduled(fixedDelay = 2_000)
+    public void endAbandonedWaits() {
+        all().forEach(ConsumerGroupReceivers::endAbandonedWaits);
     }
 
     /** Reports that a delivery of the group is, or becomes, visible at the given time. */

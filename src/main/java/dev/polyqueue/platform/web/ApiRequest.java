@@ -22,6 +22,7 @@ public final class ApiRequest implements Caller {
 
     private final Exchange exchange;
     private final AllowedHosts hosts;
+    private final RequestSlots slots;
     private final String method;
     private final String contextPath;
     private final String path;
@@ -33,13 +34,16 @@ public final class ApiRequest implements Caller {
     private final int localPort;
     private final byte[] body;
 
+    private volatile boolean hasSlot;
+
     /** Names and values in turn. */
     private final List<String> headers = new ArrayList<>(32);
 
-    ApiRequest(Exchange exchange, AllowedHosts hosts) {
+    ApiRequest(Exchange exchange, AllowedHosts hosts, RequestSlots slots) {
         HttpServletRequest request = exchange.request();
         this.exchange = exchange;
         this.hosts = hosts;
+        this.slots = slots;
         this.method = request.getMethod();
         this.contextPath = request.getContextPath();
         this.path = request.getRequestURI();
@@ -197,6 +201,14 @@ public final class ApiRequest implements Caller {
     @Override
     public boolean isConnected() {
         return exchange.isConnected();
+    }
+
+    @Override
+    public boolean mayWait() {
+        if (!hasSlot) {
+            hasSlot = slots.tryLongPoll(exchange);
+        }
+        return hasSlot;
     }
 
     @Override

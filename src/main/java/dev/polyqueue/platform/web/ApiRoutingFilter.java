@@ -27,17 +27,19 @@ final class ApiRoutingFilter extends OncePerRequestFilter {
 
     private final Supplier<Apis> apis;
     private final AllowedHosts hosts;
+    private final RequestSlots slots;
 
     /** @param apis called at the first request, because Tomcat creates its filters before the database is ready */
-    ApiRoutingFilter(Supplier<Apis> apis, AllowedHosts hosts) {
+    ApiRoutingFilter(Supplier<Apis> apis, AllowedHosts hosts, RequestSlots slots) {
         this.apis = apis;
         this.hosts = hosts;
+        this.slots = slots;
     }
 
     @Override
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        ApiRequest wire = new ApiRequest(Exchange.of(request), hosts);
+        ApiRequest wire = new ApiRequest(Exchange.of(request), hosts, slots);
         ApiCall call;
         try {
             call = detect(wire);
@@ -83,7 +85,7 @@ final class ApiRoutingFilter extends OncePerRequestFilter {
     }
 
     /** Makes the checks for requests to the server's own pages that the APIs make in their own formats. */
-    private static boolean admit(ApiRequest request, HttpServletResponse response) throws IOException {
+    private boolean admit(ApiRequest request, HttpServletResponse response) throws IOException {
         if (request.hasForeignHost()) {
             Report.json(
                             403,
@@ -92,7 +94,8 @@ final class ApiRoutingFilter extends OncePerRequestFilter {
                     .writeTo(response);
         } else if (request.isLongerThan(ApiRequest.MAX_BODY_BYTES)) {
             response.sendError(413);
-        } else if (request.isThrottled()) {
+        } else if (request.isThrottled()
+                || ServerPaths.contain(request.pathWithinApplication()) && !slots.tryServerRequest(request.exchange())) {
             response.sendError(429);
         } else {
             return true;

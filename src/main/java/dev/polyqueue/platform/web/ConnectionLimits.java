@@ -39,6 +39,11 @@ record ConnectionLimits(int connections) {
 
     /** Requests whose client has not sent the whole body, or does not read the response. */
     int slowClients() {
-        return connections / 5;
+        return Math.max(1, connections / 5);
+    }
+
+    /** Requests to the console and the test tools. More than {@link #slowClients}, so that those cannot take them all. */
+    int serverRequests() {
+        return Math.max(2, connections / 4);
     }
 }

@@ -352,6 +352,9 @@ final class Exchange implements AsyncListener {
                     onAllDataRead();
                 }
             }
+            if (body.isComplete()) {
+                onAllDataRead(); // HTTP/2 may end the stream with an empty frame, which Tomcat would not report now
+            }
         }
 
         @Override

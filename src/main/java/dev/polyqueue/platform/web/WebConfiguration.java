@@ -59,8 +59,8 @@ class WebConfiguration {
 
     @Bean
     FilterRegistrationBean<Filter> apiRoutingFilter(
-            ListableBeanFactory beans, PolyqueueSettings settings, Environment environment) {
-        return filter(1, new ApiRoutingFilter(SingletonSupplier.of(() -> apis(beans)), allowedHosts(settings, environment)));
+            ListableBeanFactory beans, PolyqueueSettings settings, ConnectionLimits limits, Environment environment) {
+        return filter(1, new ApiRoutingFilter(SingletonSupplier.of(() -> apis(beans)), allowedHosts(settings, environment), new RequestSlots(limits)));
     }
 
     @Bean

@@ -489,7 +489,7 @@ class ConsumerGroupReceiversTest {
             connected.set(false);
             send("a");
             store.runClaims();
-            assertThat(gone).isCancelled();
+            assertThat(gone).isCompletedWithValue(List.of());
             assertThat(bodies(next)).containsExactly("a");
         }
 

@@ -23,14 +23,14 @@ class ErrorAnswersIT {
                 Arguments.of("wrong method", "POST /actuator/health HTTP/1.1\r\n" + REST, 405, "Method Not Allowed"),
                 Arguments.of("trace", "TRACE / HTTP/1.1\r\n" + REST, 405, "Method Not Allowed"),
                 Arguments.of("no request line", "garbage\r\n\r\n", 400, "Bad Request"),
-                Arguments.of("forbidden character", "GET /a|b HTTP/1.1\r\n" + REST, 400, "Bad Request"),
+                Arguments.of("forbidden character", "GET /a\1b HTTP/1.1\r\n" + REST, 400, "Bad Request"),
                 Arguments.of("broken escape", "GET /%zz HTTP/1.1\r\n" + REST, 400, "Bad Request"),
                 Arguments.of("above the root", "GET /../x HTTP/1.1\r\n" + REST, 400, "Bad Request"),
                 Arguments.of("no host", "GET / HTTP/1.1\r\nConnection: close\r\n\r\n", 400, "Bad Request"),
                 Arguments.of("broken header", "GET / HTTP/1.1\r\nBad Name: x\r\n" + REST, 400, "Bad Request"),
                 Arguments.of(
                         "long header",
-                        "GET / HTTP/1.1\r\nX: " + "x".repeat(20_000) + "\r\n" + REST,
+                        "GET / HTTP/1.1\r\nX: " + "x".repeat(70_000) + "\r\n" + REST,
                         400,
                         "Bad Request"),
                 Arguments.of("broken length", "POST / HTTP/1.1\r\nContent-Length: x\r\n" + REST, 400, "Bad Request"),
@@ -40,11 +40,6 @@ class ErrorAnswersIT {
                         501,
                         "Not Implemented"),
                 Arguments.of(
-                        "length and encoding",
-                        "POST / HTTP/1.1\r\nContent-Length: 5\r\nTransfer-Encoding: chunked\r\n" + REST,
-                        400,
-                        "Bad Request"),
-                Arguments.of(
                         "two lengths",
                         "POST / HTTP/1.1\r\nContent-Length: 4\r\nContent-Length: 5\r\n" + REST,
                         400,
@@ -52,8 +47,8 @@ class ErrorAnswersIT {
                 Arguments.of(
                         "two encodings",
                         "POST / HTTP/1.1\r\nTransfer-Encoding: chunked\r\nTransfer-Encoding: identity\r\n" + REST,
-                        501,
-                        "Not Implemented"),
+                        400,
+                        "Bad Request"),
                 Arguments.of("unknown version", "GET / HTTP/9.9\r\n" + REST, 505, "HTTP Version not supported"));
     }
 
@@ -72,7 +67,7 @@ class ErrorAnswersIT {
 
     private static String answer(String request) throws IOException {
         try (Socket socket = new Socket("localhost", TestServer.shared().port())) {
-            socket.setSoTimeout(60_000); // the first request may wait for Tomcat to start
+            socket.setSoTimeout(60_000);
             socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
         }

@@ -33,7 +33,8 @@ public final class TestExchange {
         SlowClients slowClients = new SlowClients(1, Duration.ofMinutes(1), budget);
         return new ApiRequest(
                 new Exchange(request, new MockHttpServletResponse(), budget, slowClients),
-                new AllowedHosts(List.of("queues.example")));
+                new AllowedHosts(List.of("queues.example")),
+                new RequestSlots(new ConnectionLimits(100)));
     }
 
     public ApiResponse response() {

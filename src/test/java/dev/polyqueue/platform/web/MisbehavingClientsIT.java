@@ -1,0 +1,295 @@
+package dev.polyqueue.platform.web;
+
+import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.testing.TestServer;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpClient.Version;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Clients that hang up, trickle, pipeline or do not read. Pins what {@link Exchange} and {@link ConnectionValve} expect of Tomcat. */
+class MisbehavingClientsIT {
+
+    private static final int THREADS = 4;
+    private static final int CONNECTIONS = 120;
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(Version.HTTP_1_1).build();
+
+    private static TestServer server;
+
+    private final String name = UUID.randomUUID().toString().substring(0, 8);
+    private final String queue = "/000000000000/" + name;
+    private final String poll = queue + "?Action=ReceiveMessage&WaitTimeSeconds=20&VisibilityTimeout=600";
+
+    @BeforeAll
+    static void start() {
+        server = TestServer.start(
+                "server.tomcat.threads.max=" + THREADS,
+                "server.tomcat.max-connections=" + CONNECTIONS,
+                "server.tomcat.connection-timeout=10m", // so that it is not what ends anything here
+                "polyqueue.transfer-timeout=8s");
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    @BeforeEach
+    void createQueue() throws Exception {
+        get("/?Action=CreateQueue&QueueName=" + name);
+    }
+
+    @AfterEach
+    void nothingIsLeft() {
+        awaitWaiting(server, 0);
+        await().until(() -> server.bean(MemoryBudget.class).used() == 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStreamOfHttp2ThatIsResetOrClosedGetsNoMessage(boolean reset) throws Exception {
+        try (Http2Connection client = new Http2Connection(server.port(), 65_535)) {
+            int stream = client.get(poll);
+            awaitWaiting(server, 1);
+            if (reset) {
+                client.reset(stream);
+            } else {
+                client.close();
+            }
+
+            awaitWaiting(server, 0, Duration.ofSeconds(15));
+            get(queue + "?Action=SendMessage&MessageBody=kept");
+            assertThat(get(poll)).contains("kept");
+        }
+    }
+
+    @Test
+    void aClientThatHangsUpOverTlsGetsNoMessage(@TempDir Path directory) throws Exception {
+        TestCertificate certificate = TestCertificate.create(directory, "EC");
+        certificate.write(directory.resolve("tls.crt"), directory.resolve("tls.key"));
+        try (TestServer secure = TestServer.on(
+                server.database(),
+                "server.ssl.certificate=" + directory.resolve("tls.crt"),
+                "server.ssl.certificate-private-key=" + directory.resolve("tls.key"))) {
+            for (Version version : Version.values()) {
+                HttpClient client = HttpClient.newBuilder()
+                        .sslContext(certificate.client())
+                        .version(version)
+                        .build();
+                String url = "https://localhost:" + secure.port();
+                assertThat(client.send(request(url + "/?Action=ListQueues"), BodyHandlers.discarding()).version())
+                        .isEqualTo(version);
+                CompletableFuture<?> waiting = client.sendAsync(request(url + poll), BodyHandlers.discarding());
+                awaitWaiting(secure, 1);
+
+                waiting.cancel(true);
+
+                awaitWaiting(secure, 0, Duration.ofSeconds(15));
+                get(queue + "?Action=SendMessage&MessageBody=kept");
+                assertThat(get(poll)).contains("kept");
+            }
+        }
+    }
+
+    /** As with {@code nc -N}. The server cannot tell that from a hang-up, so it ends the wait, but it does respond. */
+    @Test
+    void aClientThatClosesOnlyItsSideGetsAResponse() throws Exception {
+        try (Socket client = connect(head("GET", poll))) {
+            client.shutdownOutput();
+
+            assertThat(readAll(client)).startsWith("HTTP/1.1 200").contains("ReceiveMessageResponse");
+        }
+    }
+
+    @Test
+    void pipelinedRequestsAreAnsweredInOrderWhereverTheyAreSplit() throws Exception {
+        StringBuilder requests = new StringBuilder();
+        for (int i = 0; i < 20; i++) {
+            String body = "Action=SendMessage&MessageBody=number-" + i + ".";
+            requests.append(head("POST", queue, "Content-Length: " + body.length())).append(body);
+            requests.append(head("GET", poll));
+        }
+        requests.append(head("GET", "/?Action=ListQueues", "Connection: close"));
+
+        try (Socket client = connect("")) {
+            for (int start = 0; start < requests.length(); start += 97) {
+                write(client, requests.substring(start, Math.min(requests.length(), start + 97)));
+            }
+
+            String responses = readAll(client);
+            assertThat(responses.split("HTTP/1.1 200", -1)).hasSize(42);
+            assertThat(responses).containsSubsequence("number-0.", "number-1.", "number-10.", "number-19.");
+        }
+    }
+
+    @Test
+    void aChunkedBodyThatArrivesByteByByteIsRead() throws Exception {
+        try (Socket client = connect(head("POST", queue, "Transfer-Encoding: chunked", "Connection: close"))) {
+            for (char each : "12\r\nAction=SendMessage\r\n11\r\n&MessageBody=late\r\n0\r\n\r\n".toCharArray()) {
+                write(client, String.valueOf(each));
+            }
+
+            assertThat(readAll(client)).startsWith("HTTP/1.1 200");
+        }
+        assertThat(get(poll)).contains("late");
+    }
+
+    /** If the server closed the connection at once, the client would see a reset instead of the response. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aClientGetsTheResponseToABodyThatIsTooLong(boolean chunked) throws Exception {
+        HttpRequest.BodyPublisher body = BodyPublishers.ofByteArray(new byte[ApiRequest.MAX_BODY_BYTES + 1_000_000]);
+        HttpRequest request = HttpRequest.newBuilder(URI.create(server.url() + queue))
+                .POST(chunked ? BodyPublishers.fromPublisher(body) : body)
+                .build();
+
+        assertThat(HTTP.send(request, BodyHandlers.ofString()).body()).contains("<ErrorResponse");
+    }
+
+    @Test
+    void aBodyThatTricklesIsCutAtItsDeadline() throws Exception {
+        try (Socket client = connect(head("POST", queue, "Content-Length: 1000000"))) {
+            await().pollInterval(Duration.ofMillis(200))
+                    .untilAsserted(() -> assertThatIOException().isThrownBy(() -> write(client, "x")));
+        }
+    }
+
+    @Test
+    void bodiesThatNeverComeHoldNoThreadEvenIfTomcatRefusesTheRequest() throws Exception {
+        List<Socket> clients = new ArrayList<>();
+        for (String target : List.of(queue, "/%zz", "*", "/_polyqueue/faults")) {
+            for (int i = 0; i < THREADS; i++) {
+                clients.add(connect(head(target.equals("*") ? "OPTIONS" : "POST", target, "Content-Length: 100")));
+            }
+        }
+
+        get(queue + "?Action=SendMessage&MessageBody=x");
+
+        for (Socket client : clients) {
+            client.close();
+        }
+    }
+
+    @Test
+    void responsesThatAreNotTakenHoldNoThreadAndTheirMessagesComeBack() throws Exception {
+        get(queue + "?Action=SendMessage&MessageBody=back");
+        try (Http2Connection client = new Http2Connection(server.port(), 0)) {
+            List<String> paths = List.of("/?Action=Unknown", "/nothing", "/%zz", "/actuator/health", "/console/");
+            client.get(poll);
+            assertThat(client.nextFrame()).isEqualTo(Http2Connection.HEADERS);
+            for (int i = 0; i < THREADS; i++) {
+                for (String path : paths) {
+                    client.get(path);
+                }
+            }
+
+            assertThat(get(poll)).contains("back");
+        }
+    }
+
+    @Test
+    void longPollsBeyondTheLimitAreThrottledUnlessThereIsAMessage() throws Exception {
+        int limit = new ConnectionLimits(CONNECTIONS).longPolls();
+        String other = "/000000000000/" + name + "-other";
+        get("/?Action=CreateQueue&QueueName=" + name + "-other");
+        try (Http2Connection client = new Http2Connection(server.port(), 65_535)) {
+            for (int i = 0; i < limit; i++) {
+                client.get(poll);
+            }
+            awaitWaiting(server, limit);
+
+            String wait = other + "?Action=ReceiveMessage&WaitTimeSeconds=20";
+            assertThat(HTTP.send(request(server.url() + wait), BodyHandlers.ofString()).body())
+                    .contains("RequestThrottled");
+            get(other + "?Action=SendMessage&MessageBody=served");
+            assertThat(get(wait)).contains("served");
+        }
+    }
+
+    @Test
+    void aFaultThatDropsTheConnectionResetsOnlyTheStreamOfHttp2() throws Exception {
+        String fault = "{\"drop\":\"before\",\"queue\":\"" + name + "\",\"times\":1}";
+        HttpResponse<String> added = HTTP.send(
+                HttpRequest.newBuilder(URI.create(server.url() + "/_polyqueue/faults"))
+                        .header("Content-Type", "application/json")
+                        .POST(BodyPublishers.ofString(fault))
+                        .build(),
+                BodyHandlers.ofString());
+        assertThat(added.statusCode()).as(added.body()).isLessThan(300);
+
+        try (Http2Connection client = new Http2Connection(server.port(), 65_535)) {
+            client.get(queue + "?Action=SendMessage&MessageBody=x");
+            assertThat(client.nextFrame()).isEqualTo(Http2Connection.RST_STREAM);
+
+            client.get(queue + "?Action=SendMessage&MessageBody=x");
+            await().until(() -> client.nextFrame() == Http2Connection.HEADERS);
+        }
+    }
+
+    private static void awaitWaiting(TestServer on, int receivers) {
+        await().until(() -> on.bean(Receivers.class).waiting() == receivers);
+    }
+
+    /** @param time less than the wait of the polls, which must not be what ends them */
+    private static void awaitWaiting(TestServer on, int receivers, Duration time) {
+        await().atMost(time).until(() -> on.bean(Receivers.class).waiting() == receivers);
+    }
+
+    private static HttpRequest request(String url) {
+        return HttpRequest.newBuilder(URI.create(url)).timeout(Duration.ofSeconds(60)).build();
+    }
+
+    private static String get(String target) throws Exception {
+        HttpResponse<String> response = HTTP.send(request(server.url() + target), BodyHandlers.ofString());
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return response.body();
+    }
+
+    private static String head(String method, String target, String... headers) {
+        return method + " " + target + " HTTP/1.1\r\nHost: localhost\r\n"
+                + String.join("", List.of(headers).stream().map(header -> header + "\r\n").toList()) + "\r\n";
+    }
+
+    private static Socket connect(String text) throws IOException {
+        Socket socket = new Socket("localhost", server.port());
+        socket.setSoTimeout(60_000);
+        socket.setTcpNoDelay(true);
+        write(socket, text);
+        return socket;
+    }
+
+    private static void write(Socket socket, String text) throws IOException {
+        socket.getOutputStream().write(text.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    private static String readAll(Socket socket) throws IOException {
+        return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
+    }
+}
