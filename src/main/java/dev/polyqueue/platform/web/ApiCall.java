@@ -26,7 +26,7 @@ public abstract class ApiCall {
     private Map<String, String> pathVariables = Map.of();
     private @Nullable Object principal;
     private volatile @Nullable String destination;
-    private volatile boolean holdsMessages;
+    private volatile @Nullable ClaimedMessages claimed;
 
     protected ApiCall(Dialect dialect, ApiRequest request) {
         this.dialect = dialect;
@@ -140,42 +140,23 @@ public abstract class ApiCall {
      * @param undo makes the messages visible again; called if the client does not get the whole response. Must not block
      */
     public final void ifUndelivered(long bytes, Runnable undo) {
-        Exchange exchange = request.exchange();
-        holdsMessages = true;
-        unrendered = exchange.budget().reserve(bytes);
-        exchange.whenClosed(() -> {
-            rendered();
-            if ((!exchange.isDelivered() || withheld) && !lost) {
-                undo.run();
-            }
-        });
+        claimed = new ClaimedMessages(request.exchange(), bytes, undo);
     }
 
-    private volatile dev.polyqueue.engine.message.MemoryBudget.@Nullable Reservation unrendered;
-    private volatile boolean withheld;
-    private volatile boolean lost;
 
     final boolean holdsMessages() {
-        return holdsMessages;
+        return claimed != null;
     }
 
-    /** From now on, the response counts against the memory budget instead of the result. */
-    final void rendered() {
-        var reservation = unrendered;
-        if (reservation != null) {
-            reservation.close();
+    final void settle(ClaimedMessages.Outcome outcome) {
+        ClaimedMessages messages = claimed;
+        if (messages != null) {
+            messages.settle(outcome);
         }
     }
 
-    /** The client gets an error instead of the result. */
-    final void withholdResult() {
-        withheld = true;
-    }
 
-    /** A test simulates a response that is lost on its way, which a server cannot notice: its messages stay in flight. */
-    final void loseResult() {
-        lost = true;
-    }
+
 
     final long elapsedNanos() {
         return System.nanoTime() - startNanos;

@@ -2,6 +2,7 @@ package dev.polyqueue.platform.web;
 
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.platform.web.ClaimedMessages.Outcome;
 import dev.polyqueue.platform.web.FaultInjector.ConnectionDropped;
 import dev.polyqueue.platform.web.RequestObserver.ObservedRequest;
 import java.lang.reflect.Method;
@@ -66,21 +67,20 @@ public final class ApiResponder {
                 return cut(call);
             }
             ApiResponse response = render(call, result, status);
+            call.settle(Outcome.SENT);
             observer.answered(observed(call, response));
             return response;
         } catch (RuntimeException | Error failure) {
             Throwable cause = EngineException.causeOf(failure);
             if (cause instanceof ConnectionDropped) {
-                call.loseResult();
+                call.settle(Outcome.LOST);
                 return cut(call);
             }
-            call.withholdResult();
+            call.settle(Outcome.WITHHELD);
             Object error = Objects.requireNonNull(advices.get(call.dialect())).handle(cause, call);
             ApiResponse response = render(call, error, null);
             observer.failed(observed(call, response), cause);
             return response;
-        } finally {
-            call.rendered();
         }
     }
 

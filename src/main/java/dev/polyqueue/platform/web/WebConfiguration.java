@@ -23,6 +23,8 @@ import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.boot.webmvc.autoconfigure.WebMvcRegistrations;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.boot.http.converter.autoconfigure.ServerHttpMessageConvertersCustomizer;
+import org.springframework.http.converter.FormHttpMessageConverter;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.Order;
@@ -105,6 +107,13 @@ class WebConfiguration {
         return new AllowedHosts(names);
     }
 
+
+    /** No controller takes a form. Spring would read JSON as one if it comes from curl, which calls everything a form. */
+    @Bean
+    ServerHttpMessageConvertersCustomizer withoutForms() {
+        return builder -> builder.configureMessageConvertersList(
+                converters -> converters.removeIf(FormHttpMessageConverter.class::isInstance));
+    }
 
     @Bean
     WebMvcRegistrations apiRegistrations(
