@@ -47,6 +47,7 @@
     <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
     <typesafe-config.version>1.4.6</typesafe-config.version>
     <springdoc.version>3.2.1</springdoc.version>
+    <therapi.version>0.15.0</therapi.version>
     <preact.version>10.26.4</preact.version>
     <swagger-parser.version>2.1.48</swagger-parser.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
@@ -86,12 +87,6 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-data-jpa</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>org.springframework</groupId>
-          <artifactId>spring-aspects</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -176,8 +171,7 @@
       <artifactId>antlr4-runtime</artifactId>
       <version>${antlr.version}</version>
     </dependency>
-    <!-- Queue files: YAML with the position of each value, and ElasticMQ's format. Not the SnakeYAML that Spring Boot
-         supports: with that on the class path, Spring Boot looks for YAML configuration at every start -->
+    <!-- Queue files: YAML with the position of each value, and ElasticMQ's format -->
     <dependency>
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>
@@ -188,11 +182,16 @@
       <artifactId>config</artifactId>
       <version>${typesafe-config.version}</version>
     </dependency>
-    <!-- Swagger UI and springdoc, which serves it. The package platform.openapi loads both on the first visit -->
+    <!-- generates the OpenAPI documents, with descriptions from Javadoc, and serves Swagger UI -->
     <dependency>
       <groupId>org.springdoc</groupId>
       <artifactId>springdoc-openapi-starter-webmvc-ui</artifactId>
       <version>${springdoc.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.github.therapi</groupId>
+      <artifactId>therapi-runtime-javadoc</artifactId>
+      <version>${therapi.version}</version>
     </dependency>
     <!-- what the console's pages are made with; it has no other libraries -->
     <dependency>
@@ -262,21 +261,6 @@
       <artifactId>oci-java-sdk-common-httpclient-jersey3</artifactId>
       <version>${oci.sdk.version}</version>
       <scope>test</scope>
-      <exclusions>
-        <!-- the server has these itself; excluded here to keep the order of its class path and jar -->
-        <exclusion>
-          <groupId>jakarta.annotation</groupId>
-          <artifactId>jakarta.annotation-api</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>jakarta.inject</groupId>
-          <artifactId>jakarta.inject-api</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>com.fasterxml.jackson.core</groupId>
-          <artifactId>jackson-core</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <!-- check the OpenAPI documents, and the server's answers against them -->
     <dependency>
@@ -321,11 +305,7 @@
       <version>${mns.sdk.version}</version>
       <scope>test</scope>
       <exclusions>
-        <!-- the server has a newer version; excluded here to keep the order of its class path and jar -->
-        <exclusion>
-          <groupId>org.glassfish.jaxb</groupId>
-          <artifactId>jaxb-runtime</artifactId>
-        </exclusion>
+        <!-- would conflict with the agent that measures coverage -->
         <exclusion>
           <groupId>org.jacoco</groupId>
           <artifactId>org.jacoco.agent</artifactId>
@@ -367,30 +347,22 @@
       <artifactId>testcontainers-junit-jupiter</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- PolyqueueContainer supports these, but does not need them -->
+    <!-- for clients/junit -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-testcontainers</artifactId>
       <scope>test</scope>
-      <exclusions>
-        <!-- excluded here and below to keep the order of the server's class path and jar -->
-        <exclusion>
-          <groupId>org.springframework.boot</groupId>
-          <artifactId>spring-boot-autoconfigure</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.awspring.cloud</groupId>
       <artifactId>spring-cloud-aws-starter-sqs</artifactId>
       <version>${spring-cloud-aws.version}</version>
       <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>org.springframework</groupId>
-          <artifactId>spring-context</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
   </dependencies>
 
@@ -484,6 +456,12 @@
               <artifactId>nullaway</artifactId>
               <version>${nullaway.version}</version>
             </path>
+            <!-- keeps Javadoc for Springdoc -->
+            <path>
+              <groupId>com.github.therapi</groupId>
+              <artifactId>therapi-runtime-javadoc-scribe</artifactId>
+              <version>${therapi.version}</version>
+            </path>
           </annotationProcessorPaths>
         </configuration>
         <executions>
@@ -496,6 +474,7 @@
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF</arg>
+                <arg>-proc:none</arg>
               </compilerArgs>
             </configuration>
           </execution>

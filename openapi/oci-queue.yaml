@@ -18,7 +18,7 @@ info:
     name: Apache 2.0
     identifier: Apache-2.0
 servers:
-  - url: /
+  - url: ..
     description: The server that served this page
 security:
   - {}

@@ -1,4 +1,4 @@
-/** The server's own API, which `openapi/admin.yaml` describes. An address with a password in it cannot be the base of a request. */
+/** The server's own API, which `openapi/console.yaml` describes. An address with a password in it cannot be the base of a request. */
 const BASE = new URL('../_polyqueue', location.origin + location.pathname).href;
 const INTERVAL = 2000;
 

@@ -11,7 +11,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/** Sends requests about one account to the test tools of a server. {@code openapi/admin.yaml} describes them. */
+/** Sends requests about one account to the test tools of a server. {@code openapi/test-tools.yaml} describes them. */
 record TestTools(URI server, String account) {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();

@@ -3,6 +3,7 @@ package dev.polyqueue.admin.console;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import dev.polyqueue.platform.web.ApiDescription;
 import dev.polyqueue.platform.web.ApiNames;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Tells what there is on this server to choose from. */
+@Tag(name = "Server")
 @RestController
 @Conditional(ConsoleServlets.Enabled.class)
 @RequestMapping("/_polyqueue")
@@ -43,8 +45,9 @@ class AboutController {
      */
     record About(boolean readOnly, boolean testTools) {}
 
+    /** Tells what the console allows. */
     @GetMapping("/console")
-    About console() {
+    About aboutConsole() {
         return new About(access.isReadOnly(), settings.hasTestTools());
     }
 
@@ -69,8 +72,9 @@ class AboutController {
 
     record Apis(List<Api> apis) {}
 
+    /** Lists the APIs with the names of their actions and errors. */
     @GetMapping("/apis")
-    Apis apis() {
+    Apis listApis() {
         return new Apis(apis.all().stream()
                 .sorted(Comparator.comparing(ApiDescription::dialect))
                 .map(Api::of)
@@ -84,7 +88,7 @@ class AboutController {
 
     /** Lists the accounts that have queues. */
     @GetMapping("/accounts")
-    Accounts accounts() {
+    Accounts listAccounts() {
         Map<String, Long> queues = catalog.all().stream()
                 .collect(Collectors.groupingBy(entry -> entry.queue().account(), TreeMap::new, Collectors.counting()));
         return new Accounts(queues.entrySet().stream()

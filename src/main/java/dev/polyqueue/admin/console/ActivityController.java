@@ -6,6 +6,7 @@ import dev.polyqueue.admin.console.LastHour.Minutes;
 import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.queue.Queue;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -13,6 +14,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Shows what happens in a queue. */
+@Tag(name = "Queues")
 @RestController
 @Conditional(ConsoleServlets.Enabled.class)
 class ActivityController {
@@ -58,8 +60,13 @@ class ActivityController {
         }
     }
 
+    /**
+     * Shows what happened in the last hour, and who waits for messages. Lists have a value for each minute since the
+     * start of the server, at most 60, the oldest first. Those of events have one more, for the last 60 seconds. Events
+     * and clients are those of the server that responds.
+     */
     @GetMapping(QueuesController.PATH + "/{queue}/activity")
-    Activity show(QueueReference reference) {
+    Activity showActivity(QueueReference reference) {
         Queue queue = catalog.find(reference);
         List<Receive> waiting = receivers.waiting(queue).stream()
                 .filter(request -> request.caller().isConnected())

@@ -10,6 +10,8 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.platform.web.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -28,6 +30,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Deletes, releases and redrives selected messages, or all that match a search. */
+@Tag(name = "Messages")
 @RestController
 @Conditional(ConsoleServlets.Enabled.class)
 @RequestMapping(QueuesController.PATH + "/{queue}")
@@ -50,12 +53,22 @@ class BulkController {
         this.apis = apis;
     }
 
-    /** @param messages the keys of the messages */
+    /**
+     * @param action {@code delete}, {@code release} to make hidden messages visible, or {@code redrive} to return dead
+     *     letters to the queue that they came from
+     * @param messages the keys of 1 to 1,000 messages
+     */
     record ActionRequest(@Nullable String action, @Nullable List<String> messages) {}
 
-    /** Changes some messages at once. Those that have changed since the response with their keys are left alone. */
+    /**
+     * Deletes, releases or redrives some messages. Messages that somebody has received, moved or deleted since
+     * {@code listMessages} are left alone. Redriven messages return to the queue that they were dead-lettered from, as
+     * new messages.
+     *
+     * @param group a consumer group or dead-letter group. By default, the one that every queue has
+     */
     @PostMapping("/actions")
-    BulkResult act(
+    BulkResult changeMessages(
             QueueReference reference,
             @RequestParam(required = false) @Nullable String group,
             @RequestBody ActionRequest request) {
@@ -79,7 +92,8 @@ class BulkController {
     }
 
     /**
-     * @param perSecond the maximum number of messages per second; null for no limit
+     * @param action as in {@code changeMessages}
+     * @param perSecond the maximum number of messages per second. By default, there is no limit
      * @param start whether to start when all messages are selected; by default, yes
      */
     record TaskRequest(
@@ -87,12 +101,18 @@ class BulkController {
             @Nullable Integer perSecond,
             @Nullable Boolean start) {}
 
-    /** Selects all messages that match the parameters, to do something with them in the background. */
+    /**
+     * Deletes, releases or redrives all messages that match. Selects the messages, and then changes them in the
+     * background. Those that somebody else receives, moves or deletes in between are left alone. Messages are selected
+     * as in {@code listMessages}. {@code showTask} reports the progress, and so does {@code showQueue}.
+     *
+     * @param group a consumer group or dead-letter group. By default, the one that every queue has
+     */
     @PostMapping("/tasks")
     @ResponseStatus(HttpStatus.CREATED)
-    TaskView create(
+    TaskView createTask(
             QueueReference reference,
-            @RequestParam Map<String, String> parameters,
+            @Parameter(hidden = true) @RequestParam Map<String, String> parameters,
             @RequestParam(required = false) @Nullable String group,
             @RequestBody TaskRequest request) {
         BulkAction action = action(request.action);
@@ -105,8 +125,13 @@ class BulkController {
         return view(task);
     }
 
+    /**
+     * Shows the progress of a task.
+     *
+     * @param id the {@code id} from {@code createTask}
+     */
     @GetMapping("/tasks/{task}")
-    TaskView show(QueueReference reference, @PathVariable("task") String id) {
+    TaskView showTask(QueueReference reference, @PathVariable("task") String id) {
         return view(find(reference, id));
     }
 
@@ -116,9 +141,14 @@ class BulkController {
         }
     }
 
-    /** Starts a task that was created with {@code start: false}, perhaps with another rate. */
+    /**
+     * Starts a task that was created with {@code start} false.
+     *
+     * @param id the {@code id} from {@code createTask}
+     * @param perSecond another maximum number of messages per second
+     */
     @PostMapping("/tasks/{task}/start")
-    TaskView start(
+    TaskView startTask(
             QueueReference reference,
             @PathVariable("task") String id,
             @RequestParam(required = false) @Nullable Integer perSecond) {
@@ -131,10 +161,14 @@ class BulkController {
         return view(find(reference, id));
     }
 
-    /** Ends a task. What was done remains done. */
+    /**
+     * Stops a task. What was done remains done.
+     *
+     * @param id the {@code id} from {@code createTask}
+     */
     @DeleteMapping("/tasks/{task}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void cancel(QueueReference reference, @PathVariable("task") String id) {
+    void stopTask(QueueReference reference, @PathVariable("task") String id) {
         tasks.cancel(find(reference, id).id());
     }
 

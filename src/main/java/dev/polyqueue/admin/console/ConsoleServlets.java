@@ -36,6 +36,8 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.task.TaskExecutionAutoConfiguration;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
+import dev.polyqueue.platform.openapi.ApiDocument;
+import org.springdoc.core.models.GroupedOpenApi;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
@@ -245,5 +247,10 @@ public class ConsoleServlets {
     @Bean
     DeadLettersController deadLettersController(QueueCatalog catalog, MessageSearchService search, ApiNames apis) {
         return new DeadLettersController(catalog, search, apis);
+    }
+
+    @Bean
+    GroupedOpenApi consoleDocument() {
+        return ApiDocument.CONSOLE.generatedFrom(getClass().getPackageName()).build();
     }
 }

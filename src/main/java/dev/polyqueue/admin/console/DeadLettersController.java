@@ -12,6 +12,7 @@ import dev.polyqueue.engine.message.search.SearchPage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.web.ApiNames;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +29,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Counts dead letters by where they come from and by what an attribute says, such as the error. */
+@Tag(name = "Messages")
 @RestController
 @Conditional(ConsoleServlets.Enabled.class)
 @RequestMapping(QueuesController.PATH + "/{queue}/dead-letters")
@@ -79,15 +81,23 @@ class DeadLettersController {
      * @param next as {@code after}, counts the next messages; absent at the end
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record Page(
+    record DeadLetterCounts(
             List<Kind> kinds,
             Set<String> attributes,
             int read,
             @Nullable String next) {}
 
-    /** @param by the name of the attribute; null to count only by source */
+    /**
+     * Counts dead letters by source and cause. Counts for a quarter of a second. As long as there is a {@code next},
+     * ask again with it as {@code after}, and add the numbers. To redrive what was counted, use {@code createTask} with
+     * {@code source} and {@code attribute.<name>}.
+     *
+     * @param group a consumer group or dead-letter group. By default, the one that every queue has
+     * @param by name of an attribute that says the cause. By default, messages are counted by source only
+     * @param after the value of {@code next} in the previous response
+     */
     @GetMapping
-    CompletableFuture<Page> count(
+    CompletableFuture<DeadLetterCounts> countDeadLetters(
             QueueReference reference,
             @RequestParam(required = false) @Nullable String group,
             @RequestParam(required = false) @Nullable String by,
@@ -120,16 +130,16 @@ class DeadLettersController {
             this.attribute = attribute == null || attribute.isEmpty() ? null : attribute;
         }
 
-        CompletableFuture<Page> continueAfter(@Nullable MessagePosition position) {
+        CompletableFuture<DeadLetterCounts> continueAfter(@Nullable MessagePosition position) {
             return search.next(queue, group, all, position, MAX_PER_STEP).thenComposeAsync(this::add);
         }
 
-        private CompletableFuture<Page> add(SearchPage step) {
+        private CompletableFuture<DeadLetterCounts> add(SearchPage step) {
             step.messages().stream().map(FoundMessage::message).forEach(this::add);
             read += step.read();
             MessagePosition end = step.end();
             return end == null || kinds.size() >= MAX_KINDS || System.nanoTime() - start > MAX_NANOS
-                    ? CompletableFuture.completedFuture(new Page(
+                    ? CompletableFuture.completedFuture(new DeadLetterCounts(
                             List.copyOf(kinds.values()), attributes, read, end == null ? null : MessageView.key(end)))
                     : continueAfter(end);
         }

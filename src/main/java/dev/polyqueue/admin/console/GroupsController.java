@@ -12,6 +12,8 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.web.ApiDescription.GroupActions;
 import dev.polyqueue.platform.web.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +32,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Manages consumer groups by the rules of their API, and tries their filters. */
+@Tag(name = "Consumer groups")
 @RestController
 @Conditional(ConsoleServlets.Enabled.class)
 @RequestMapping(QueuesController.PATH + "/{queue}")
@@ -67,18 +70,27 @@ class GroupsController {
         throw new InvalidRequest("Queues of " + queue.key().dialect() + " have no consumer groups, only those of OCI");
     }
 
-    /** @param attributes as in a file of queues */
+    /**
+     * Creates a consumer group. By the rules of OCI Queue. The body is as in a file of queues.
+     *
+     * @param attributes as in a file of queues
+     */
     @PostMapping("/groups")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void create(QueueReference reference, @RequestBody Map<String, @Nullable Object> attributes) {
+    void addGroup(QueueReference reference, @RequestBody Map<String, @Nullable Object> attributes) {
         Queue queue = catalog.findToChange(reference);
         actions(queue).createGroup(queue, attributes);
     }
 
-    /** @param attributes as in a file of queues. Those that are missing stay as they are */
+    /**
+     * Changes a consumer group. As {@code addGroup}. Attributes that the body does not have stay as they are.
+     *
+     * @param group the {@code name} of a consumer group from {@code showQueue}
+     * @param attributes as in a file of queues. Those that are missing stay as they are
+     */
     @PatchMapping("/groups/{group}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void change(
+    void changeGroup(
             QueueReference reference,
             @PathVariable String group,
             @RequestBody Map<String, @Nullable Object> attributes) {
@@ -86,9 +98,14 @@ class GroupsController {
         actions(queue).changeGroup(queue, QueuesController.group(queue, group), attributes);
     }
 
+    /**
+     * Deletes a consumer group with its messages.
+     *
+     * @param group the {@code name} of a consumer group from {@code showQueue}
+     */
     @DeleteMapping("/groups/{group}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void delete(QueueReference reference, @PathVariable String group) {
+    void removeGroup(QueueReference reference, @PathVariable String group) {
         Queue queue = catalog.findToChange(reference);
         actions(queue).deleteGroup(queue, QueuesController.group(queue, group));
     }
@@ -106,13 +123,14 @@ class GroupsController {
     record TriedMessage(String id, String body, boolean selected) {}
 
     /**
-     * Tries a filter on the latest messages and on one that need not exist.
+     * Tries a filter of a consumer group. Tries it on the latest messages of the queue, and on one that need not exist.
+     * That message has the attributes in parameters such as {@code attribute.amount=2500}.
      *
      * @param parameters {@code attribute.<name>} is an attribute of that message
      */
     @GetMapping("/filter")
     CompletableFuture<Trial> tryFilter(
-            QueueReference reference, @RequestParam String filter, @RequestParam Map<String, String> parameters) {
+            QueueReference reference, @RequestParam String filter, @Parameter(hidden = true) @RequestParam Map<String, String> parameters) {
         Queue queue = catalog.find(reference);
         AttributeFilter compiled = actions(queue).filter(filter);
         List<Attribute> attributes = parameters.entrySet().stream()

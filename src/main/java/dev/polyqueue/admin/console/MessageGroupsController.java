@@ -13,6 +13,7 @@ import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.platform.web.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
 import dev.polyqueue.admin.testtools.MessageHistory;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -28,6 +29,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Shows the message groups of FIFO queues, and which message blocks them. */
+@Tag(name = "Messages")
 @RestController
 @Conditional(ConsoleServlets.Enabled.class)
 @RequestMapping(QueuesController.PATH + "/{queue}/message-groups")
@@ -67,12 +69,12 @@ class MessageGroupsController {
     /**
      * A message group in a response.
      *
-     * @param messages how many there are; {@value MessageGroup#MAX_COUNTED} also stands for more
+     * @param messages how many there are; 1,000 also stands for more
      * @param first the message that comes next. If it is hidden, the group is blocked until it is visible or deleted
      * @param holder the client that has the first message; absent if that is not known
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record GroupView(
+    record MessageGroupView(
             String name,
             int messages,
             MessageView first,
@@ -86,22 +88,25 @@ class MessageGroupsController {
      * @param next as {@code after}, selects the next page; absent on the last one
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record Page(
-            List<GroupView> groups,
+    record MessageGroupPage(
+            List<MessageGroupView> groups,
             long total,
             long blocked,
             Instant now,
             @Nullable String next) {}
 
     /**
-     * Lists message groups.
+     * Lists the message groups of a FIFO queue. A message group is blocked while its first message is hidden, because
+     * somebody has received it or it is delayed.
      *
      * @param text a part of the name, in any case
      * @param blocked whether to list only those that are blocked
      * @param order {@code oldest}, or {@code received} for those whose first message was received most often
+     * @param after the value of {@code next} in the previous response
+     * @param limit how many to list at most, from 1 to 500
      */
     @GetMapping
-    CompletableFuture<Page> list(
+    CompletableFuture<MessageGroupPage> listMessageGroups(
             QueueReference reference,
             @RequestParam(name = "search", defaultValue = "") String text,
             @RequestParam(defaultValue = "false") boolean blocked,
@@ -127,7 +132,7 @@ class MessageGroupsController {
         };
     }
 
-    private Page page(Queue queue, MessageGroups found, int limit) {
+    private MessageGroupPage page(Queue queue, MessageGroups found, int limit) {
         long now = clocks.now(queue.account());
         List<MessageGroup> groups = found.groups();
         Map<Receive, String> known = holders(
@@ -137,8 +142,8 @@ class MessageGroupsController {
                         .filter(first -> first.state(now) == MessageState.IN_FLIGHT)
                         .map(MessageGroupsController::receive)
                         .collect(Collectors.toSet()));
-        List<GroupView> views = groups.stream()
-                .map(group -> new GroupView(
+        List<MessageGroupView> views = groups.stream()
+                .map(group -> new MessageGroupView(
                         group.name(),
                         group.messages(),
                         MessageView.inList(
@@ -146,7 +151,7 @@ class MessageGroupsController {
                         known.get(receive(group.first()))))
                 .toList();
         long place = groups.size() < limit ? 0 : groups.get(limit - 1).cursor();
-        return new Page(
+        return new MessageGroupPage(
                 views,
                 found.total(),
                 found.blocked(),

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param id as its API shows it
  * @param key selects the message in requests. Changes when it is received, but older ones remain valid
  * @param state {@code visible}, {@code inFlight}, {@code delayed}, or {@code gone} if it is only in the history
- * @param body in a list, at most the first {@value #PREVIEW} characters. Absent if not asked for
+ * @param body in a list, at most the first 300 characters. Absent if not asked for
  * @param binary whether the body is no text, but Base64
  * @param size of the whole body in bytes
  * @param visibleAt when it becomes or has become visible

@@ -12,6 +12,8 @@ import dev.polyqueue.platform.web.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
 import dev.polyqueue.admin.testtools.EventView;
 import dev.polyqueue.admin.testtools.MessageHistory;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +29,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Shows messages without receiving them. */
+@Tag(name = "Messages")
 @RestController
 @Conditional(ConsoleServlets.Enabled.class)
 @RequestMapping(QueuesController.PATH + "/{queue}/messages")
@@ -65,17 +68,28 @@ class MessagesController {
      * @param next as {@code after}, continues the search; absent at its end
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record Page(
+    record MessagePage(
             List<MessageView> messages,
             Instant now,
             int read,
             @Nullable String next) {}
 
-    /** Lists messages of a consumer group. */
+    /**
+     * Lists or searches messages without receiving them. Messages can also be selected by a field of a JSON body, such
+     * as {@code body.customer.id=42}, and by a message attribute, such as {@code attribute.color=red}, or
+     * {@code withoutAttribute=color}. {@code withoutSource=true} selects those that were never dead-lettered.
+     *
+     * <p>A long search answers after a quarter of a second with what it has found, perhaps nothing. As long as there is
+     * a {@code next}, ask again with it as {@code after}.
+     *
+     * @param group a consumer group or dead-letter group. By default, the one that every queue has
+     * @param after the value of {@code next} in the previous response
+     * @param limit how many to list at most, from 1 to 500
+     */
     @GetMapping
-    CompletableFuture<Page> list(
+    CompletableFuture<MessagePage> listMessages(
             QueueReference reference,
-            @RequestParam Map<String, String> parameters,
+            @Parameter(hidden = true) @RequestParam Map<String, String> parameters,
             @RequestParam(required = false) @Nullable String group,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(defaultValue = "50") int limit) {
@@ -89,12 +103,15 @@ class MessagesController {
     }
 
     /**
-     * Shows one message with everything that is known about it.
+     * Shows a message without receiving it. If the test tools are on, it includes what happened to the message, and
+     * also finds messages that are gone.
      *
-     * @param body whether to include the body, which never changes
+     * @param key the {@code key} of a message from {@code listMessages}
+     * @param group a consumer group or dead-letter group. By default, the one that every queue has
+     * @param body whether to include the body
      */
     @GetMapping("/{message}")
-    CompletableFuture<MessageView> show(
+    CompletableFuture<MessageView> showMessage(
             QueueReference reference,
             @PathVariable("message") String key,
             @RequestParam(required = false) @Nullable String group,
@@ -134,12 +151,12 @@ class MessagesController {
             this.limit = limit;
         }
 
-        CompletableFuture<Page> continueAfter(@Nullable MessagePosition position) {
+        CompletableFuture<MessagePage> continueAfter(@Nullable MessagePosition position) {
             return search.next(queue, group, filter.criteria(), position, limit - messages.size())
                     .thenComposeAsync(this::add);
         }
 
-        private CompletableFuture<Page> add(SearchPage step) {
+        private CompletableFuture<MessagePage> add(SearchPage step) {
             long now = clocks.now(queue.account());
             for (FoundMessage found : step.messages()) {
                 if (filter.exact().test(found.message())) {
@@ -151,7 +168,7 @@ class MessagesController {
             MessagePosition end = step.end();
             boolean over = end == null || messages.size() >= limit || System.nanoTime() - start > MAX_NANOS;
             return over
-                    ? CompletableFuture.completedFuture(new Page(
+                    ? CompletableFuture.completedFuture(new MessagePage(
                             messages, Instant.ofEpochMilli(now), read, end == null ? null : MessageView.key(end)))
                     : continueAfter(end);
         }

@@ -78,6 +78,8 @@ record QueueDetails(
     /**
      * The progress of a redrive.
      *
+     * @param status {@code RUNNING}, {@code CANCELLING}, {@code CANCELLED}, {@code COMPLETED} or {@code FAILED}
+     * @param toMove counted at the start
      * @param failure why it failed, or has left messages in the queue
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -5,15 +5,17 @@ import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.web.InvalidRequest;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
+import org.springdoc.core.annotations.ParameterObject;
 
 /**
  * Which queue a request is about. Spring reads it from the path and the query.
  *
- * @param queue the name of the queue, or its key
- * @param api the name of the API, or null for any
- * @param account null for any
- * @param region null for any
+ * @param queue the name of the queue, or its key. If several have it, add {@code api}, {@code account} or {@code region}
+ * @param api {@code SQS}, {@code OCI} or {@code MNS}. By default, any
+ * @param account the account that the queue belongs to. Required to change the queue or its messages
+ * @param region the region that the queue is in. By default, any
  */
+@ParameterObject
 record QueueReference(
         String queue,
         @Nullable String api,

@@ -21,6 +21,7 @@ import dev.polyqueue.platform.web.ApiDescription;
 import dev.polyqueue.platform.web.ApiDescription.GroupActions;
 import dev.polyqueue.platform.web.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -42,6 +43,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Shows queues, empties and deletes them, and returns dead letters. */
+@Tag(name = "Queues")
 @RestController
 @Conditional(ConsoleServlets.Enabled.class)
 @RequestMapping(QueuesController.PATH)
@@ -88,16 +90,20 @@ class QueuesController {
      * @param next as {@code after}, selects the next page; absent on the last one
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record Page(List<QueueView> queues, int total, @Nullable String next) {}
+    record QueuePage(List<QueueView> queues, int total, @Nullable String next) {}
 
     /**
-     * Lists queues by name.
+     * Lists the queues of all APIs. Sorted by name. With many messages, the counts may be some seconds old, and at
+     * first they may be missing.
      *
      * @param search a part of the name, in any case
+     * @param api {@code SQS}, {@code OCI} or {@code MNS}. By default, all
      * @param empty whether to include queues without messages
+     * @param after the value of {@code next} in the previous response
+     * @param limit how many to list at most, from 1 to 1000
      */
     @GetMapping
-    Page list(
+    QueuePage listQueues(
             @RequestParam(defaultValue = "") String search,
             @RequestParam(required = false) @Nullable String api,
             @RequestParam(required = false) @Nullable String account,
@@ -121,7 +127,7 @@ class QueuesController {
                 .limit(limit + 1L)
                 .toList();
         boolean last = page.size() <= limit;
-        return new Page(
+        return new QueuePage(
                 page.stream()
                         .limit(limit)
                         .map(entry ->
@@ -135,9 +141,9 @@ class QueuesController {
         return depth != null && depth.total() == 0;
     }
 
-    /** Shows one queue with its settings. */
+    /** Shows a queue with its settings. */
     @GetMapping("/{queue}")
-    CompletableFuture<QueueDetails> show(QueueReference reference) {
+    CompletableFuture<QueueDetails> showQueue(QueueReference reference) {
         Entry entry = catalog.findEntry(reference);
         Queue queue = entry.queue();
         MoveTask redrive = tasks.latest(queue, 1).stream().findFirst().orElse(null);
@@ -197,15 +203,17 @@ class QueuesController {
     }
 
     /**
-     * Creates a queue by the rules of its API.
+     * Creates a queue. By the rules of its API. The body is as in a file of queues, see
+     * {@code docs/queues-from-a-file.md}.
      *
      * @param api by default SQS
-     * @param account by default that of clients who name none, like the region
+     * @param account by default that of clients that name none
+     * @param region by default that of clients that name none
      * @param attributes as in a file of queues, with the name
      */
     @PostMapping
     @ResponseStatus(HttpStatus.CREATED)
-    QueueView create(
+    QueueView addQueue(
             @RequestParam(defaultValue = "SQS") String api,
             @RequestParam(required = false) @Nullable String account,
             @RequestParam(required = false) @Nullable String region,
@@ -224,13 +232,15 @@ class QueuesController {
     }
 
     /**
-     * Changes attributes and tags of a queue by the rules of its API.
+     * Changes attributes and tags of a queue. By the rules of its API, everything or nothing. The body is as in a file
+     * of queues, see {@code docs/queues-from-a-file.md}. Attributes that it does not have stay as they are. Tags
+     * replace all that there are.
      *
      * @param attributes as in a file of queues. Those that are missing stay as they are
      */
     @PatchMapping("/{queue}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void change(QueueReference reference, @RequestBody Map<String, @Nullable Object> attributes) {
+    void changeQueue(QueueReference reference, @RequestBody Map<String, @Nullable Object> attributes) {
         Queue queue = catalog.findToChange(reference);
         apis.of(queue).change(queue, attributes);
         catalog.refresh();
@@ -239,7 +249,7 @@ class QueuesController {
     /** Deletes a queue with all its messages. */
     @DeleteMapping("/{queue}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void delete(QueueReference reference) {
+    void removeQueue(QueueReference reference) {
         queues.delete(catalog.findToChange(reference).key());
         catalog.refresh();
     }
@@ -247,11 +257,11 @@ class QueuesController {
     /**
      * Deletes all messages of a queue.
      *
-     * @param group the only consumer group or dead-letter group to empty; null for all
+     * @param group the only consumer group or dead-letter group to purge
      */
     @PostMapping("/{queue}/purge")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void purge(QueueReference reference, @RequestParam(required = false) @Nullable String group) {
+    void emptyQueue(QueueReference reference, @RequestParam(required = false) @Nullable String group) {
         Queue queue = catalog.findToChange(reference);
         if (group == null) {
             queues.purge(queue.key());
@@ -275,10 +285,13 @@ class QueuesController {
                                                         .toList())));
     }
 
-    /** Starts to return the messages of a dead-letter queue to the queues that they came from. */
+    /**
+     * Returns dead letters to the queues that they came from. Runs in the background. {@code showQueue} reports the
+     * progress.
+     */
     @PostMapping("/{queue}/redrive")
     @ResponseStatus(HttpStatus.CREATED)
-    RedriveView redrive(QueueReference reference) {
+    RedriveView startRedrive(QueueReference reference) {
         Entry entry = catalog.findEntry(reference);
         if (entry.sources().isEmpty()) {
             throw new InvalidRequest(entry.name() + " is not the dead-letter queue of any queue");
@@ -293,7 +306,7 @@ class QueuesController {
     /** Stops the redrive if one is running. Messages that were moved stay moved. */
     @DeleteMapping("/{queue}/redrive")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void cancelRedrive(QueueReference reference) {
+    void stopRedrive(QueueReference reference) {
         tasks.latest(catalog.find(reference), 1).forEach(task -> tasks.cancel(task.id()));
     }
 }

@@ -12,6 +12,9 @@ import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.web.OutgoingMessage;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +29,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Sends a message in place of another one, such as a dead letter with a mistake. */
+@Tag(name = "Messages")
 @RestController
 @Conditional(ConsoleServlets.Enabled.class)
 @RequestMapping(QueuesController.PATH + "/{queue}/messages/{message}/replace")
@@ -58,18 +62,22 @@ class ReplaceController {
     record Replacement(@JsonUnwrapped Sent sent, String queue, Original original) {}
 
     /**
-     * Stores the new message, and then deletes the other one. If the server stops in between, both are there.
+     * Sends a message in place of another one. For dead letters with a mistake: stores the new message, and deletes the
+     * other one afterwards. If the server stops in between, both are there. Nothing is sent if somebody has received,
+     * moved or deleted the other one since {@code listMessages}.
      *
+     * @param key the {@code key} of a message from {@code listMessages}
+     * @param group a consumer group or dead-letter group. By default, the one that every queue has
      * @param toSource whether to send it to the queue that the other one was dead-lettered from
      */
     @PostMapping
     @ResponseStatus(HttpStatus.CREATED)
-    Replacement replace(
+    Replacement replaceMessage(
             QueueReference reference,
             @PathVariable("message") String key,
             @RequestParam(required = false) @Nullable String group,
             @RequestParam(defaultValue = "false") boolean toSource,
-            @RequestBody Map<String, Object> fields) {
+            @RequestBody @Schema(implementation = OutgoingMessage.class) Map<String, Object> fields) {
         MessagePosition position = MessageView.position("The key of a message", key);
         Queue queue = catalog.findToChange(reference);
         ConsumerGroup chosen = QueuesController.group(queue, group);

@@ -1,6 +1,9 @@
 package dev.polyqueue.admin.console;
 
 import dev.polyqueue.admin.console.MessageSender.Sent;
+import dev.polyqueue.platform.web.OutgoingMessage;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -13,6 +16,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Sends messages to queues of any API. */
+@Tag(name = "Messages")
 @RestController
 @Conditional(ConsoleServlets.Enabled.class)
 @RequestMapping(QueuesController.PATH + "/{queue}")
@@ -26,10 +30,13 @@ class SendController {
         this.sender = sender;
     }
 
-    /** Sends one message. */
+    /**
+     * Sends a message to a queue of any API. The rules are those of the queue's API, and so are the errors. The message
+     * has the form in which {@code showMessage} shows messages: what only a stored message has is ignored.
+     */
     @PostMapping("/messages")
     @ResponseStatus(HttpStatus.CREATED)
-    CompletableFuture<Sent> send(QueueReference reference, @RequestBody Map<String, Object> fields) {
+    CompletableFuture<Sent> sendMessage(QueueReference reference, @RequestBody @Schema(implementation = OutgoingMessage.class) Map<String, Object> fields) {
         return sender.send(catalog.findToChange(reference).key(), List.of(MessageSender.read(fields)))
                 .thenApply(sent -> sent.get(0));
     }

@@ -12,6 +12,7 @@ import dev.polyqueue.platform.database.DatabaseStatus;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Shows how the server and its database are, and warns if something needs attention. */
+@Tag(name = "Server")
 @RestController
 @Conditional(ConsoleServlets.Enabled.class)
 class ServerController {
@@ -97,8 +99,9 @@ class ServerController {
     record TableView(
             String name, long live, long dead, @Nullable Instant vacuumed) {}
 
+    /** Shows the state of the server and its database. */
     @GetMapping("/_polyqueue/server")
-    ServerView show() {
+    ServerView showServer() {
         long now = clock.now();
         Version postgres = database.version();
         Transaction oldest = database.oldestTransaction().orElse(null);

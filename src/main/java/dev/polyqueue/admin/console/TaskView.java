@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Something that is done with many messages in the background, in a response.
  *
+ * @param action {@code delete}, {@code release} or {@code redrive}
+ * @param status {@code selecting}, {@code selected}, {@code running}, {@code cancelled}, {@code completed} or {@code failed}
+ * @param group the consumer group whose messages they are
  * @param progressed when something has happened last, by the clock of the service, like {@code now}
  * @param selected the number of messages, which grows while they are being selected
  */

@@ -15,6 +15,7 @@ import dev.polyqueue.platform.web.ApiDescription;
 import dev.polyqueue.platform.web.ApiDescription.TopicActions;
 import dev.polyqueue.platform.web.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -38,6 +40,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Shows and manages topics. Only MNS has them. */
+@Tag(name = "Topics")
 @RestController
 @Conditional(ConsoleServlets.Enabled.class)
 @RequestMapping(TopicsController.PATH)
@@ -64,8 +67,11 @@ class TopicsController {
     /**
      * Which topic a request is about. Spring reads it from the path and the query.
      *
-     * @param account null for that of clients that name none, like the region
+     * @param topic the name of the topic
+     * @param account by default that of clients that name none
+     * @param region by default that of clients that name none
      */
+    @ParameterObject
     record TopicReference(
             String topic,
             @Nullable String account,
@@ -82,9 +88,13 @@ class TopicsController {
 
     record TopicList(List<TopicView> topics) {}
 
-    /** Lists at most 1,000 topics of all accounts by name. */
+    /**
+     * Lists the topics of all accounts by name.
+     *
+     * @param search a part of the name, in any case
+     */
     @GetMapping
-    CompletableFuture<TopicList> list(@RequestParam(defaultValue = "") String search) {
+    CompletableFuture<TopicList> listTopics(@RequestParam(defaultValue = "") String search) {
         List<Topic> found = topics.search(search, MAX_LISTED);
         return topics.messageCounts(found)
                 .thenApply(waiting -> new TopicList(found.stream()
@@ -146,8 +156,9 @@ class TopicsController {
             @Nullable String failure,
             @Nullable Long failedSecondsAgo) {}
 
+    /** Shows a topic with its subscriptions, and why pushes to them fail. */
     @GetMapping("/{topic}")
-    CompletableFuture<TopicDetails> show(TopicReference reference) {
+    CompletableFuture<TopicDetails> showTopic(TopicReference reference) {
         Topic topic = find(reference);
         return topics.waiting(topic).thenApply(all -> {
             Map<Long, WaitingPushes> waiting =
@@ -195,10 +206,16 @@ class TopicsController {
                 .orElseThrow(() -> InvalidRequest.notFound("There is no topic " + reference.topic));
     }
 
-    /** @param attributes as in a file of queues */
+    /**
+     * Creates a topic. By the rules of MNS. The body is as in a file of queues, without subscriptions.
+     *
+     * @param account by default that of clients that name none
+     * @param region by default that of clients that name none
+     * @param attributes as in a file of queues
+     */
     @PostMapping
     @ResponseStatus(HttpStatus.CREATED)
-    TopicView create(
+    TopicView addTopic(
             @RequestParam(required = false) @Nullable String account,
             @RequestParam(required = false) @Nullable String region,
             @RequestBody Map<String, @Nullable Object> attributes) {
@@ -206,24 +223,32 @@ class TopicsController {
         return view(find(new TopicReference(key.name(), key.account(), key.region())), 0);
     }
 
-    /** Deletes a topic with its subscriptions, and the messages that they have not got yet. */
+    /** Deletes a topic with its subscriptions. */
     @DeleteMapping("/{topic}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void delete(TopicReference reference) {
+    void removeTopic(TopicReference reference) {
         topics.delete(find(reference).key());
     }
 
-    /** @param attributes as in a file of queues */
+    /**
+     * Subscribes a queue or an HTTP endpoint. By the rules of MNS. The body is as in a file of queues.
+     *
+     * @param attributes as in a file of queues
+     */
     @PostMapping("/{topic}/subscriptions")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void subscribe(TopicReference reference, @RequestBody Map<String, @Nullable Object> attributes) {
+    void addSubscription(TopicReference reference, @RequestBody Map<String, @Nullable Object> attributes) {
         actions.subscribe(find(reference), attributes);
     }
 
-    /** @param attributes as in a file of queues. Those that are missing stay as they are */
+    /**
+     * Changes the tag or the retries of a subscription.
+     *
+     * @param attributes as in a file of queues. Those that are missing stay as they are
+     */
     @PatchMapping("/{topic}/subscriptions/{subscription}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void change(
+    void changeSubscription(
             TopicReference reference,
             @PathVariable String subscription,
             @RequestBody Map<String, @Nullable Object> attributes) {
@@ -236,10 +261,10 @@ class TopicsController {
                 .orElseThrow(() -> InvalidRequest.notFound("The topic has no subscription " + subscription));
     }
 
-    /** Ends a subscription, and removes the messages that it has not got yet. */
+    /** Ends a subscription. Also removes the messages that it has not got yet. */
     @DeleteMapping("/{topic}/subscriptions/{subscription}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void unsubscribe(TopicReference reference, @PathVariable String subscription) {
+    void removeSubscription(TopicReference reference, @PathVariable String subscription) {
         Topic topic = find(reference);
         topics.unsubscribe(topic.key(), find(topic, subscription).name());
     }

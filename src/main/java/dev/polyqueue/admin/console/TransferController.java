@@ -19,6 +19,8 @@ import dev.polyqueue.platform.web.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
 import dev.polyqueue.platform.web.OutgoingMessage;
 import dev.polyqueue.platform.web.OutgoingMessage.Field;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -45,6 +47,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Writes messages into files, and sends them from such files to queues of any API. */
+@Tag(name = "Messages")
 @RestController
 @Conditional(ConsoleServlets.Enabled.class)
 @RequestMapping(QueuesController.PATH + "/{queue}")
@@ -82,14 +85,17 @@ class TransferController {
     }
 
     /**
-     * Downloads all messages that match the parameters, or those with the given keys.
+     * Downloads messages as a file. Selects messages as {@code listMessages} does, with their bodies. Messages that are
+     * received meanwhile are in the file too, once. If the database stops responding in between, the last line has the
+     * field {@code error}.
      *
-     * @param messages the keys, separated by commas
+     * @param group a consumer group or dead-letter group. By default, the one that every queue has
+     * @param messages the {@code key} of each message to download, separated by commas. By default, all that match
      */
     @GetMapping("/export")
-    void export(
+    void exportMessages(
             QueueReference reference,
-            @RequestParam Map<String, String> parameters,
+            @Parameter(hidden = true) @RequestParam Map<String, String> parameters,
             @RequestParam(required = false) @Nullable String group,
             @RequestParam(required = false) @Nullable String messages,
             HttpServletRequest request,
@@ -138,7 +144,7 @@ class TransferController {
      *
      * @param sent how many messages are stored now
      * @param refused how many lines were not sent, because the message was not valid or a duplicate
-     * @param refusals the first {@value #MAX_REFUSALS} of them, with the reasons
+     * @param refusals the first 1,000 of them, with the reasons
      * @param leftOut what messages of this queue cannot have, and some lines did
      * @param stoppedAt the first line that was not sent because the database did not respond; absent if all were
      */
@@ -155,9 +161,13 @@ class TransferController {
 
     private record Line(int number, OutgoingMessage message) {}
 
-    /** Sends the messages of a file in their order. Those that the queue's API does not accept are left out. */
+    /**
+     * Sends the messages of a file to a queue of any API. For files from {@code exportMessages}, of which a request can
+     * have 16 MiB. The messages are sent in their order, by the rules of the queue's API. With curl, use
+     * {@code --data-binary @file}.
+     */
     @PostMapping("/import")
-    Imported send(QueueReference reference, HttpServletRequest request, @RequestBody byte[] file) {
+    Imported importMessages(QueueReference reference, HttpServletRequest request, @RequestBody byte[] file) {
         if (!String.valueOf(request.getContentType()).startsWith(LINES)) {
             throw new InvalidRequest("Send the lines with the header Content-Type: " + LINES);
         }

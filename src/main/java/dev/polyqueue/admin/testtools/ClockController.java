@@ -5,6 +5,7 @@ import dev.polyqueue.engine.account.Due;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.Clocks.Times;
 import dev.polyqueue.platform.web.InvalidRequest;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Moves and stops the clocks of accounts. */
+@Tag(name = "Clock")
 @RestController
 @Conditional(TestToolsConfiguration.Enabled.class)
 @RequestMapping(TestToolsConfiguration.PATH + "/clock")
@@ -42,7 +44,7 @@ class ClockController implements AccountState {
      */
     record ShownClock(Instant now, boolean frozen, String offset) {}
 
-    /** @param by a duration */
+    /** @param by how far, such as {@code 90s}, {@code 15m}, {@code 14d} or {@code PT15M}. A number is in seconds */
     record Advance(@Nullable String by) {}
 
     /**
@@ -53,8 +55,13 @@ class ClockController implements AccountState {
      */
     record Advanced(Instant now, long visible, long expired) {}
 
+    /**
+     * Shows the time of an account. Each account has its own clock, which all times of its queues, messages and topics
+     * follow. After an hour without requests to the test tools, it shows real time again. Each server has its own
+     * clocks.
+     */
     @GetMapping
-    ShownClock show(TestAccounts accounts) {
+    ShownClock getClock(TestAccounts accounts) {
         String first = first(accounts);
         Times times = clocks.times();
         return new ShownClock(
@@ -63,9 +70,13 @@ class ClockController implements AccountState {
                 Duration.ofMillis(times.of(first) - times.service()).toString());
     }
 
-    /** Responds when everything has happened that is due by then. */
+    /**
+     * Lets time pass. Moves the clock forward. Responds when everything has happened that is due by then: delayed
+     * messages and messages in flight are visible, and waiting receivers have got them. Expired messages are gone.
+     * Pushes of topics were attempted, each at its time.
+     */
     @PostMapping("/advance")
-    CompletableFuture<Advanced> advance(
+    CompletableFuture<Advanced> advanceClock(
             TestAccounts accounts, @RequestBody(required = false) @Nullable Advance request) {
         if (request == null || request.by == null) {
             throw new InvalidRequest("Say how far to move the clock, such as {\"by\": \"15m\"}");
@@ -86,24 +97,25 @@ class ClockController implements AccountState {
                         advances.stream().mapToLong(due -> due.join().expired()).sum()));
     }
 
+    /** Stops the clock. It then moves only when it is advanced. Receives that wait for messages end in real time. */
     @PostMapping("/freeze")
-    ShownClock freeze(TestAccounts accounts) {
+    ShownClock freezeClock(TestAccounts accounts) {
         accounts.names().forEach(clocks::freeze);
-        return show(accounts);
+        return getClock(accounts);
     }
 
-    /** Lets the clocks continue from the time that they show. */
+    /** Lets a stopped clock continue from the time that it shows. */
     @PostMapping("/resume")
-    ShownClock resume(TestAccounts accounts) {
+    ShownClock resumeClock(TestAccounts accounts) {
         accounts.names().forEach(clocks::release);
-        return show(accounts);
+        return getClock(accounts);
     }
 
     /** Returns to real time. */
     @DeleteMapping
-    ShownClock reset(TestAccounts accounts) {
+    ShownClock resetClock(TestAccounts accounts) {
         reset(accounts.names());
-        return show(accounts);
+        return getClock(accounts);
     }
 
     @Override

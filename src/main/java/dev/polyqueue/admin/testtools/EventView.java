@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * An event in a response.
  *
  * @param number grows with every event
- * @param type one of the names of {@link Type}
+ * @param type what happened: {@code sent}, {@code deduplicated}, {@code dropped}, {@code received}, {@code extended},
+ *     {@code released}, {@code deadLettered}, {@code redriven}, {@code deleted}, {@code expired} or {@code purged}
  * @param time by the clock of the account
  * @param api the API that the queue belongs to
  * @param messageId as the API shows it; absent if unknown

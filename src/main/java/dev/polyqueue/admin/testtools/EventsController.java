@@ -5,6 +5,13 @@ import jakarta.servlet.http.HttpServletResponse;
 import dev.polyqueue.platform.web.StreamedResponse;
 import dev.polyqueue.platform.web.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
+import io.swagger.v3.oas.annotations.Hidden;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.media.ArraySchema;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -28,6 +35,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Shows what happened to messages, and waits for it. Never touches a message. */
+@Tag(name = "Events")
 @RestController
 @Conditional(TestToolsConfiguration.Enabled.class)
 @RequestMapping(TestToolsConfiguration.PATH + "/events")
@@ -52,14 +60,14 @@ class EventsController {
     }
 
     /**
-     * The response if everything is as the request expects.
+     * The events, if they are as the request expects.
      *
      * @param cursor the value of {@code after} that selects later events only
      */
-    record Events(Iterable<EventView> events, String cursor) {}
+    record Events(@ArraySchema(schema = @Schema(implementation = EventView.class)) Iterable<EventView> events, String cursor) {}
 
     /**
-     * The response if it is not.
+     * The events, if they are not as the request expects.
      *
      * @param events those that were selected
      * @param closest others that come closest
@@ -68,22 +76,42 @@ class EventsController {
             String code,
             String message,
             int status,
-            Iterable<EventView> events,
-            Iterable<EventView> closest,
+            @ArraySchema(schema = @Schema(implementation = EventView.class)) Iterable<EventView> events,
+            @ArraySchema(schema = @Schema(implementation = EventView.class)) Iterable<EventView> closest,
             String cursor) {}
 
     /**
-     * Returns the selected events of the past. With a count or {@code none}, waits until there are as many as expected.
+     * Shows what happened to messages. Returns the selected events since the server's start. With {@code count} or
+     * {@code wait} it responds as soon as there are as many as expected, past ones included. With {@code none} it
+     * succeeds if there are none until the wait is over. A failed check says what came instead, and where the message
+     * is now. With {@code Accept: text/event-stream}, it sends the events as they happen.
      *
-     * @param after the cursor of an earlier response; 0 for all events
-     * @param count how many events are expected at least; 1 by default if there is a wait
-     * @param none whether none is expected
-     * @param wait the maximum wait
+     * <p>No request changes a message. The latest events are in memory, up to {@code POLYQUEUE_HISTORY_SIZE}.
+     *
+     * <p>Events can also be selected by a field of a JSON body, such as {@code body.customer.id=42}, and by a message
+     * attribute, such as {@code attribute.color=red}.
+     *
+     * @param after cursor of an earlier response. Only later events count
+     * @param count how many events are expected at least
+     * @param none whether no event is expected
+     * @param wait the longest time to wait, such as {@code 5s} or {@code 200ms}, up to 10 minutes
      */
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
-    CompletableFuture<ResponseEntity<?>> find(
+    @ApiResponse(
+            responseCode = "200",
+            description = "The selected events",
+            content = @Content(schema = @Schema(implementation = Events.class)))
+    @ApiResponse(
+            responseCode = "408",
+            description = "Fewer events than expected",
+            content = @Content(schema = @Schema(implementation = Unexpected.class)))
+    @ApiResponse(
+            responseCode = "409",
+            description = "There was an event although none was expected",
+            content = @Content(schema = @Schema(implementation = Unexpected.class)))
+    CompletableFuture<ResponseEntity<?>> findEvents(
             TestAccounts accounts,
-            @RequestParam Map<String, String> parameters,
+            @Parameter(hidden = true) @RequestParam Map<String, String> parameters,
             @RequestParam(defaultValue = "0") long after,
             @RequestParam(required = false) @Nullable Integer count,
             @RequestParam(defaultValue = "false") boolean none,
@@ -99,10 +127,11 @@ class EventsController {
     }
 
     /** Sends the selected events as they happen, the past ones first. */
+    @Hidden // described with findEvents, because OpenAPI has one operation for a path and method
     @GetMapping(produces = MediaType.TEXT_EVENT_STREAM_VALUE)
     void stream(
             TestAccounts accounts,
-            @RequestParam Map<String, String> parameters,
+            @Parameter(hidden = true) @RequestParam Map<String, String> parameters,
             @RequestParam(defaultValue = "0") long after,
             @RequestHeader(name = "Last-Event-ID", required = false) @Nullable Long lastId,
             HttpServletRequest request,

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.polyqueue.platform.web.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
 import dev.polyqueue.platform.web.InvalidRequestAdvice;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,7 @@ import tools.jackson.databind.exc.UnrecognizedPropertyException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Adds, lists and removes faults. */
+@Tag(name = "Faults")
 @RestController
 @Conditional(TestToolsConfiguration.Enabled.class)
 @RequestMapping(TestToolsConfiguration.PATH + "/faults")
@@ -62,9 +65,16 @@ class FaultsController {
 
     record FaultList(List<FaultView> faults) {}
 
+    /**
+     * Makes requests fail. Applies to the next requests of the account, to any of the three APIs that have the action
+     * and the error. If several faults match a request, the one that was added first applies.
+     *
+     * <p>Exactly one of {@code error}, {@code drop}, {@code duplicate} and {@code reorder} says what happens, or only
+     * {@code delay}.
+     */
     @PostMapping
     @ResponseStatus(HttpStatus.CREATED)
-    FaultView add(TestAccounts accounts, @RequestBody Map<String, Object> fields) {
+    FaultView addFault(TestAccounts accounts, @RequestBody @Schema(implementation = FaultRequest.class) Map<String, Object> fields) {
         Fault fault = read(fields).toFault(accounts.names(), apis);
         faults.add(fault);
         return FaultView.of(fault);
@@ -81,23 +91,28 @@ class FaultsController {
         }
     }
 
+    /** Lists the faults and how many requests they have hit. */
     @GetMapping
-    FaultList list(TestAccounts accounts) {
+    FaultList listFaults(TestAccounts accounts) {
         return new FaultList(
                 faults.of(accounts.names()).stream().map(FaultView::of).toList());
     }
 
-    /** Removes all faults of the accounts. */
+    /** Ends all faults. */
     @DeleteMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void clear(TestAccounts accounts) {
+    void removeFaults(TestAccounts accounts) {
         faults.reset(accounts.names());
     }
 
-    /** Removes one fault. Succeeds even if it has ended before. */
+    /**
+     * Ends a fault.
+     *
+     * @param id ID from {@code addFault}
+     */
     @DeleteMapping("/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void remove(TestAccounts accounts, @PathVariable("id") String id) {
+    void removeFault(TestAccounts accounts, @PathVariable("id") String id) {
         faults.remove(fault -> fault.id().equals(id) && fault.isOf(accounts.names()));
     }
 }

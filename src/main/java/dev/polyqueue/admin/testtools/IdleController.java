@@ -6,6 +6,10 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.platform.web.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -25,6 +29,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Waits until the consumers of a queue have nothing left to do. */
+@Tag(name = "Events")
 @RestController
 @Conditional(TestToolsConfiguration.Enabled.class)
 @RequestMapping(TestToolsConfiguration.PATH + "/queues")
@@ -72,9 +77,24 @@ class IdleController {
     /** The response if messages are left when the wait is over. */
     record NotIdle(String code, String message, int status, Left messages) {}
 
-    /** Responds when no message of the queue is visible, delayed or in flight, or when the wait is over. */
+    /**
+     * Waits until the consumers of a queue are done. Responds when no message of the queue is visible, delayed or in
+     * flight. Dead letters do not count.
+     *
+     * @param name name of the queue, or the last part of its OCID
+     * @param region region of the queue, if there are several with that name
+     * @param wait the longest time to wait, such as {@code 5s} or {@code 200ms}, up to 10 minutes
+     */
     @GetMapping("/{queue}/idle")
-    CompletableFuture<ResponseEntity<?>> idle(
+    @ApiResponse(
+            responseCode = "200",
+            description = "No messages are left",
+            content = @Content(schema = @Schema(implementation = Left.class)))
+    @ApiResponse(
+            responseCode = "408",
+            description = "Messages are left, and the text says where they are",
+            content = @Content(schema = @Schema(implementation = NotIdle.class)))
+    CompletableFuture<ResponseEntity<?>> awaitIdle(
             TestAccounts accounts,
             @PathVariable("queue") String name,
             @RequestParam(required = false) @Nullable String region,

@@ -2,6 +2,7 @@ package dev.polyqueue.admin.testtools;
 
 import dev.polyqueue.engine.account.AccountService;
 import dev.polyqueue.platform.web.ApiNames;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -11,6 +12,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Makes accounts as good as new. */
+@Tag(name = "Accounts")
 @RestController
 @Conditional(TestToolsConfiguration.Enabled.class)
 @RequestMapping(TestToolsConfiguration.PATH + "/reset")
@@ -32,9 +34,13 @@ class ResetController {
     /** @param queues how many were deleted */
     record Deleted(int queues) {}
 
-    /** Deletes everything that the accounts own, and what the test tools keep for them. */
+    /**
+     * Deletes everything of an account. Deletes all queues with their messages, all topics, tasks, events, faults and
+     * snapshots, and returns the clock to real time. Clients stay connected. Receives that wait for messages of a
+     * deleted queue fail like any other request to it.
+     */
     @PostMapping
-    CompletableFuture<Deleted> reset(TestAccounts owners) {
+    CompletableFuture<Deleted> resetAccount(TestAccounts owners) {
         return CompletableFuture.supplyAsync(
                 () -> {
                     int queues =

@@ -3,6 +3,7 @@ package dev.polyqueue.admin.testtools;
 import dev.polyqueue.engine.account.AccountService;
 import dev.polyqueue.engine.account.Snapshot;
 import dev.polyqueue.platform.web.InvalidRequest;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Keeps and restores what accounts own. */
+@Tag(name = "Accounts")
 @RestController
 @Conditional(TestToolsConfiguration.Enabled.class)
 @RequestMapping(TestToolsConfiguration.PATH + "/snapshots")
@@ -51,8 +53,9 @@ class SnapshotsController implements AccountState {
 
     record Snapshots(Collection<Snapshot> snapshots) {}
 
+    /** Lists the snapshots of an account. */
     @GetMapping
-    CompletableFuture<Snapshots> list(TestAccounts owners) {
+    CompletableFuture<Snapshots> listSnapshots(TestAccounts owners) {
         return CompletableFuture.supplyAsync(
                 () -> new Snapshots(byName(owners.names()).values()), executor);
     }
@@ -69,10 +72,16 @@ class SnapshotsController implements AccountState {
         return new Snapshot(one.name(), one.queues() + other.queues(), one.messages() + other.messages());
     }
 
-    /** Replaces a snapshot with the same name. */
+    /**
+     * Keeps what an account has. Keeps all queues with their settings, tags, consumer groups and messages, and all
+     * topics with their subscriptions. Replaces a snapshot with the same name. The snapshots of an account are deleted
+     * after an hour without requests to the test tools.
+     *
+     * @param name 1 to 80 letters, digits, dots, hyphens and underscores
+     */
     @PostMapping("/{name}")
     @ResponseStatus(HttpStatus.CREATED)
-    CompletableFuture<Snapshot> keep(TestAccounts owners, @PathVariable String name) {
+    CompletableFuture<Snapshot> keepSnapshot(TestAccounts owners, @PathVariable String name) {
         if (!NAME.matcher(name).matches()) {
             throw new InvalidRequest(
                     "The name of a snapshot has 1 to 80 letters, digits, dots, hyphens and underscores, unlike "
@@ -91,9 +100,15 @@ class SnapshotsController implements AccountState {
                 executor);
     }
 
-    /** Forgets the events since the snapshot too, so that a test finds only its own. */
+    /**
+     * Returns an account to a snapshot. Afterwards, the account has exactly the queues, messages and topics of the
+     * snapshot, whatever has happened since. Delays, visibility timeouts and retention periods go on from where they
+     * were. Events since the snapshot are forgotten. Receipt handles from before are void.
+     *
+     * @param name 1 to 80 letters, digits, dots, hyphens and underscores
+     */
     @PostMapping("/{name}/restore")
-    CompletableFuture<Snapshot> restore(TestAccounts owners, @PathVariable String name) {
+    CompletableFuture<Snapshot> restoreSnapshot(TestAccounts owners, @PathVariable String name) {
         return CompletableFuture.supplyAsync(
                 () -> {
                     List<Snapshot> restored = new ArrayList<>();
@@ -115,9 +130,14 @@ class SnapshotsController implements AccountState {
                 + (known.isEmpty() ? ", which has none" : ". The snapshots are " + String.join(", ", known)));
     }
 
+    /**
+     * Deletes a snapshot.
+     *
+     * @param name 1 to 80 letters, digits, dots, hyphens and underscores
+     */
     @DeleteMapping("/{name}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    CompletableFuture<Void> remove(TestAccounts owners, @PathVariable String name) {
+    CompletableFuture<Void> deleteSnapshot(TestAccounts owners, @PathVariable String name) {
         return CompletableFuture.runAsync(
                 () -> owners.names().forEach(account -> accounts.remove(account, name)), executor);
     }

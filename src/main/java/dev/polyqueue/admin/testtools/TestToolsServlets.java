@@ -13,6 +13,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import dev.polyqueue.platform.openapi.ApiDocument;
+import org.springdoc.core.models.GroupedOpenApi;
+import org.springdoc.core.utils.SpringDocUtils;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
@@ -93,5 +96,11 @@ public class TestToolsServlets {
                 accounts::used,
                 List.of(clocks, snapshots),
                 CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES, accountExecutor));
+    }
+
+    @Bean
+    GroupedOpenApi testToolsDocument() {
+        SpringDocUtils.getConfig().addRequestWrapperToIgnore(TestAccounts.class);
+        return ApiDocument.TEST_TOOLS.generatedFrom(getClass().getPackageName()).build();
     }
 }

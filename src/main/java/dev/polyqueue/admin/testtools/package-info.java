@@ -1,6 +1,6 @@
 /**
  * Tools for tests over HTTP, below {@code /_polyqueue/}: they show what happened to messages, wait for it, move the clock of an
- * account, inject faults, and reset everything. {@code openapi/admin.yaml} describes the requests and {@code docs/testing.md}
+ * account, inject faults, and reset everything. {@code openapi/test-tools.yaml} describes the requests and {@code docs/testing.md}
  * how to use them.
  */
 @NullMarked

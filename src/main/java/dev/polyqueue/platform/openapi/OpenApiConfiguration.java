@@ -1,33 +1,61 @@
 package dev.polyqueue.platform.openapi;
 
-import org.springframework.core.io.ClassPathResource;
-import org.springframework.http.MediaType;
-import org.springframework.web.servlet.function.RouterFunction;
-import org.springframework.web.servlet.function.RouterFunctions;
-import org.springframework.web.servlet.function.ServerResponse;
-import dev.polyqueue.platform.web.HttpApi;
-import java.util.List;
+import dev.polyqueue.platform.web.ApiCall;
+import dev.polyqueue.platform.web.ApiRequest;
+import jakarta.servlet.http.HttpServletRequest;
+import java.net.URI;
+import org.springdoc.core.properties.SpringDocConfigProperties;
+import org.springdoc.core.properties.SwaggerUiConfigParameters;
+import org.springdoc.core.properties.SwaggerUiConfigProperties;
+import org.springdoc.core.providers.SpringWebProvider;
+import org.springdoc.core.utils.SpringDocUtils;
+import org.springdoc.webmvc.ui.SwaggerWelcomeWebMvc;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
 
-/** Where Swagger UI is found. {@link SwaggerUiServlet} serves it. */
+/** Adjusts Springdoc's auto-configuration. Its settings are in {@code application.properties}. */
 @Configuration(proxyBeanMethods = false)
+@ConditionalOnBooleanProperty(name = "springdoc.api-docs.enabled", matchIfMissing = true)
 public class OpenApiConfiguration {
 
+    /** Redirects to Swagger UI. */
     public static final String PAGE = "/swagger-ui.html";
 
-
+    static {
+        SpringDocUtils.getConfig().addRequestWrapperToIgnore(ApiCall.class, ApiRequest.class);
+    }
 
     @Bean
-    RouterFunction<ServerResponse> documents() {
-        RouterFunctions.Builder documents = RouterFunctions.route();
-        for (ApiDocument document : ApiDocument.values()) {
-            documents.GET(
-                    document.path(),
-                    request -> ServerResponse.ok()
-                            .contentType(MediaType.APPLICATION_YAML)
-                            .body(new ClassPathResource(document.path())));
-        }
-        return documents.build();
+    MarkdownJavadocProvider javadocProvider() {
+        return new MarkdownJavadocProvider();
+    }
+
+    @Bean
+    RequiredComponents requiredComponents() {
+        return new RequiredComponents();
+    }
+
+    /** Makes all URLs of Swagger UI relative, so that it works behind a proxy that adds a path prefix. */
+    @Bean
+    @ConditionalOnBooleanProperty(name = "springdoc.swagger-ui.enabled", matchIfMissing = true)
+    SwaggerWelcomeWebMvc swaggerWelcome(
+            SwaggerUiConfigProperties ui, SpringDocConfigProperties springdoc, ObjectProvider<SpringWebProvider> web) {
+        return new SwaggerWelcomeWebMvc(ui, springdoc, web) {
+            @Override
+            public ResponseEntity<Void> redirectToUi(HttpServletRequest request) {
+                return ResponseEntity.status(HttpStatus.FOUND)
+                        .location(URI.create("swagger-ui/index.html"))
+                        .build();
+            }
+
+            @Override
+            protected String buildUrlWithContextPath(SwaggerUiConfigParameters parameters, String path) {
+                return ".." + path;
+            }
+        };
     }
 }

@@ -30,7 +30,7 @@ final class AdminStory extends Story {
                         + "\\\"arn:aws:sqs:us-east-1:000000000000:failed\\\",\\\"maxReceiveCount\\\":1}\"}}");
             }
             case "startTask" -> {
-                Operation show = find(ApiDocument.ADMIN, "showTask");
+                Operation show = find(ApiDocument.CONSOLE, "showTask");
                 await().until(() -> caller.send(show, show.examples().get(0), this::fill)
                         .json()
                         .at("/status")
@@ -44,7 +44,7 @@ final class AdminStory extends Story {
                         UnaryOperator.identity());
             case "awaitIdle" -> send("CreateQueue", "empty");
             case "restoreSnapshot" -> {
-                Operation keep = find(ApiDocument.ADMIN, "keepSnapshot");
+                Operation keep = find(ApiDocument.TEST_TOOLS, "keepSnapshot");
                 caller.send(keep, keep.examples().get(0), text -> text);
             }
             default -> {}
@@ -56,7 +56,7 @@ final class AdminStory extends Story {
         if (operation.id().equals("listMessages")) {
             know("0.1797740548791.1", answer.json().at("/messages/0/key").stringValue());
         } else if (operation.id().equals("addGroup")) {
-            Operation show = find(ApiDocument.ADMIN, "showQueue");
+            Operation show = find(ApiDocument.CONSOLE, "showQueue");
             Answer queue = caller.send(show, show.examples().get(0), text -> text.replace("peeked", "grouped"));
             queue.json().at("/groups").forEach(group -> {
                 if (group.at("/displayName").asString().equals("large sums")) {

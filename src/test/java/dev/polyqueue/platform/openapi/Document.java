@@ -7,9 +7,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.io.Resource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -24,23 +27,41 @@ public final class Document {
 
     private final JsonNode root;
 
-    private Document(JsonNode root) {
+    /** The IDs of the operations in the order in which their examples can be tried; empty if that of the document. */
+    private final List<String> order;
+
+    private Document(JsonNode root, List<String> order) {
         this.root = root;
+        this.order = order;
     }
 
     public static Document of(ApiDocument document) {
         try (InputStream in = Document.class.getResourceAsStream(document.path())) {
-            return new Document(YAMLMapper.shared().readTree(in));
+            return new Document(YAMLMapper.shared().readTree(in), order(supplement(document)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Exists if the document is generated. */
+    static Resource supplement(ApiDocument document) {
+        return new ClassPathResource("openapi-supplements/" + document.id() + ".yaml");
+    }
+
+    private static List<String> order(Resource supplement) throws IOException {
+        return supplement.exists()
+                ? List.copyOf(YAMLMapper.shared()
+                        .readTree(supplement.getContentAsByteArray())
+                        .get("operations")
+                        .propertyNames())
+                : List.of();
     }
 
     JsonNode root() {
         return root;
     }
 
-    /** Returns all operations, in the order of the document. */
+    /** Returns all operations, in the order in which their examples can be tried. */
     public List<Operation> operations() {
         List<Operation> operations = new ArrayList<>();
         for (var path : root.get("paths").properties()) {
@@ -50,6 +71,8 @@ public final class Document {
                 }
             }
         }
+        operations.sort(Comparator.comparingInt(
+                operation -> order.contains(operation.id()) ? order.indexOf(operation.id()) : order.size()));
         return operations;
     }
 

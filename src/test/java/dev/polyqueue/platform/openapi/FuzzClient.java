@@ -125,9 +125,12 @@ final class FuzzClient {
 
     /** Whether an operation creates what others need, or at least deletes nothing. */
     private static boolean creates(ApiDocument name, Operation operation) {
-        return name == ApiDocument.ADMIN
-                ? operation.id().startsWith("add") && !operation.id().equals("addFault")
-                : !operation.id().startsWith("Delete") && !operation.id().equals("Unsubscribe");
+        return switch (name) {
+            case SQS, OCI_QUEUE, MNS ->
+                !operation.id().startsWith("Delete") && !operation.id().equals("Unsubscribe");
+            case CONSOLE -> operation.id().startsWith("add");
+            case TEST_TOOLS, SERVER -> false;
+        };
     }
 
     private static void learn(Story story, Operation operation, Operation.Example example, Answer answer) {

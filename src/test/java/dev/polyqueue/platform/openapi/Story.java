@@ -13,7 +13,7 @@ abstract class Story {
             case SQS -> new SqsStory(caller);
             case OCI_QUEUE -> new OciStory(caller);
             case MNS -> new MnsStory();
-            case ADMIN -> new AdminStory(caller);
+            case CONSOLE, TEST_TOOLS, SERVER -> new AdminStory(caller);
         };
     }
 

@@ -74,7 +74,13 @@ class SwaggerUiBrowserIT {
                                 new Step("Messages", "BatchSendMessage", 201),
                                 new Step("Messages", "BatchReceiveMessage", 200, "ReceiptHandle", HANDLE),
                                 new Step("Messages", "DeleteMessage", 204))),
-                arguments(ApiDocument.ADMIN, List.of(new Step("LocalStack", "localStackHealth", 200))));
+                arguments(
+                        ApiDocument.CONSOLE,
+                        List.of(new Step("Queues", "addQueue", 201), new Step("Queues", "listQueues", 200))),
+                arguments(
+                        ApiDocument.TEST_TOOLS,
+                        List.of(new Step("Clock", "advanceClock", 200), new Step("Accounts", "keepSnapshot", 201))),
+                arguments(ApiDocument.SERVER, List.of(new Step("LocalStack", "localStackHealth", 200))));
     }
 
     @BeforeAll
@@ -118,7 +124,8 @@ class SwaggerUiBrowserIT {
         assertThat(browser.complaints()).isEmpty();
         assertThat(browser.requests())
                 .isNotEmpty()
-                .contains(server.url() + document.path())
+                .contains(server.url()
+                        + (Document.supplement(document).exists() ? "/v3/api-docs/" + document.id() : document.path()))
                 .allMatch(url -> url.startsWith(server.url() + "/"), "is to the server");
     }
 

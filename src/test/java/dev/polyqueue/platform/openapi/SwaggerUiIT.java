@@ -29,7 +29,7 @@ class SwaggerUiIT {
 
         assertThat(page.statusCode()).isEqualTo(200);
         assertThat(page.body()).contains("id=\"swagger-ui\"");
-        assertThat(get("/swagger-ui/swagger-initializer.js").body()).contains("/v3/api-docs/swagger-config");
+        assertThat(get("/swagger-ui/swagger-initializer.js").body()).contains("\"../v3/api-docs/swagger-config");
     }
 
     @Test
@@ -43,6 +43,7 @@ class SwaggerUiIT {
                         .map(ApiDocument::title)
                         .sorted()
                         .toList());
+        assertThat(settings.get("urls").findValuesAsString("url")).allMatch(url -> url.startsWith("../"));
         assertThat(settings.get("validatorUrl").stringValue()).isEqualTo("none");
     }
 

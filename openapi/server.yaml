@@ -1,0 +1,525 @@
+# The endpoints of Spring Boot's actuator, those that follow LocalStack, and these documents. Written by hand.
+openapi: 3.1.0
+info:
+  title: Polyqueue's server
+  version: "1"
+  summary: Health, metrics, LocalStack's endpoints and API documents.
+  description: |
+    These endpoints are read-only: no request changes a queue or a message. `docs/access-control.md` in the source code
+    says who may use them. To view the documents and send requests from a browser, open `/swagger-ui.html`.
+
+    All other errors have a body like `{"code":"NotFound","message":"Not Found","status":404}`.
+  license:
+    name: Apache 2.0
+    identifier: Apache-2.0
+servers:
+  - url: ..
+    description: The server that served this page
+security:
+  - {}
+tags:
+  - name: Health
+    description: Server health
+  - name: Metrics
+    description: Server and queue metrics
+  - name: LocalStack
+    description: LocalStack's own endpoints, for scripts and users that rely on them
+  - name: Documents
+    description: The APIs as OpenAPI documents
+
+paths:
+  /:
+    get:
+      operationId: openStartPage
+      tags: [Documents]
+      summary: Open the web console
+      responses:
+        '302':
+          description: To `/console/`, or to `/swagger-ui.html` if the console is off
+          headers:
+            Location: {schema: {type: string}}
+  /actuator:
+    get:
+      operationId: listEndpoints
+      tags: [Health]
+      summary: List the endpoints below /actuator
+      responses:
+        '200':
+          description: Links by name
+          content:
+            application/vnd.spring-boot.actuator.v3+json:
+              schema: {$ref: '#/components/schemas/Links'}
+  /actuator/health:
+    get:
+      operationId: getHealth
+      tags: [Health]
+      summary: Overall health
+      description: The server's own state, and whether its database stores messages.
+      responses:
+        '200': {$ref: '#/components/responses/Up'}
+        '503': {$ref: '#/components/responses/NotUp'}
+  /actuator/health/readiness:
+    get:
+      operationId: getReadiness
+      tags: [Health]
+      summary: Whether the server accepts requests and its database stores messages
+      description: For load balancers and Kubernetes, which send no requests to servers that are not ready.
+      responses:
+        '200': {$ref: '#/components/responses/Up'}
+        '503': {$ref: '#/components/responses/NotUp'}
+  /actuator/health/liveness:
+    get:
+      operationId: getLiveness
+      tags: [Health]
+      summary: Whether the process is healthy
+      description: For Kubernetes, which restarts unhealthy servers. A database outage does not count as unhealthy.
+      responses:
+        '200': {$ref: '#/components/responses/Up'}
+        '503': {$ref: '#/components/responses/NotUp'}
+  /actuator/info:
+    get:
+      operationId: getInfo
+      tags: [Health]
+      summary: Properties that start with `info.`
+      responses:
+        '200':
+          description: Empty, unless such properties are set
+          content:
+            application/vnd.spring-boot.actuator.v3+json:
+              schema: {type: object}
+  /actuator/metrics:
+    get:
+      operationId: listMetrics
+      tags: [Metrics]
+      summary: List the names of all metrics
+      responses:
+        '200':
+          description: The names
+          content:
+            application/vnd.spring-boot.actuator.v3+json:
+              schema: {$ref: '#/components/schemas/MetricNames'}
+  /actuator/metrics/{name}:
+    get:
+      operationId: getMetric
+      tags: [Metrics]
+      summary: Read one metric
+      parameters:
+        - name: name
+          in: path
+          required: true
+          description: A name from *listMetrics*
+          schema: {type: string}
+          example: jvm.memory.used
+        - name: tag
+          in: query
+          description: Return only measurements with this tag, `name:value`
+          schema: {type: string, pattern: '^[^:]+:.*$'}
+          example: area:heap
+      responses:
+        '200':
+          description: The measurements
+          content:
+            application/vnd.spring-boot.actuator.v3+json:
+              schema: {$ref: '#/components/schemas/Metric'}
+        '404':
+          description: The metric does not exist
+  /actuator/prometheus:
+    get:
+      operationId: scrape
+      tags: [Metrics]
+      summary: Read all metrics, for Prometheus
+      description: '`docs/metrics.md` in the source code describes the metrics.'
+      parameters:
+        - name: includedNames
+          in: query
+          description: Return only series with these names
+          schema: {type: string}
+          example: jvm_memory_used_bytes
+      responses:
+        '200':
+          description: Metrics in Prometheus' text format
+          content:
+            text/plain:
+              schema: {type: string}
+
+  /_localstack/health:
+    get:
+      operationId: localStackHealth
+      tags: [LocalStack]
+      summary: LocalStack's health check
+      responses:
+        '200':
+          description: Ready
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LocalStackHealth'}
+              example: {services: {sqs: running}, edition: community, version: 0.1.0}
+        '503':
+          description: Not ready
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LocalStackHealth'}
+              example: {services: {sqs: starting}, edition: community, version: 0.1.0}
+    head:
+      operationId: localStackHealthHead
+      tags: [LocalStack]
+      summary: The same, without a body
+      responses:
+        '200':
+          description: Ready
+        '503':
+          description: Not ready
+  /_localstack/init:
+    get:
+      operationId: localStackStages
+      tags: [LocalStack]
+      summary: Completed startup stages
+      description: '`scripts` is always empty, because the server does not run startup scripts.'
+      responses:
+        '200':
+          description: All stages are complete
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Stages'}
+              example: {completed: {BOOT: true, START: true, READY: true, SHUTDOWN: false}, scripts: []}
+        '503':
+          description: Not ready
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Stages'}
+  /_localstack/init/ready:
+    get:
+      operationId: localStackReady
+      tags: [LocalStack]
+      summary: Whether the last startup stage is complete
+      responses:
+        '200':
+          description: Ready
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Stage'}
+              example: {completed: true, scripts: []}
+        '503':
+          description: Not ready
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Stage'}
+
+  /_aws/sqs/messages:
+    get:
+      operationId: peekMessages
+      tags: [LocalStack]
+      summary: Show all messages of an SQS queue without changing them
+      description: |
+        Does not hide messages or count as a receive. Standard queues are listed in the order in which messages can be
+        received, FIFO queues in the order in which they were sent. The response is limited to the first 10000 messages and
+        about 16 MiB of bodies.
+
+        Every message has all its attributes, including system attributes, and two more: `IsVisible` and `IsDelayed`.
+
+        The response is that of *ReceiveMessage* in the query protocol: XML or, with `Accept: application/json`, JSON with
+        the same elements. An SQS SDK can also use this address as its endpoint: *ReceiveMessage* then shows all messages,
+        and all other actions are refused.
+      parameters:
+        - $ref: '#/components/parameters/QueueUrl'
+        - $ref: '#/components/parameters/ShowInvisible'
+        - $ref: '#/components/parameters/ShowDelayed'
+      responses:
+        '200': {$ref: '#/components/responses/Messages'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '403': {$ref: '#/components/responses/Refused'}
+    post:
+      operationId: peekMessagesByPost
+      tags: [LocalStack]
+      summary: The same by POST
+      description: The parameters can also be sent as a form.
+      parameters:
+        - $ref: '#/components/parameters/QueueUrl'
+        - $ref: '#/components/parameters/ShowInvisible'
+        - $ref: '#/components/parameters/ShowDelayed'
+      responses:
+        '200': {$ref: '#/components/responses/Messages'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '403': {$ref: '#/components/responses/Refused'}
+  /_aws/sqs/messages/{region}/{account}/{queue}:
+    parameters:
+      - name: region
+        in: path
+        required: true
+        schema: {type: string}
+        example: us-east-1
+      - name: account
+        in: path
+        required: true
+        schema: {type: string, pattern: '^[0-9]{12}$'}
+        example: '000000000000'
+      - name: queue
+        in: path
+        required: true
+        description: Name of the queue
+        schema: {type: string}
+        example: peeked
+      - $ref: '#/components/parameters/ShowInvisible'
+      - $ref: '#/components/parameters/ShowDelayed'
+    get:
+      operationId: peekMessagesOfPath
+      tags: [LocalStack]
+      summary: The same, with the queue in the path
+      responses:
+        '200': {$ref: '#/components/responses/Messages'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '403': {$ref: '#/components/responses/Refused'}
+    post:
+      operationId: peekMessagesOfPathByPost
+      tags: [LocalStack]
+      summary: The same by POST
+      responses:
+        '200': {$ref: '#/components/responses/Messages'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '403': {$ref: '#/components/responses/Refused'}
+
+  /openapi/{document}:
+    get:
+      operationId: getDocument
+      tags: [Documents]
+      summary: Get an OpenAPI document
+      parameters:
+        - name: document
+          in: path
+          required: true
+          schema: {$ref: '#/components/schemas/DocumentName'}
+          example: server.yaml
+      responses:
+        '200':
+          description: The document, in OpenAPI 3.1
+          content:
+            application/yaml:
+              schema: {type: string}
+        '404':
+          description: The document does not exist
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Problem'}
+
+components:
+  parameters:
+    QueueUrl:
+      name: QueueUrl
+      in: query
+      required: true
+      description: >-
+        Only the account and the name matter, and the region if the host or path contains one. Any host and port will
+        do, including LocalStack's.
+      schema: {type: string}
+      example: http://sqs.us-east-1.localhost.localstack.cloud:4566/000000000000/peeked
+    ShowInvisible:
+      name: ShowInvisible
+      in: query
+      description: Whether to include messages in flight
+      schema: {type: boolean, default: false}
+      example: true
+    ShowDelayed:
+      name: ShowDelayed
+      in: query
+      description: Whether to include delayed messages
+      schema: {type: boolean, default: false}
+      example: true
+  headers:
+    RequestId:
+      description: ID of the request
+      required: true
+      schema: {type: string, format: uuid}
+  responses:
+    Up:
+      description: Healthy
+      content:
+        application/vnd.spring-boot.actuator.v3+json:
+          schema: {$ref: '#/components/schemas/Health'}
+          example: {status: UP, components: {db: {status: UP}, readinessState: {status: UP}}}
+    NotUp:
+      description: Not healthy
+      content:
+        application/vnd.spring-boot.actuator.v3+json:
+          schema: {$ref: '#/components/schemas/Health'}
+          example:
+            status: DOWN
+            components:
+              db: {status: DOWN, details: {reason: The database has no disk space left. Free or add space.}}
+              readinessState: {status: UP}
+    Messages:
+      description: The messages, if there are any
+      headers: {x-amzn-RequestId: {$ref: '#/components/headers/RequestId'}}
+      content:
+        text/xml:
+          schema: {type: string, pattern: '^<\?xml version="1\.0"\?><ReceiveMessageResponse '}
+        application/json:
+          schema: {$ref: '#/components/schemas/Peek'}
+    Refused:
+      description: >-
+        The queue does not exist (`AWS.SimpleQueueService.NonExistentQueue`), the request names no queue
+        (`MissingParameter`) or another action (`InvalidAction`), or the calling web page is not allowed (403)
+      headers: {x-amzn-RequestId: {$ref: '#/components/headers/RequestId'}}
+      content:
+        text/xml:
+          schema: {type: string, pattern: '^<\?xml version="1\.0"\?><ErrorResponse '}
+        application/json:
+          schema: {$ref: '#/components/schemas/PeekRefused'}
+  schemas:
+    Links:
+      type: object
+      required: [_links]
+      properties:
+        _links:
+          type: object
+          additionalProperties:
+            type: object
+            required: [href]
+            properties:
+              href: {type: string}
+              templated: {type: boolean}
+    Health:
+      type: object
+      required: [status]
+      properties:
+        status: {type: string, enum: [UP, DOWN, OUT_OF_SERVICE, UNKNOWN]}
+        groups: {type: array, items: {type: string}}
+        components:
+          type: object
+          additionalProperties:
+            type: object
+            required: [status]
+            properties:
+              status: {type: string, enum: [UP, DOWN, OUT_OF_SERVICE, UNKNOWN]}
+              details: {type: object, description: The reason if the database is not `UP`}
+    MetricNames:
+      type: object
+      required: [names]
+      properties:
+        names: {type: array, items: {type: string}}
+    Metric:
+      type: object
+      required: [name, measurements, availableTags]
+      properties:
+        name: {type: string}
+        description: {type: string}
+        baseUnit: {type: string}
+        measurements:
+          type: array
+          items:
+            type: object
+            required: [statistic, value]
+            properties:
+              statistic: {type: string}
+              value: {type: number}
+        availableTags:
+          type: array
+          items:
+            type: object
+            required: [tag, values]
+            properties:
+              tag: {type: string}
+              values: {type: array, items: {type: string}}
+    LocalStackHealth:
+      type: object
+      required: [services, edition, version]
+      properties:
+        services:
+          type: object
+          required: [sqs]
+          properties:
+            sqs: {type: string, enum: [running, starting]}
+        edition: {type: string, enum: [community]}
+        version: {type: string, description: Polyqueue's version}
+    Stages:
+      type: object
+      required: [completed, scripts]
+      properties:
+        completed:
+          type: object
+          required: [BOOT, START, READY, SHUTDOWN]
+          properties:
+            BOOT: {type: boolean}
+            START: {type: boolean}
+            READY: {type: boolean}
+            SHUTDOWN: {type: boolean}
+        scripts: {type: array, maxItems: 0}
+    Stage:
+      type: object
+      required: [completed, scripts]
+      properties:
+        completed: {type: boolean}
+        scripts: {type: array, maxItems: 0}
+    Peek:
+      type: object
+      required: [ReceiveMessageResponse]
+      properties:
+        ReceiveMessageResponse:
+          type: object
+          required: [ReceiveMessageResult, ResponseMetadata]
+          properties:
+            ReceiveMessageResult:
+              type: object
+              properties:
+                Message: {type: array, items: {$ref: '#/components/schemas/PeekedMessage'}}
+            ResponseMetadata:
+              type: object
+              required: [RequestId]
+              properties:
+                RequestId: {type: string, format: uuid}
+    PeekedMessage:
+      type: object
+      required: [MessageId, ReceiptHandle, MD5OfBody, Body, Attribute]
+      properties:
+        MessageId: {type: string}
+        ReceiptHandle: {type: string, description: 'Not usable, because the message was not received'}
+        MD5OfBody: {type: string, pattern: '^[0-9a-f]{32}$'}
+        Body: {type: string}
+        Attribute:
+          type: array
+          items:
+            type: object
+            required: [Name, Value]
+            properties:
+              Name: {type: string}
+              Value: {type: string}
+        MD5OfMessageAttributes: {type: string, pattern: '^[0-9a-f]{32}$'}
+        MessageAttribute:
+          type: array
+          items:
+            type: object
+            required: [Name, Value]
+            properties:
+              Name: {type: string}
+              Value:
+                type: object
+                required: [DataType]
+                properties:
+                  DataType: {type: string}
+                  StringValue: {type: string}
+                  BinaryValue: {type: string, contentEncoding: base64}
+    PeekRefused:
+      type: object
+      required: [ErrorResponse]
+      properties:
+        ErrorResponse:
+          type: object
+          required: [Error, RequestId]
+          properties:
+            Error:
+              type: object
+              required: [Code, Type]
+              properties:
+                Code: {type: string}
+                Message: {type: string}
+                Type: {type: string, enum: [Sender, Receiver]}
+            RequestId: {type: string, format: uuid}
+    DocumentName:
+      type: string
+      enum: [sqs.yaml, oci-queue.yaml, mns.yaml, console.yaml, test-tools.yaml, server.yaml]
+    Problem:
+      type: object
+      required: [code, message, status]
+      properties:
+        code: {type: string}
+        message: {type: string}
+        status: {type: integer}

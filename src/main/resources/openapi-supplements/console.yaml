@@ -1,0 +1,327 @@
+# What the controllers do not say about openapi/console.yaml. The class Supplement describes the format.
+info:
+  title: Polyqueue's console
+  version: '1'
+  summary: The queues and topics of all three APIs with their messages, as the web console shows and changes them.
+  description: |
+    These are the requests of the web console at `/console/`. `docs/access-control.md` in the source code says who may
+    send them. Looking at messages changes nothing. With `POLYQUEUE_CONSOLE=read-only`, requests that change something
+    get status 403.
+  license: {name: Apache 2.0, identifier: Apache-2.0}
+
+tags:
+  - {name: Queues, description: The queues of all three APIs}
+  - {name: Messages, description: 'Search, send, move and delete messages'}
+  - {name: Consumer groups, description: The consumer groups of OCI Queue}
+  - name: Topics
+    description: The topics of Alibaba Cloud MNS and their subscriptions
+  - {name: Server, description: 'The server, its APIs and accounts'}
+
+operations:
+  aboutConsole: {}
+  showServer: {}
+  listApis: {}
+  listAccounts: {}
+  listQueues:
+    parameters: {search: {example: e}, limit: {example: 10}}
+    responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
+  addQueue:
+    examples:
+      queue: {value: {name: billing, VisibilityTimeout: 60, tags: {team: shop}}}
+      refused: {value: {name: billing, VisibilityTimeout: -1}}
+    responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
+  showQueue:
+    parameters: {queue: {example: peeked}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
+  changeQueue:
+    parameters: {queue: {example: peeked}, account: {example: '000000000000'}}
+    examples:
+      change: {value: {VisibilityTimeout: 60, tags: {team: shop}}}
+      refused: {value: {VisibilityTimeout: -1}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
+  removeQueue:
+    parameters: {queue: {example: unused}, account: {example: '000000000000'}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
+  emptyQueue:
+    parameters: {queue: {example: unused}, account: {example: '000000000000'}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
+  showActivity:
+    parameters: {queue: {example: peeked}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
+  startRedrive:
+    parameters: {queue: {example: failed}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
+      '409':
+        description: A redrive of the queue is already running
+        content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
+  stopRedrive:
+    parameters: {queue: {example: failed}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
+  listMessages:
+    parameters:
+      queue: {example: peeked}
+      search: {$ref: '#/components/parameters/Search'}
+      state: {$ref: '#/components/parameters/State'}
+      sentAfter: {$ref: '#/components/parameters/SentAfter'}
+      sentBefore: {$ref: '#/components/parameters/SentBefore'}
+      messageGroup: {$ref: '#/components/parameters/MessageGroup'}
+      source: {$ref: '#/components/parameters/DeadLetterSource'}
+      bodyContains:
+        in: query
+        description: A part of the body, in this case only
+        schema: {type: string}
+      order:
+        in: query
+        description: By the time at which messages become visible. FIFO queues are always listed by message group
+        schema: {type: string, enum: [newest, oldest], default: newest}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
+  sendMessage:
+    parameters: {queue: {example: peeked}, account: {example: '000000000000'}}
+    examples:
+      text: {value: {body: Hello}}
+      json:
+        value:
+          body: '{"order": 4711}'
+          delay: 5
+          attributes: [{name: source, type: String, value: shop}]
+      refusedWithoutBody: {value: {delay: 5}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
+  showMessage:
+    parameters: {queue: {example: peeked}, message: {example: 0.1797740548791.1}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404':
+        description: There is no such queue, or the message is no longer there
+        content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
+  replaceMessage:
+    parameters:
+      queue: {example: peeked}
+      message: {example: 0.1797740548791.1}
+      account: {example: '000000000000'}
+    examples: {text: {value: {body: Corrected}}, refusedWithoutBody: {value: {delay: 5}}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
+      '409':
+        description: The other message is no longer as it was, so nothing was sent
+        content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
+  changeMessages:
+    parameters: {queue: {example: peeked}, account: {example: '000000000000'}}
+    examples:
+      release: {value: {action: release, messages: [0.1797740548791.1]}}
+      refusedWithoutMessages: {value: {action: delete}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
+  createTask:
+    parameters:
+      queue: {example: peeked}
+      account: {example: '000000000000'}
+      search: {$ref: '#/components/parameters/Search'}
+      state: {$ref: '#/components/parameters/State'}
+      sentAfter: {$ref: '#/components/parameters/SentAfter'}
+      sentBefore: {$ref: '#/components/parameters/SentBefore'}
+      messageGroup: {$ref: '#/components/parameters/MessageGroup'}
+      source: {$ref: '#/components/parameters/DeadLetterSource'}
+    examples:
+      release: {value: {action: release}}
+      counted: {value: {action: delete, perSecond: 100, start: false}}
+      refusedWithTypo: {value: {action: remove}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
+  startTask:
+    parameters:
+      queue: {example: peeked}
+      task: {example: 3b0c1c3e-0000-4000-8000-000000000000}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchTask'}
+      '409':
+        description: Its messages are still being selected, or it was started or stopped before
+        content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
+  showTask:
+    parameters:
+      queue: {example: peeked}
+      task: {example: 3b0c1c3e-0000-4000-8000-000000000000}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchTask'}
+  stopTask:
+    parameters:
+      queue: {example: peeked}
+      task: {example: 3b0c1c3e-0000-4000-8000-000000000000}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchTask'}
+  exportMessages:
+    parameters:
+      queue: {example: peeked}
+      search: {$ref: '#/components/parameters/Search'}
+      state: {$ref: '#/components/parameters/State'}
+      sentAfter: {$ref: '#/components/parameters/SentAfter'}
+      sentBefore: {$ref: '#/components/parameters/SentBefore'}
+      messageGroup: {$ref: '#/components/parameters/MessageGroup'}
+      source: {$ref: '#/components/parameters/DeadLetterSource'}
+    responses:
+      '200':
+        description: A message in each line, in the form of *showMessage*
+        content: {application/x-ndjson: {schema: {type: string}}}
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
+  importMessages:
+    requestBody:
+      content: {application/json: null, application/x-ndjson: {schema: {type: string}}}
+    parameters: {queue: {example: peeked}, account: {example: '000000000000'}}
+    examples:
+      lines:
+        value: "{\"body\": \"first\"}\n{\"body\": \"second\"}\n"
+      refusedWithoutLines:
+        value: "\n"
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
+  listMessageGroups:
+    parameters: {queue: {example: ordered.fifo}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
+  countDeadLetters:
+    parameters: {queue: {example: peeked}, by: {example: error}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
+  addGroup:
+    parameters: {queue: {example: grouped}, account: {example: oc1}}
+    examples:
+      group: {value: {displayName: large sums, filter: ':amount >= 1000'}}
+      refused: {value: {displayName: large sums, filter: amount >= 1000}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
+  changeGroup:
+    parameters:
+      queue: {example: grouped}
+      account: {example: oc1}
+      group: {example: name-of-a-group}
+    examples:
+      filter: {value: {filter: ':amount >= 2000'}}
+      refused: {value: {filter: ':amount >='}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
+  removeGroup:
+    parameters:
+      queue: {example: grouped}
+      account: {example: oc1}
+      group: {example: name-of-a-group}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
+  tryFilter:
+    parameters: {queue: {example: grouped}, filter: {example: ':amount >= 1000'}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchQueue'}
+  addTopic:
+    examples: {topic: {value: {name: headlines}}, refused: {value: {name: head lines}}}
+    responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
+  listTopics: {}
+  addSubscription:
+    parameters: {topic: {example: headlines}}
+    examples:
+      http:
+        value: {name: to-web, Endpoint: 'http://localhost:8080/news', FilterTag: urgent}
+      refused: {value: {name: to-web, Endpoint: nowhere}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchTopic'}
+  changeSubscription:
+    parameters: {topic: {example: headlines}, subscription: {example: to-web}}
+    examples:
+      tag: {value: {FilterTag: important}}
+      refused: {value: {FilterTag: longer than sixteen characters}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchTopic'}
+  removeSubscription:
+    parameters: {topic: {example: headlines}, subscription: {example: to-web}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchTopic'}
+  showTopic:
+    parameters: {topic: {example: headlines}}
+    responses: {'404': {$ref: '#/components/responses/NoSuchTopic'}}
+  removeTopic:
+    parameters: {topic: {example: headlines}}
+    responses: {'404': {$ref: '#/components/responses/NoSuchTopic'}}
+
+components:
+  parameters:
+    State:
+      name: state
+      in: query
+      description: By default, messages in any state
+      schema: {type: string, enum: [visible, inFlight, delayed]}
+    Search:
+      name: search
+      in: query
+      description: A part of the body in any case, or the ID of a message
+      schema: {type: string}
+      example: E
+    SentAfter:
+      name: sentAfter
+      in: query
+      description: The earliest time of sending
+      schema: {type: string, format: date-time}
+    SentBefore:
+      name: sentBefore
+      in: query
+      description: A time after the latest time of sending
+      schema: {type: string, format: date-time}
+    MessageGroup:
+      name: messageGroup
+      in: query
+      description: The message group, in FIFO queues
+      schema: {type: string}
+    DeadLetterSource:
+      name: source
+      in: query
+      description: The queue that they were dead-lettered from
+      schema: {type: string}
+  responses:
+    InvalidRequest:
+      description: The request cannot be served as it is. Nothing was changed
+      content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
+    NoSuchTopic:
+      description: There is no such topic or subscription
+      content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
+    NoSuchQueue:
+      description: There is no such queue or consumer group
+      content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
+    NoSuchTask:
+      description: There is no such queue, or it has no such task
+      content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
+  schemas:
+    Error:
+      type: object
+      required: [code, message, status]
+      properties: {code: {type: string}, message: {type: string}, status: {type: integer}}

@@ -1,0 +1,102 @@
+# What the controllers do not say about openapi/test-tools.yaml. The class Supplement describes the format.
+info:
+  title: Polyqueue's test tools
+  version: '1'
+  summary: Watch messages, let time pass, make requests fail, and start again from a known state.
+  description: |
+    The test tools are on with the bundled PostgreSQL and with Docker Compose. Set `POLYQUEUE_TEST_TOOLS` to turn them on or
+    off. Their requests are about one account: that of the parameter `account`, else the 12 digits of the access key in
+    `Authorization`, else the default accounts of all three APIs.
+  license: {name: Apache 2.0, identifier: Apache-2.0}
+
+tags:
+  - {name: Events, description: Wait for what happens to messages}
+  - {name: Faults, description: Make requests fail}
+  - {name: Clock, description: Let time pass}
+  - {name: Accounts, description: Start again from a known state}
+
+everyOperation:
+  parameters:
+    account:
+      in: query
+      description: The account that the request is about
+      schema: {type: string}
+      example: '000000000000'
+
+operations:
+  findEvents:
+    parameters:
+      queue:
+        in: query
+        description: Name of the queue
+        schema: {type: string}
+        example: peeked
+      type:
+        in: query
+        description: What happened; several separated by commas
+        schema: {type: string, pattern: '^[A-Za-z]+(,[A-Za-z]+)*$'}
+        example: sent,received
+      after: {example: 0}
+      messageId:
+        in: query
+        description: ID of the message, as in the API
+        schema: {type: string}
+      messageGroup:
+        in: query
+        description: Message group of a FIFO queue
+        schema: {type: string}
+      body: {in: query, description: The complete body, schema: {type: string}}
+      bodyContains: {in: query, description: A part of the body, schema: {type: string}}
+    responses: {'200': {content: {text/event-stream: {schema: {type: string}}}}}
+  awaitIdle:
+    parameters: {queue: {example: empty}}
+  addFault:
+    examples:
+      error:
+        value: {action: SendMessage, queue: payments, error: RequestThrottled, times: 2}
+      lostResponse: {value: {action: SendMessage, queue: payments, drop: after-commit}}
+      slowness:
+        value: {queue: payments, delay: 500ms, probability: 0.1, seed: 42, expiresIn: 5m}
+      duplicate: {value: {queue: payments, duplicate: true}}
+      anotherOrder: {value: {queue: payments, reorder: true, times: 3}}
+      refusedWithTypo: {value: {action: SendMesage, error: RequestThrottled}}
+    responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
+  listFaults: {}
+  removeFaults: {}
+  removeFault:
+    parameters: {id: {example: '1'}}
+  getClock:
+    parameters: {account: {example: '100000000001'}}
+  resetClock:
+    parameters: {account: {example: '100000000001'}}
+  advanceClock:
+    parameters: {account: {example: '100000000001'}}
+    examples: {quarterOfAnHour: {value: {by: 15m}}, refusedWithoutDuration: {value: {}}}
+    responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
+  freezeClock:
+    parameters: {account: {example: '100000000001'}}
+  resumeClock:
+    parameters: {account: {example: '100000000001'}}
+  resetAccount:
+    parameters: {account: {example: '100000000001'}}
+  listSnapshots:
+    parameters: {account: {example: '100000000001'}}
+  keepSnapshot:
+    parameters: {name: {example: base}, account: {example: '100000000001'}}
+    responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
+  deleteSnapshot:
+    parameters: {name: {example: base}, account: {example: '100000000001'}}
+  restoreSnapshot:
+    parameters: {name: {example: base}, account: {example: '100000000001'}}
+    responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
+
+components:
+  responses:
+    InvalidRequest:
+      description: The request cannot be served as it is. Nothing was changed
+      content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
+  schemas:
+    Error:
+      type: object
+      required: [code, message, status]
+      properties: {code: {type: string}, message: {type: string}, status: {type: integer}}
