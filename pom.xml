@@ -25,7 +25,6 @@
 
   <properties>
     <java.version>17</java.version>
-    <test>*Test,*IT</test>
     <start-class>dev.polyqueue.PolyqueueApplication</start-class>
     <aws.sdk.version>2.57.8</aws.sdk.version>
     <aws.sdk.v1.json.version>1.12.780</aws.sdk.v1.json.version>
@@ -62,9 +61,31 @@
     <spotless.version>3.11.0</spotless.version>
     <palantir.version>2.103.0</palantir.version>
     <enforcer.version>3.7.0</enforcer.version>
-    <!-- set to "package" by the profiles for builds without tests -->
-    <start.archive.phase>none</start.archive.phase>
-    <start.archive>${project.build.directory}/${project.build.finalName}.jsa</start.archive>
+    <jacoco.version>0.8.14</jacoco.version>
+    <!-- the same dates in every build, so that unchanged layers of the image stay identical -->
+    <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
+
+    <!-- Surefire runs the classes named *Test, which need no database, and Failsafe those named *IT -->
+    <test>*Test</test>
+    <it.test>*IT</it.test>
+    <!-- the tests that are named on the command line may all be in one of the two executions -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+    <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+    <!-- what tests and their servers log goes to target/*-reports/*-output.txt -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <!-- Tests start much but run nothing for long, so only the fast compiler is used. Its default code cache is too small
+         for all clients together. The properties must be set before the first use of Java's HTTP client and common pool.
+         JaCoCo adds its agent -->
+    <argLine>-Xms1g -Xmx1500m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Djdk.httpclient.allowRestrictedHeaders=host</argLine>
+    <!-- OCI and Alibaba each have two SDKs with the same class names, so Surefire and Failsafe have a second execution
+         with another class path. Its tests are not selected by <excludes>, which -Dtest would replace, nor by tags, which
+         require loading the classes: those in oci.conformance.group cannot be loaded without OCI's bundle -->
+    <other-sdks.packages>api/oci/conformance/group/|api/mns/conformance/older/</other-sdks.packages>
+    <default-sdks.test-filter>!%regex[dev/polyqueue/(${other-sdks.packages}).*]</default-sdks.test-filter>
+    <default-sdks.excludes>com.oracle.oci.sdk:oci-java-sdk-shaded-full</default-sdks.excludes>
+    <other-sdks.test-filter>!%regex[dev/polyqueue/(?!${other-sdks.packages}).*]</other-sdks.test-filter>
+    <other-sdks.excludes>com.oracle.oci.sdk:oci-java-sdk-queue,com.oracle.oci.sdk:oci-java-sdk-common,com.oracle.oci.sdk:oci-java-sdk-common-httpclient,com.oracle.oci.sdk:oci-java-sdk-common-httpclient-jersey3,com.oracle.oci.sdk:oci-java-sdk-circuitbreaker,com.aliyun.mns:aliyun-sdk-mns</other-sdks.excludes>
+    <other-sdks.jar>${project.build.directory}/mns-sdk-older/aliyun-sdk-mns-${mns.sdk.older.version}.jar</other-sdks.jar>
   </properties>
 
   <dependencies>
@@ -243,7 +264,7 @@
     </dependency>
     <!-- OCI's SDK in two forms with the same class names. The bundle is newer and supports consumer groups, so it comes
          first and tests are compiled against it. The tests of each run with only one of them on the class path, see
-         Surefire below -->
+         the properties above -->
     <dependency>
       <groupId>com.oracle.oci.sdk</groupId>
       <artifactId>oci-java-sdk-shaded-full</artifactId>
@@ -483,28 +504,12 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- Tests start much but run nothing for long, so only the fast compiler is used. Its default code cache is
-               too small for all clients together. The properties must be set before the first use of Java's HTTP client
-               and common pool, which in tests may not be the server's -->
-          <argLine>-Xms1g -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m
-            -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
-            -Djava.util.concurrent.ForkJoinPool.common.parallelism=2
-            -Djdk.httpclient.allowRestrictedHeaders=host</argLine>
-          <!-- the tests that -Dtest names may all be in one of the two runs -->
-          <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-        </configuration>
-        <!-- Two runs: OCI and Alibaba each have two SDKs with the same class names. The tests are not selected by
-             <excludes>, which -Dtest would replace, nor by tags, which require loading the classes: those in
-             oci.conformance.group cannot be loaded without OCI's bundle -->
         <executions>
           <execution>
             <id>default-test</id>
             <configuration>
-              <test>${test},!dev/polyqueue/api/oci/conformance/group/**,!dev/polyqueue/api/mns/conformance/older/**</test>
-              <classpathDependencyExcludes>
-                <exclude>com.oracle.oci.sdk:oci-java-sdk-shaded-full</exclude>
-              </classpathDependencyExcludes>
+              <test>${test},${default-sdks.test-filter}</test>
+              <classpathDependencyExcludes>${default-sdks.excludes}</classpathDependencyExcludes>
             </configuration>
           </execution>
           <execution>
@@ -513,18 +518,59 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <test>${test},!%regex[dev/polyqueue/(?!oci/conformance/group/|mns/conformance/older/).*]</test>
-              <classpathDependencyExcludes>
-                <exclude>com.oracle.oci.sdk:oci-java-sdk-queue</exclude>
-                <exclude>com.oracle.oci.sdk:oci-java-sdk-common</exclude>
-                <exclude>com.oracle.oci.sdk:oci-java-sdk-common-httpclient</exclude>
-                <exclude>com.oracle.oci.sdk:oci-java-sdk-common-httpclient-jersey3</exclude>
-                <exclude>com.oracle.oci.sdk:oci-java-sdk-circuitbreaker</exclude>
-                <exclude>com.aliyun.mns:aliyun-sdk-mns</exclude>
-              </classpathDependencyExcludes>
-              <additionalClasspathElements>
-                <element>${project.build.directory}/mns-sdk-older/aliyun-sdk-mns-${mns.sdk.older.version}.jar</element>
-              </additionalClasspathElements>
+              <test>${test},${other-sdks.test-filter}</test>
+              <classpathDependencyExcludes>${other-sdks.excludes}</classpathDependencyExcludes>
+              <additionalClasspathElements>${other-sdks.jar}</additionalClasspathElements>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default</id>
+            <configuration>
+              <test>${it.test},${default-sdks.test-filter}</test>
+              <classpathDependencyExcludes>${default-sdks.excludes}</classpathDependencyExcludes>
+            </configuration>
+          </execution>
+          <execution>
+            <id>other-sdks</id>
+            <goals>
+              <goal>integration-test</goal>
+            </goals>
+            <configuration>
+              <test>${it.test},${other-sdks.test-filter}</test>
+              <classpathDependencyExcludes>${other-sdks.excludes}</classpathDependencyExcludes>
+              <additionalClasspathElements>${other-sdks.jar}</additionalClasspathElements>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- the report is target/site/jacoco/index.html -->
+      <plugin>
+        <groupId>org.jacoco</groupId>
+        <artifactId>jacoco-maven-plugin</artifactId>
+        <version>${jacoco.version}</version>
+        <executions>
+          <execution>
+            <id>agent</id>
+            <goals>
+              <goal>prepare-agent</goal>
+            </goals>
+            <configuration>
+              <includes>dev.polyqueue.*</includes>
+            </configuration>
+          </execution>
+          <execution>
+            <id>report</id>
+            <goals>
+              <goal>report</goal>
+            </goals>
+            <configuration>
+              <excludes>**/filter/grammar/**</excludes>
             </configuration>
           </execution>
         </executions>
@@ -591,26 +637,25 @@
           </execution>
         </executions>
       </plugin>
-      <!-- PolyqueueContainer and the test tools for JUnit, for the tests of other projects. Compiled with our own tests, but
-           packaged separately and without the server -->
+      <!-- The client for JUnit has its own pom.xml. It is compiled with these tests too, which try it against a server -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>testcontainers</id>
+            <id>junit-client</id>
             <phase>generate-test-sources</phase>
             <goals>
               <goal>add-test-source</goal>
             </goals>
             <configuration>
               <sources>
-                <source>src/testcontainers/java</source>
+                <source>clients/junit/src/main/java</source>
               </sources>
             </configuration>
           </execution>
           <execution>
-            <id>testcontainers-resources</id>
+            <id>junit-client-resources</id>
             <phase>generate-test-resources</phase>
             <goals>
               <goal>add-test-resource</goal>
@@ -618,36 +663,9 @@
             <configuration>
               <resources>
                 <resource>
-                  <directory>src/testcontainers/resources</directory>
+                  <directory>clients/junit/src/main/resources</directory>
                 </resource>
               </resources>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>testcontainers</id>
-            <goals>
-              <goal>jar</goal>
-            </goals>
-            <configuration>
-              <classifier>testcontainers</classifier>
-              <classesDirectory>${project.build.testOutputDirectory}</classesDirectory>
-              <includes>
-                <include>dev/polyqueue/testcontainers/**</include>
-                <include>dev/polyqueue/junit/**</include>
-                <include>META-INF/spring.factories</include>
-              </includes>
-              <skipIfEmpty>true</skipIfEmpty>
-              <archive combine.self="override">
-                <manifestEntries>
-                  <Automatic-Module-Name>dev.polyqueue.testcontainers</Automatic-Module-Name>
-                </manifestEntries>
-              </archive>
             </configuration>
           </execution>
         </executions>
@@ -660,6 +678,7 @@
           <java>
             <includes>
               <include>src/*/java/**/*.java</include>
+              <include>clients/junit/src/**/*.java</include>
               <include>bench/src/**/*.java</include>
             </includes>
             <palantirJavaFormat>
@@ -676,136 +695,32 @@
           </execution>
         </executions>
       </plugin>
-      <!-- One flat jar: Spring Boot's layout of nested jars doubles the processor time of a start -->
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-shade-plugin</artifactId>
-        <configuration>
-          <createDependencyReducedPom>false</createDependencyReducedPom>
-          <filters>
-            <filter>
-              <artifact>*:*</artifact>
-              <excludes>
-                <!-- signatures and module descriptors of the original jars are not valid for the combined one -->
-                <exclude>META-INF/*.SF</exclude>
-                <exclude>META-INF/*.DSA</exclude>
-                <exclude>META-INF/*.RSA</exclude>
-                <exclude>module-info.class</exclude>
-                <exclude>META-INF/versions/*/module-info.class</exclude>
-                <exclude>META-INF/maven/**</exclude>
-              </excludes>
-            </filter>
-            <!-- classes for newer Java versions: if they are in a start archive, Java 17 crashes under a profiler -->
-            <filter>
-              <artifact>org.postgresql:postgresql</artifact>
-              <excludes>
-                <exclude>META-INF/versions/**</exclude>
-              </excludes>
-            </filter>
-            <filter>
-              <artifact>org.tukaani:xz</artifact>
-              <excludes>
-                <exclude>META-INF/versions/**</exclude>
-              </excludes>
-            </filter>
-          </filters>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>old-start-archive</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <delete file="${start.archive}" quiet="true"/>
-              </target>
-            </configuration>
-          </execution>
-          <!-- must run after the shade plugin, and therefore be declared below it -->
-          <execution>
-            <id>start-archive</id>
-            <phase>${start.archive.phase}</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <exec executable="${java.home}/bin/java" failonerror="false" failifexecutionfails="false"
-                      timeout="660000">
-                  <arg value="-cp"/>
-                  <arg file="${project.build.directory}/${project.build.finalName}.jar"/>
-                  <arg value="dev.polyqueue.classarchive.StartArchive"/>
-                  <arg file="${start.archive}"/>
-                </exec>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-maven-plugin</artifactId>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <!-- for the Dockerfile, which calls these goals by name. The libraries are separate from the server's own jar, so
-         that images of different versions share the layer with the libraries -->
+    <!-- for the Dockerfile: without the static checks, which every other build runs -->
     <profile>
       <id>image</id>
       <build>
         <plugins>
-          <!-- without the static checks, which the build of the project runs -->
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <compilerArgs combine.self="override"/>
-              <annotationProcessorPaths combine.self="override"/>
+              <annotationProcessorPaths combine.self="override">
+                <path>
+                  <groupId>com.github.therapi</groupId>
+                  <artifactId>therapi-runtime-javadoc-scribe</artifactId>
+                  <version>${therapi.version}</version>
+                </path>
+              </annotationProcessorPaths>
             </configuration>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-dependency-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>image</id>
-                <phase>none</phase>
-                <goals>
-                  <goal>copy-dependencies</goal>
-                </goals>
-                <configuration>
-                  <includeScope>runtime</includeScope>
-                  <outputDirectory>${project.build.directory}/image/lib</outputDirectory>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-jar-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>image</id>
-                <phase>none</phase>
-                <goals>
-                  <goal>jar</goal>
-                </goals>
-                <configuration>
-                  <outputDirectory>${project.build.directory}/image</outputDirectory>
-                  <archive>
-                    <manifest>
-                      <mainClass>${start-class}</mainClass>
-                      <addClasspath>true</addClasspath>
-                      <classpathPrefix>lib/</classpathPrefix>
-                    </manifest>
-                  </archive>
-                </configuration>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>
@@ -821,29 +736,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <!-- A build without tests is meant for running the server: record one start in an archive that speeds up later ones -->
-    <profile>
-      <id>start-archive</id>
-      <activation>
-        <property>
-          <name>skipTests</name>
-        </property>
-      </activation>
-      <properties>
-        <start.archive.phase>package</start.archive.phase>
-      </properties>
-    </profile>
-    <profile>
-      <id>start-archive-uncompiled-tests</id>
-      <activation>
-        <property>
-          <name>maven.test.skip</name>
-        </property>
-      </activation>
-      <properties>
-        <start.archive.phase>package</start.archive.phase>
-      </properties>
     </profile>
     <!-- the PostgreSQL in the jar: linux-amd64, unless one of these profiles matches the build machine -->
     <profile>

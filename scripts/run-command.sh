@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs the documented commands that start a server from its jar, word for word: those in the README, docs/operating.md and
-# docs/testing.md. Leaves nothing behind but the build.
+# docs/testing.md, and "mvn spring-boot:run". Leaves nothing behind but the build.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 source scripts/snippet.sh
@@ -43,10 +43,10 @@ command=$(snippet README.md '<!-- run-command -->')
 echo "+ $command"
 start "$scratch/first.log" . "$command"
 first=$server
-[[ -x $(echo target/postgres-*/bin/postgres) ]] || { echo 'The build has not left PostgreSQL beside the jar' >&2; exit 1; }
 curl -fsS "$url/?Action=CreateQueue&QueueName=hello" > /dev/null
 curl -fsS "$url/console/preact.module.js" > /dev/null # the console, with a library from another jar
 curl -fsS "$url/000000000000/hello?Action=SendMessage&MessageBody=Hello" > /dev/null
+curl -fsS "$url/v3/api-docs/console" | grep 'Lists the queues' > /dev/null # generated, with Javadoc from the jar
 echo 'ok  the run command of the README'
 
 cp target/polyqueue.jar "$scratch"
@@ -60,10 +60,11 @@ stop "$server"
 stop "$first"
 echo 'ok  a second server on the same database, as in docs/operating.md, and both stop'
 
-start "$scratch/third.log" "$scratch" "$(snippet docs/operating.md '<!-- archive-command -->')"
-[[ -s $scratch/polyqueue.jsa ]]
-stop "$server"
-echo 'ok  an archive for a faster start, as in docs/operating.md'
+start "$scratch/third.log" . 'mvn -q -B -Dmaven.test.skip spring-boot:run'
+curl -fsS "$url/?Action=ListQueues" | grep -q '/hello</QueueUrl>'
+kill -TERM -- "-$server"
+wait "$server" || true
+echo 'ok  mvn spring-boot:run'
 
 mkdir "$scratch/target"
 mv "$scratch/polyqueue.jar" "$scratch/target"

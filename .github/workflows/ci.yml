@@ -24,14 +24,17 @@ jobs:
           java-version: ${{ matrix.java }}
           cache: maven
       - run: .ci/run
-      # only a build without tests creates the archive for a faster start
-      - run: mvn -q -B -DskipTests package && test -s target/polyqueue.jsa
+      - uses: actions/upload-artifact@v4
+        with:
+          name: coverage-of-java-${{ matrix.java }}
+          path: target/site/jacoco/
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
           name: reports-of-java-${{ matrix.java }}
           path: |
             target/surefire-reports/
+            target/failsafe-reports/
             target/faults/
             target/*.log
 

@@ -24,7 +24,7 @@ jobs:
       - name: Inject faults for 30 minutes
         env:
           SEED: ${{ inputs.seed }}
-        run: mvn -q -B test -Dtest=FaultToleranceIT -Dfaults.minutes=30 -Dfaults.seed="${SEED:-$((GITHUB_RUN_NUMBER * 1000))}"
+        run: mvn -B -ntp test -Dtest=FaultToleranceIT -Dfaults.minutes=30 -Dfaults.seed="${SEED:-$((GITHUB_RUN_NUMBER * 1000))}"
       - uses: actions/upload-artifact@v4
         if: failure()
         with:

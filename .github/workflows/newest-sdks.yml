@@ -24,7 +24,7 @@ jobs:
             -DincludeProperties=aws.sdk.version,aws.sdk.v1.json.version,oci.sdk.version,oci.sdk.bundle.version,mns.sdk.version
           { echo '```diff'; git diff --unified=0 pom.xml; echo '```'; } | tee -a "$GITHUB_STEP_SUMMARY"
       - name: Run what talks to the server through a client
-        run: mvn -q -B test -Dtest='dev/polyqueue/*/conformance/**/*Test'
+        run: mvn -B -ntp test -Dtest='dev/polyqueue/api/**/conformance/**/*IT'
       - uses: actions/upload-artifact@v4
         if: failure()
         with:

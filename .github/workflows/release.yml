@@ -1,4 +1,4 @@
-# Releases a tag such as v1.2.3, whose commit must name that version in pom.xml and CHANGELOG.md: the jars, their software
+# Releases a tag such as v1.2.3, whose commit must name that version in both pom.xml files and CHANGELOG.md: the jars, their software
 # bill of materials (SBOM), and an image for both architectures with its provenance. The repository variable IMAGE_REGISTRY
 # holds the host name of GitHub's container registry.
 name: release
@@ -25,13 +25,18 @@ jobs:
         run: |
           version=${GITHUB_REF_NAME#v}
           test "$(mvn -q -B help:evaluate -Dexpression=project.version -DforceStdout)" = "$version"
+          test "$(mvn -q -B -f clients/junit help:evaluate -Dexpression=project.version -DforceStdout)" = "$version"
           scripts/release-notes.sh "$version" > notes.md
           echo "version=$version" >> "$GITHUB_OUTPUT"
-      - run: mvn -q -B -P release verify
+      - name: Install what tests are skipped without
+        run: sudo apt-get update -q && sudo apt-get install -y -q --no-install-recommends pgbouncer nginx
+      - run: mvn -B -ntp -P release verify
+      - run: mvn -B -ntp -f clients/junit package
       - run: |
           mkdir release
           cp target/polyqueue.jar "release/polyqueue-$VERSION.jar"
-          cp target/polyqueue-testcontainers.jar "release/polyqueue-$VERSION-testcontainers.jar"
+          cp "clients/junit/target/polyqueue-junit-$VERSION.jar" release/
+          cp clients/junit/pom.xml "release/polyqueue-junit-$VERSION.pom"
           cp target/classes/META-INF/sbom/application.cdx.json "release/polyqueue-$VERSION.cdx.json"
           mv notes.md release/
           cd release && sha256sum polyqueue-* > SHA256SUMS

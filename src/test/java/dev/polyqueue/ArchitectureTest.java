@@ -141,7 +141,7 @@ class ArchitectureTest {
             .and(
                     not(
                             nameMatching(
-                                    ".*\\.(Actions|ApiDocument|FilterVisitor|LingeringSocketFactory|MessageContent|MessageMaintenanceService|QueueLoader|StartArchive)")))
+                                    ".*\\.(Actions|ApiDocument|FilterVisitor|LingeringSocketFactory|MessageContent|MessageMaintenanceService|QueueLoader)")))
             .should(new ArchCondition<JavaClass>("be used by another package") {
                 @Override
                 public void check(JavaClass type, ConditionEvents events) {

@@ -2,7 +2,6 @@ package dev.polyqueue.testing;
 
 import static org.awaitility.Awaitility.await;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -102,12 +101,10 @@ public final class ServerProcess implements AutoCloseable {
         return launch(program(), dataDirectory, port, environment);
     }
 
-    /** With {@code -Dserver.jar}, that jar, which starts faster if there is an archive beside it. */
+    /** With {@code -Dserver.jar}, that jar. */
     private static List<String> program() {
         String jar = System.getProperty("server.jar");
-        return jar == null
-                ? List.of("-cp", classPath(), "dev.polyqueue.PolyqueueApplication")
-                : List.of("-XX:SharedArchiveFile=" + jar.replaceFirst("jar$", "jsa"), "-jar", jar);
+        return jar == null ? ServerClassPath.program() : List.of("-jar", jar);
     }
 
     private static ServerProcess launch(
@@ -267,14 +264,4 @@ public final class ServerProcess implements AutoCloseable {
         return command;
     }
 
-    /** Only the libraries that are in the server's jar, as listed by the build. Those of the tests slow the start down. */
-    private static String classPath() {
-        try {
-            return Path.of("target", "classes")
-                    + File.pathSeparator
-                    + Files.readString(Path.of("target", "server.classpath"));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
 }

@@ -3,9 +3,6 @@ package dev.polyqueue.platform.postgres;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
-import java.net.URISyntaxException;
-import java.nio.file.FileSystemNotFoundException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -13,6 +10,7 @@ import java.util.Optional;
 import java.util.Properties;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.system.ApplicationHome;
 import org.springframework.util.FileSystemUtils;
 import org.tukaani.xz.XZInputStream;
 
@@ -22,19 +20,12 @@ record Binaries(Path home) {
     private static final Logger log = LoggerFactory.getLogger(Binaries.class);
     private static final boolean WINDOWS = osName().equals("windows");
 
-    /** Finds the programs unpacked beside the server's jar, where the build of the class archive leaves them. */
+    /** Finds the programs unpacked beside the server's jar, where the container image has them. */
     static Optional<Binaries> besideJar() {
-        try {
-            URI jar = Binaries.class
-                    .getProtectionDomain()
-                    .getCodeSource()
-                    .getLocation()
-                    .toURI();
-            Path home = Path.of(jar).resolveSibling(name());
-            return Files.isDirectory(home) ? Optional.of(new Binaries(home)) : Optional.empty();
-        } catch (URISyntaxException | IllegalArgumentException | FileSystemNotFoundException notInAFolder) {
-            return Optional.empty();
-        }
+        return Optional.ofNullable(new ApplicationHome(Binaries.class).getSource())
+                .map(jar -> jar.toPath().resolveSibling(name()))
+                .filter(Files::isDirectory)
+                .map(Binaries::new);
     }
 
     private static String name() {
@@ -71,7 +62,7 @@ record Binaries(Path home) {
             Path incomplete = home.resolveSibling(home.getFileName() + ".new");
             FileSystemUtils.deleteRecursively(incomplete);
             Directories.create(incomplete);
-            new TarReader(new XZInputStream(new BufferedInputStream(in, 1 << 16)), incomplete).unpack();
+            TarArchives.unpack(new XZInputStream(new BufferedInputStream(in, 1 << 16)), incomplete);
             Files.move(incomplete, home);
         } catch (IOException e) {
             throw PostgresFailure.of("Cannot unpack PostgreSQL to " + home, e);

@@ -1,6 +1,9 @@
 package dev.polyqueue.junit;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -31,22 +34,25 @@ public record MessageEvent(
 
     private static final int MAX_PRINTED = 200;
 
-    static List<MessageEvent> all(Map<String, Object> response) {
-        return Json.objects(response, "events").map(MessageEvent::of).toList();
+    static List<MessageEvent> all(JsonNode response) {
+        List<MessageEvent> events = new ArrayList<>();
+        response.required("events").forEach(event -> events.add(of(event)));
+        return List.copyOf(events);
     }
 
-    @SuppressWarnings("unchecked") // by the definition of the response
-    private static MessageEvent of(Map<String, Object> json) {
+    private static MessageEvent of(JsonNode json) {
+        Map<String, String> attributes = new LinkedHashMap<>();
+        json.path("attributes").properties().forEach(each -> attributes.put(each.getKey(), each.getValue().asText()));
         return new MessageEvent(
-                (String) json.get("type"),
-                Instant.parse((String) json.get("time")),
-                (String) json.get("queue"),
-                (String) json.get("messageId"),
-                (String) json.get("messageGroup"),
-                (String) json.get("body"),
-                (Map<String, String>) json.getOrDefault("attributes", Map.of()),
-                ((Number) json.getOrDefault("receiveCount", 0)).intValue(),
-                (String) json.get("client"));
+                json.required("type").asText(),
+                Instant.parse(json.required("time").asText()),
+                json.required("queue").asText(),
+                json.path("messageId").textValue(),
+                json.path("messageGroup").textValue(),
+                json.path("body").textValue(),
+                attributes,
+                json.path("receiveCount").asInt(),
+                json.path("client").textValue());
     }
 
     /** One line for people. */

@@ -1,13 +1,16 @@
 package dev.polyqueue.junit;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
@@ -15,21 +18,22 @@ import java.util.Map;
 record TestTools(URI server, String account) {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
+    private static final JsonMapper JSON = new JsonMapper();
 
-    Map<String, Object> get(String path, Map<String, String> parameters) {
+    JsonNode get(String path, Map<String, String> parameters) {
         StringBuilder query = new StringBuilder();
         parameters.forEach((name, value) ->
                 query.append('&').append(encode(name)).append('=').append(encode(value)));
         return send(path, query.toString(), HttpRequest.newBuilder());
     }
 
-    Map<String, Object> post(String path, Map<String, Object> body) {
+    JsonNode post(String path, Map<String, Object> body) {
         return send(
                 path,
                 "",
                 HttpRequest.newBuilder()
                         .header("Content-Type", "application/json")
-                        .POST(BodyPublishers.ofString(Json.write(body))));
+                        .POST(BodyPublishers.ofString(JSON.valueToTree(body).toString())));
     }
 
     void delete(String path) {
@@ -40,7 +44,7 @@ record TestTools(URI server, String account) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
-    private Map<String, Object> send(String path, String query, HttpRequest.Builder request) {
+    private JsonNode send(String path, String query, HttpRequest.Builder request) {
         URI uri = server.resolve("/_polyqueue/" + path + "?account=" + account + query);
         HttpResponse<String> response;
         try {
@@ -52,13 +56,21 @@ record TestTools(URI server, String account) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("Interrupted while waiting for " + uri, e);
         }
-        Map<String, Object> body = response.statusCode() == 204 ? Map.of() : Json.read(response.body());
-        String message = String.valueOf(body.get("message"));
+        JsonNode body = read(response.body());
+        String message = body.path("message").asText();
         return switch (response.statusCode()) {
             case 200, 201, 204 -> body;
             case 400 -> throw new IllegalArgumentException(message);
             case 408, 409 -> throw new AssertionError(message);
             default -> throw new IllegalStateException(uri + " answered " + response.statusCode() + ": " + message);
         };
+    }
+
+    private static JsonNode read(String body) {
+        try {
+            return JSON.readTree(body);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("The server has not answered with JSON, but with " + body, e);
+        }
     }
 }

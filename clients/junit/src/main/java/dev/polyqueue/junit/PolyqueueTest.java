@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.StreamSupport;
 
 /**
  * The account of one test, with tools that move its time, inject faults and check what happened to its messages. No check
@@ -36,7 +37,7 @@ public final class PolyqueueTest {
     private final Map<Object, AssertionError> unfinished = new ConcurrentHashMap<>();
 
     /** Faults by ID, with the errors to throw if they hit no request. */
-    private final Map<Object, AssertionError> faults = new ConcurrentHashMap<>();
+    private final Map<String, AssertionError> faults = new ConcurrentHashMap<>();
 
     /** @param shared whether the account has contents to keep, and events that the test must not see */
     PolyqueueTest(TestTools tools, boolean shared) {
@@ -45,7 +46,7 @@ public final class PolyqueueTest {
         if (shared) {
             snapshot(BEFORE);
             this.start =
-                    (String) tools.get("events", Map.of("messageId", "none")).get("cursor");
+                    tools.get("events", Map.of("messageId", "none")).required("cursor").asText();
         } else {
             this.start = "0";
         }
@@ -88,7 +89,7 @@ public final class PolyqueueTest {
 
     /** The time of the account. */
     public Instant now() {
-        return Instant.parse((String) tools.get("clock", Map.of()).get("now"));
+        return Instant.parse(tools.get("clock", Map.of()).required("now").asText());
     }
 
     /**
@@ -134,7 +135,7 @@ public final class PolyqueueTest {
 
     void apply(Fault fault, Map<String, Object> settings) {
         unfinished.remove(fault);
-        Object id = tools.post("faults", settings).get("id");
+        String id = tools.post("faults", settings).required("id").asText();
         faults.put(
                 id,
                 new AssertionError("No request was hit by the fault " + settings
@@ -234,9 +235,9 @@ public final class PolyqueueTest {
         if (faults.isEmpty()) {
             return Optional.empty();
         }
-        return Json.objects(tools.get("faults", Map.of()), "faults")
-                .filter(fault -> fault.get("hits").equals(0.0) && fault.containsKey("remaining"))
-                .map(fault -> faults.get(fault.get("id")))
+        return StreamSupport.stream(tools.get("faults", Map.of()).required("faults").spliterator(), false)
+                .filter(fault -> fault.required("hits").asInt() == 0 && fault.has("remaining"))
+                .map(fault -> faults.get(fault.required("id").asText()))
                 .filter(Objects::nonNull)
                 .findAny();
     }

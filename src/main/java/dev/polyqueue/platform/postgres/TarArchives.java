@@ -1,0 +1,76 @@
+package dev.polyqueue.platform.postgres;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+
+/** Unpacks the archives of the bundled programs. */
+final class TarArchives {
+
+    private static final int EXECUTABLE = 0111;
+
+    private TarArchives() {}
+
+    /**
+     * Unpacks directories, files and symbolic links into an empty directory.
+     *
+     * @throws IOException also for any other kind of entry, and for a name or link that leads out of the directory
+     */
+    static void unpack(InputStream archive, Path directory) throws IOException {
+        Path target = directory.toRealPath();
+        Map<Path, Path> links = new LinkedHashMap<>();
+        TarArchiveInputStream tar = new TarArchiveInputStream(archive);
+        for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+            Path path = inside(target, target.resolve(entry.getName()).normalize());
+            if (entry.isDirectory()) {
+                Directories.create(path);
+            } else if (entry.isSymbolicLink()) {
+                links.put(path, Path.of(entry.getLinkName()));
+            } else if (isRegularFile(entry)) {
+                createParent(path);
+                Files.copy(tar, path);
+                // set explicitly: under a strict umask, the user that root starts the server as could not read the files
+                Directories.setPermissions(path, (entry.getMode() & EXECUTABLE) != 0 ? "rwxr-xr-x" : "rw-r--r--");
+            } else {
+                throw new IOException("unexpected kind of tar entry for " + entry.getName());
+            }
+        }
+        createLinks(links, target);
+    }
+
+    /** Comes last, so that no file is written through a link. */
+    private static void createLinks(Map<Path, Path> links, Path target) throws IOException {
+        for (Path link : links.keySet()) {
+            createParent(link); // before any link exists, for the same reason
+        }
+        for (Map.Entry<Path, Path> link : links.entrySet()) {
+            Files.createSymbolicLink(link.getKey(), link.getValue());
+        }
+        for (Path link : links.keySet()) {
+            inside(target, link.toRealPath());
+        }
+    }
+
+    private static boolean isRegularFile(TarArchiveEntry entry) {
+        return entry.getLinkFlag() == TarArchiveEntry.LF_NORMAL || entry.getLinkFlag() == TarArchiveEntry.LF_OLDNORM;
+    }
+
+    private static void createParent(Path path) throws IOException {
+        Path parent = path.getParent();
+        if (parent != null && !Files.isDirectory(parent)) {
+            Directories.create(parent);
+        }
+    }
+
+    private static Path inside(Path target, Path path) throws IOException {
+        if (!path.startsWith(target)) {
+            throw new IOException("the archive leads out of the target directory, to " + path);
+        }
+        return path;
+    }
+}
