@@ -3,12 +3,13 @@ package dev.polyqueue.platform.openapi;
 import java.util.Arrays;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.Resource;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
-import dev.polyqueue.platform.web.InvalidRequest;
+import org.springframework.web.server.ResponseStatusException;
 
 /** Serves the documents as they are checked in, whether generated or written by hand. */
 @RestController
@@ -20,7 +21,7 @@ class DocumentController {
                 .map(ApiDocument::path)
                 .filter((ApiDocument.FOLDER + document)::equals)
                 .findFirst()
-                .orElseThrow(() -> InvalidRequest.notFound("There is no document " + document));
+                .orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND));
         return ResponseEntity.ok().contentType(MediaType.APPLICATION_YAML).body(new ClassPathResource(path));
     }
 }
