@@ -49,6 +49,7 @@
     <therapi.version>0.15.0</therapi.version>
     <preact.version>10.26.4</preact.version>
     <swagger-parser.version>2.1.48</swagger-parser.version>
+    <swagger-parser.core.version>2.2.47</swagger-parser.core.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <opentelemetry-proto.version>1.8.0-alpha</opentelemetry-proto.version>
     <!-- the line for this version of Spring Boot -->
@@ -604,6 +605,34 @@
                   <groupId>com.aliyun.mns</groupId>
                   <artifactId>aliyun-sdk-mns</artifactId>
                   <version>${mns.sdk.older.version}</version>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+          <!-- for the parser that checks the OpenAPI documents, which does not work with Springdoc's version -->
+          <execution>
+            <id>older-swagger-core</id>
+            <phase>process-test-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/swagger-core-2</outputDirectory>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>io.swagger.core.v3</groupId>
+                  <artifactId>swagger-core-jakarta</artifactId>
+                  <version>${swagger-parser.core.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.swagger.core.v3</groupId>
+                  <artifactId>swagger-models-jakarta</artifactId>
+                  <version>${swagger-parser.core.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.swagger.core.v3</groupId>
+                  <artifactId>swagger-annotations-jakarta</artifactId>
+                  <version>${swagger-parser.core.version}</version>
                 </artifactItem>
               </artifactItems>
             </configuration>

@@ -587,11 +587,65 @@ components:
       - code
       - message
       - status
+    EventView:
+      type: object
+      description: An event in a response.
+      properties:
+        number:
+          type: integer
+          format: int64
+          description: Grows with every event
+        type:
+          type: string
+          description: "What happened: `sent`, `deduplicated`, `dropped`, `received`, `extended`, `released`, `deadLettered`, `redriven`, `deleted`, `expired` or `purged`"
+        time:
+          type: string
+          format: date-time
+          description: By the clock of the account
+        api:
+          type: string
+          description: The API that the queue belongs to
+        queue:
+          type: string
+        messageId:
+          type: string
+          description: As the API shows it; absent if unknown
+        messageGroup:
+          type: string
+        body:
+          type: string
+          description: Absent if the message was sent before the server's start
+        attributes:
+          type: object
+          additionalProperties:
+            type: string
+          description: "By name, in Base64 if they are binary"
+        visibleAt:
+          type: string
+          format: date-time
+          description: When the message becomes visible
+        receiveCount:
+          type: integer
+          format: int32
+          description: How often the message had been received
+        client:
+          type: string
+          description: Address of the client that received the message
+        deadLetterQueue:
+          type: string
+          description: Where the message is now
+      required:
+      - api
+      - number
+      - queue
+      - time
+      - type
     Events:
       type: object
       description: "The events, if they are as the request expects."
       properties:
         events:
+          type: array
           items:
             $ref: "#/components/schemas/EventView"
         cursor:
@@ -791,10 +845,12 @@ components:
           type: integer
           format: int32
         events:
+          type: array
           description: Those that were selected
           items:
             $ref: "#/components/schemas/EventView"
         closest:
+          type: array
           description: Others that come closest
           items:
             $ref: "#/components/schemas/EventView"

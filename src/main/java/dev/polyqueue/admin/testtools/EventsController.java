@@ -7,7 +7,6 @@ import dev.polyqueue.platform.web.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
 import io.swagger.v3.oas.annotations.Hidden;
 import io.swagger.v3.oas.annotations.Parameter;
-import io.swagger.v3.oas.annotations.media.ArraySchema;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -64,7 +63,7 @@ class EventsController {
      *
      * @param cursor the value of {@code after} that selects later events only
      */
-    record Events(@ArraySchema(schema = @Schema(implementation = EventView.class)) Iterable<EventView> events, String cursor) {}
+    record Events(@Schema(implementation = EventView[].class) Iterable<EventView> events, String cursor) {}
 
     /**
      * The events, if they are not as the request expects.
@@ -76,8 +75,8 @@ class EventsController {
             String code,
             String message,
             int status,
-            @ArraySchema(schema = @Schema(implementation = EventView.class)) Iterable<EventView> events,
-            @ArraySchema(schema = @Schema(implementation = EventView.class)) Iterable<EventView> closest,
+            @Schema(implementation = EventView[].class) Iterable<EventView> events,
+            @Schema(implementation = EventView[].class) Iterable<EventView> closest,
             String cursor) {}
 
     /**

@@ -6,16 +6,15 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.dialect.Dialects;
-import io.swagger.v3.parser.OpenAPIV3Parser;
-import io.swagger.v3.parser.core.models.ParseOptions;
-import io.swagger.v3.parser.core.models.SwaggerParseResult;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
@@ -25,19 +24,23 @@ class DocumentsTest {
 
     private static final Pattern BEHIND_QUESTION_MARK = Pattern.compile("\\?([^}]+)");
 
+    private static Function<String, Map<String, Object>> parser;
+
+    @BeforeAll
+    static void loadParser() throws IOException, ReflectiveOperationException {
+        parser = SwaggerParser.load();
+    }
+
     @ParameterizedTest
     @EnumSource
     void openApiDocumentsAreValid(ApiDocument name) throws IOException {
         try (InputStream in = getClass().getResourceAsStream(name.path())) {
             String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            ParseOptions options = new ParseOptions();
-            options.setResolve(true);
-            SwaggerParseResult result = new OpenAPIV3Parser().readContents(text, null, options);
 
-            assertThat(result.getMessages()).isEmpty();
-            assertThat(result.getOpenAPI().getOpenapi()).isEqualTo("3.1.0");
-            assertThat(result.getOpenAPI().getPaths())
-                    .hasSameSizeAs(Document.of(name).root().get("paths").propertyNames());
+            assertThat(parser.apply(text))
+                    .containsEntry("messages", List.of())
+                    .containsEntry("version", "3.1.0")
+                    .containsEntry("paths", List.copyOf(Document.of(name).root().get("paths").propertyNames()));
         }
     }
 
