@@ -87,8 +87,10 @@ class ArchitectureTest {
                         .and(resideOutsideOfPackages(
                                 dialect,
                                 "dev.polyqueue.engine..",
+                                "dev.polyqueue.security",
                                 "dev.polyqueue.security.keys..",
                                 "dev.polyqueue.provisioning..",
+                                "dev.polyqueue.platform.openapi",
                                 "dev.polyqueue.platform.web..",
                                 "dev.polyqueue.platform.settings..")));
     }
@@ -141,7 +143,7 @@ class ArchitectureTest {
             .and(
                     not(
                             nameMatching(
-                                    ".*\\.(Actions|ApiDocument|FilterVisitor|LingeringSocketFactory|MessageContent|MessageMaintenanceService|QueueLoader)")))
+                                    ".*\\.(Actions|ApiDocument|FilterVisitor|LingeringSocketFactory|FilterExpressionValidator|OciResource|CapabilityDetails|MessageMaintenanceService|QueueLoader)")))
             .should(new ArchCondition<JavaClass>("be used by another package") {
                 @Override
                 public void check(JavaClass type, ConditionEvents events) {

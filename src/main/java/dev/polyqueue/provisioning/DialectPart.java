@@ -1,11 +1,10 @@
 package dev.polyqueue.provisioning;
 
-import dev.polyqueue.engine.database.Transactions;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.TopicService;
-import dev.polyqueue.engine.workrequest.WorkRequestService;
 import java.util.List;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.env.Environment;
 
 /** A dialect's section of queue files. */
@@ -46,11 +45,14 @@ public interface DialectPart {
         String title();
     }
 
-    /** What dialects need from the engine to check and apply declarations. */
+    /**
+     * What dialects need to check and apply declarations.
+     *
+     * @param beans provides a dialect's own services, which do not exist yet when the files are read
+     */
     record EngineParts(
             QueueService queues,
             TopicService topics,
-            WorkRequestService workRequests,
-            Transactions transactions,
-            Clocks clocks) {}
+            Clocks clocks,
+            BeanFactory beans) {}
 }

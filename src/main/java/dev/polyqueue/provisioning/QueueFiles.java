@@ -1,10 +1,8 @@
 package dev.polyqueue.provisioning;
 
-import dev.polyqueue.engine.database.Transactions;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.TopicService;
-import dev.polyqueue.engine.workrequest.WorkRequestService;
 import dev.polyqueue.provisioning.DialectPart.Declarations;
 import dev.polyqueue.provisioning.DialectPart.EngineParts;
 import java.util.ArrayList;
@@ -102,9 +100,8 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
         EngineParts engine = new EngineParts(
                 beans.getBean(QueueService.class),
                 beans.getBean(TopicService.class),
-                beans.getBean(WorkRequestService.class),
-                beans.getBean(Transactions.class),
-                beans.getBean(Clocks.class));
+                beans.getBean(Clocks.class),
+                beans);
         Problems problems = new Problems();
         content.declared().forEach(each -> each.check(engine, problems));
         problems.throwIfAny(SETTING, content.files());

@@ -2,13 +2,11 @@ package dev.polyqueue.provisioning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.engine.database.Transactions;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.TopicListing;
 import dev.polyqueue.engine.topic.TopicService;
-import dev.polyqueue.engine.workrequest.WorkRequestService;
 import dev.polyqueue.api.mns.provisioning.MnsPart;
 import dev.polyqueue.api.oci.provisioning.OciPart;
 import dev.polyqueue.provisioning.DialectPart.Declarations;
@@ -61,9 +59,8 @@ class StartsTogetherIT {
         EngineParts parts = new EngineParts(
                 node.bean(QueueService.class),
                 node.bean(TopicService.class),
-                node.bean(WorkRequestService.class),
-                node.bean(Transactions.class),
-                node.bean(Clocks.class));
+                node.bean(Clocks.class),
+                node.beans());
         parts.topics().list(new TopicListing(Dialect.MNS, "", "", "", null, 1)); // initializes JPA first
         for (Declarations part : declared(problems)) {
             together.await(1, TimeUnit.MINUTES);

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.annotation.ImportCandidates;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -118,5 +119,10 @@ public final class TestServer implements AutoCloseable {
 
     private static final class WithClocks {
         static final TestServer SERVER = start();
+    }
+
+    /** All beans of the server. */
+    public BeanFactory beans() {
+        return context;
     }
 }

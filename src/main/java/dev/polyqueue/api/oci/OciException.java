@@ -6,7 +6,7 @@ public final class OciException extends RuntimeException {
     private final int status;
     private final String code;
 
-    OciException(int status, String code, String message) {
+    public OciException(int status, String code, String message) {
         super(message, null, false, false);
         this.status = status;
         this.code = code;

@@ -1,9 +1,9 @@
 package dev.polyqueue.api.oci;
 
+import dev.polyqueue.api.oci.auth.SigningKeys;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.security.keys.Key;
 import dev.polyqueue.security.keys.KeyFormat;
-import dev.polyqueue.api.oci.auth.SigningKeys;
 import java.security.PublicKey;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +13,7 @@ import org.springframework.core.env.Environment;
 /** The keys of callers of OCI Queue. They have no accounts, because OCIDs do not name the owner of a queue. */
 public final class OciKeys implements KeyFormat<PublicKey> {
 
-    static final String BEAN = "ociKeys";
+    public static final String BEAN = "ociKeys";
 
     private static final List<String> ACTIONS = List.of(
             "ChangeQueueCompartment",

@@ -17,30 +17,30 @@ import org.jspecify.annotations.Nullable;
  */
 public record Ocid(String type, String region, String unique) {
 
-    static final String QUEUE = "queue";
-    static final String GROUP = "queueconsumergroup";
-    static final String WORK_REQUEST = "queueworkrequest";
+    public static final String QUEUE = "queue";
+    public static final String CONSUMER_GROUP = "queueconsumergroup";
+    public static final String WORK_REQUEST = "queueworkrequest";
 
     /** Suffix of a queue's OCID that addresses its dead letters (D26). */
-    static final String DEAD_LETTERS = "-dlq";
+    public static final String DEAD_LETTERS = "-dlq";
 
     private static final String REALM = "oc1";
     private static final String ALPHABET = "abcdefghijklmnopqrstuvwxyz234567";
     private static final int LENGTH = 60;
     private static final int MAX_LENGTH = 255;
-    /** A group's unique part begins with this many characters of its queue's, which are used to find the queue. */
+    /** A consumer group's unique part begins with this many characters of its queue's, by which the queue is found. */
     private static final int PREFIX_LENGTH = 30;
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
     /** Generates a random OCID. */
-    static Ocid random(String type, String region) {
+    public static Ocid random(String type, String region) {
         return new Ocid(type, region, random(LENGTH));
     }
 
     /** Generates a random OCID for a consumer group of a queue. */
-    static Ocid newGroup(Ocid queue) {
-        return new Ocid(GROUP, queue.region, queue.unique.substring(0, PREFIX_LENGTH) + random(LENGTH - PREFIX_LENGTH));
+    public static Ocid newConsumerGroup(Ocid queue) {
+        return new Ocid(CONSUMER_GROUP, queue.region, queue.unique.substring(0, PREFIX_LENGTH) + random(LENGTH - PREFIX_LENGTH));
     }
 
     /** Derives the OCID of a queue from the names that identify it, so that every node computes the same OCID. */
@@ -49,13 +49,13 @@ public record Ocid(String type, String region, String unique) {
     }
 
     /** Derives the OCID of a consumer group from its queue and its name. */
-    public static Ocid deriveGroup(Ocid queue, String name) {
-        String groupPart = derived(LENGTH - PREFIX_LENGTH, queue.unique, name);
-        return new Ocid(GROUP, queue.region, queue.unique.substring(0, PREFIX_LENGTH) + groupPart);
+    public static Ocid deriveConsumerGroup(Ocid queue, String name) {
+        String ownPart = derived(LENGTH - PREFIX_LENGTH, queue.unique, name);
+        return new Ocid(CONSUMER_GROUP, queue.region, queue.unique.substring(0, PREFIX_LENGTH) + ownPart);
     }
 
     /** Parses an OCID; null if the text is not an OCID of that type. */
-    static @Nullable Ocid parse(String type, String text) {
+    public static @Nullable Ocid parse(String type, String text) {
         String[] parts = text.length() > MAX_LENGTH ? new String[0] : text.split("\\.", -1);
         boolean fits = parts.length == 5 && parts[0].equals("ocid1") && parts[1].equals(type) && parts[2].equals(REALM);
         return fits && isPlain(parts[3]) && isPlain(parts[4]) && parts[4].length() == LENGTH
@@ -68,7 +68,7 @@ public record Ocid(String type, String region, String unique) {
     }
 
     /** @throws OciException if the text is not the OCID of a queue */
-    static Ocid queue(String text) {
+    public static Ocid queue(String text) {
         Ocid ocid = parse(QUEUE, text);
         if (ocid == null) {
             throw OciErrors.notFound("queue " + text);
@@ -76,18 +76,23 @@ public record Ocid(String type, String region, String unique) {
         return ocid;
     }
 
+    /** Removes the suffix {@link #DEAD_LETTERS}, if the text has it. */
+    public static String withoutDeadLetters(String text) {
+        return text.endsWith(DEAD_LETTERS) ? text.substring(0, text.length() - DEAD_LETTERS.length()) : text;
+    }
+
     /** The key of the queue with this OCID. */
-    QueueKey key() {
+    public QueueKey key() {
         return new QueueKey(Dialect.OCI, REALM, region, unique);
     }
 
     /** The OCID of the queue with that key. */
-    static Ocid of(QueueKey key) {
+    public static Ocid of(QueueKey key) {
         return new Ocid(QUEUE, key.region(), key.name());
     }
 
     /** The beginning of the name of the queue that this consumer group belongs to. */
-    String queuePrefix() {
+    public String queuePrefix() {
         return unique.substring(0, PREFIX_LENGTH);
     }
 

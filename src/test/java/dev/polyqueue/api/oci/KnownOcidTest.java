@@ -15,20 +15,20 @@ class KnownOcidTest {
                 .hasToString("ocid1.queue.oc1.local.v7xazhebc3dcskcovujn7ztwwca6mat75znp5qhx6kx54ugfqdr6qrsejksd");
         assertThat(Ocid.deriveQueue("local", "shop", "billing")).isEqualTo(queue);
         assertThat(Ocid.parse(Ocid.QUEUE, queue.toString())).isEqualTo(queue);
-        assertThat(Ocid.deriveGroup(queue, "large")).isEqualTo(Ocid.deriveGroup(queue, "large"));
+        assertThat(Ocid.deriveConsumerGroup(queue, "large")).isEqualTo(Ocid.deriveConsumerGroup(queue, "large"));
     }
 
     @Test
     void differentNamesGiveDifferentOcids() {
         assertThat(Ocid.deriveQueue("local", "shopb", "illing")).isNotEqualTo(queue);
         assertThat(Ocid.deriveQueue("local", "shop", "billings")).isNotEqualTo(queue);
-        assertThat(Ocid.deriveGroup(queue, "small")).isNotEqualTo(Ocid.deriveGroup(queue, "large"));
+        assertThat(Ocid.deriveConsumerGroup(queue, "small")).isNotEqualTo(Ocid.deriveConsumerGroup(queue, "large"));
     }
 
     @Test
     void theOcidOfAConsumerGroupContainsThePrefixOfItsQueue() {
-        Ocid group = Ocid.deriveGroup(queue, "large");
+        Ocid group = Ocid.deriveConsumerGroup(queue, "large");
         assertThat(group.queuePrefix()).isEqualTo(queue.queuePrefix());
-        assertThat(Ocid.parse(Ocid.GROUP, group.toString())).isEqualTo(group);
+        assertThat(Ocid.parse(Ocid.CONSUMER_GROUP, group.toString())).isEqualTo(group);
     }
 }

@@ -13,7 +13,7 @@ class OcidTest {
 
     @Test
     void aGeneratedOcidIsParsedBackUnchanged() {
-        for (String type : new String[] {Ocid.QUEUE, Ocid.GROUP, Ocid.WORK_REQUEST}) {
+        for (String type : new String[] {Ocid.QUEUE, Ocid.CONSUMER_GROUP, Ocid.WORK_REQUEST}) {
             Ocid ocid = Ocid.random(type, "sa-saopaulo-1");
             assertThat(Ocid.parse(type, ocid.toString())).isEqualTo(ocid);
             assertThat(ocid.toString()).matches("ocid1\\.[a-z]+\\.oc1\\.sa-saopaulo-1\\.[a-z0-9]{60}");
@@ -23,7 +23,7 @@ class OcidTest {
     @Test
     void theOcidOfAConsumerGroupContainsThePrefixOfItsQueue() {
         Ocid queue = Ocid.random(Ocid.QUEUE, "local");
-        Ocid group = Ocid.newGroup(queue);
+        Ocid group = Ocid.newConsumerGroup(queue);
         assertThat(queue.unique()).startsWith(group.queuePrefix());
         assertThat(group.unique()).isNotEqualTo(queue.unique()).hasSameSizeAs(queue.unique());
         assertThat(Ocid.of(queue.key())).isEqualTo(queue);

@@ -1,7 +1,7 @@
 package dev.polyqueue.api.oci.auth;
 
-import dev.polyqueue.security.keys.Key;
 import dev.polyqueue.platform.settings.BadSetting;
+import dev.polyqueue.security.keys.Key;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

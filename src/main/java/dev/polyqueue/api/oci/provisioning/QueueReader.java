@@ -1,17 +1,17 @@
 package dev.polyqueue.api.oci.provisioning;
 
+import dev.polyqueue.api.oci.OciException;
+import dev.polyqueue.api.oci.OciJson;
+import dev.polyqueue.api.oci.Ocid;
+import dev.polyqueue.api.oci.consumergroup.CreateConsumerGroupDetails;
+import dev.polyqueue.api.oci.consumergroup.UpdateConsumerGroupDetails;
+import dev.polyqueue.api.oci.queue.Capabilities;
+import dev.polyqueue.api.oci.queue.CreateQueueDetails;
+import dev.polyqueue.api.oci.resource.QueueCapability;
+import dev.polyqueue.api.oci.resource.ResourceAttributes;
+import dev.polyqueue.api.oci.validation.DetailsReader;
 import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
-import dev.polyqueue.api.oci.GroupDetails;
-import dev.polyqueue.api.oci.JsonFields;
-import dev.polyqueue.api.oci.OciException;
-import dev.polyqueue.api.oci.OciQueue;
-import dev.polyqueue.api.oci.Ocid;
-import dev.polyqueue.api.oci.QueueDetails;
-import dev.polyqueue.api.oci.QueueDetails.Capabilities;
-import dev.polyqueue.api.oci.QueueDetails.NewQueue;
-import dev.polyqueue.provisioning.DialectPart.Declared;
-import dev.polyqueue.provisioning.Place;
 import dev.polyqueue.provisioning.Problems;
 import dev.polyqueue.provisioning.Section;
 import dev.polyqueue.provisioning.Value;
@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,77 +31,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class QueueReader {
 
-    private static final String GROUPS = "consumerGroups";
-    private static final List<String> KEYS = List.of(
-            OciQueue.DISPLAY_NAME,
-            OciQueue.COMPARTMENT,
-            NewQueue.RETENTION,
-            "visibilityInSeconds",
-            "timeoutInSeconds",
-            "deadLetterQueueDeliveryCount",
-            OciQueue.CHANNEL_LIMIT,
-            OciQueue.ENCRYPTION_KEY,
-            OciQueue.CAPABILITIES,
-            "freeformTags",
-            OciQueue.DEFINED_TAGS,
-            GROUPS);
+    private static final String CONSUMER_GROUPS = "consumerGroups";
+    private static final String RETENTION = "retentionInSeconds";
+    private static final List<String> ATTRIBUTES = DetailsReader.fieldNames(CreateQueueDetails.class);
+    private static final List<String> KEYS =
+            Stream.concat(ATTRIBUTES.stream(), Stream.of(CONSUMER_GROUPS)).toList();
     private static final List<String> CAPABILITY_KEYS =
             List.of("type", "isPrimaryConsumerGroupEnabled", "primaryConsumerGroupDisplayName");
-    private static final List<String> GROUP_KEYS = List.of(
-            OciQueue.DISPLAY_NAME,
-            "filter",
-            "isEnabled",
-            "deadLetterQueueDeliveryCount",
-            "freeformTags",
-            OciQueue.DEFINED_TAGS);
+    private static final List<String> CONSUMER_GROUP_KEYS = DetailsReader.fieldNames(UpdateConsumerGroupDetails.class);
 
-    /**
-     * A queue that a file declares. Its display name identifies it within its compartment.
-     *
-     * @param retentionPlace position of the retention in the file
-     * @param ocid the OCID that the queue gets if it is created
-     * @param byKey for each key in the file, how it changes a queue
-     */
-    record DeclaredQueue(
-            Place place,
-            Place retentionPlace,
-            Ocid ocid,
-            String displayName,
-            NewQueue queue,
-            Map<String, UnaryOperator<QueueDefinition>> byKey,
-            List<DeclaredGroup> groups)
-            implements Declared {
-
-        @Override
-        public String title() {
-            return "OCI queue " + displayName;
-        }
-    }
-
-    /**
-     * A consumer group that a file declares. Its display name identifies it within its queue, ignoring case.
-     *
-     * @param queue display name of the queue
-     * @param byKey for each key in the file, how it changes a group
-     */
-    record DeclaredGroup(
-            Place place,
-            String queue,
-            String displayName,
-            GroupDetails group,
-            Map<String, UnaryOperator<GroupDefinition>> byKey)
-            implements Declared {
-
-        @Override
-        public String title() {
-            return "OCI consumer group " + displayName + " of " + queue;
-        }
-    }
-
+    private final DetailsReader reader;
     private final String region;
     private final Problems problems;
 
-    QueueReader(String region, Problems problems) {
+    QueueReader(DetailsReader reader, String region, Problems problems) {
+        this.reader = reader;
         this.region = region;
         this.problems = problems;
     }
@@ -110,85 +55,78 @@ final class QueueReader {
     DeclaredQueue read(Value value, @Nullable String defaultCompartment) {
         Section section = new Section(value, "an OCI queue", KEYS, problems);
         int before = problems.count();
-        String name = section.requiredText(OciQueue.DISPLAY_NAME);
+        String name = section.requiredText(ResourceAttributes.DISPLAY_NAME);
         if (defaultCompartment == null) {
-            section.requiredText(OciQueue.COMPARTMENT);
+            section.requiredText(ResourceAttributes.COMPARTMENT);
         }
-        section.items(OciQueue.CAPABILITIES)
+        section.items(ResourceAttributes.CAPABILITIES)
                 .forEach(capability -> new Section(capability, "a capability", CAPABILITY_KEYS, problems));
-        List<String> attributes = KEYS.subList(0, KEYS.size() - 1);
-        Map<String, UnaryOperator<QueueDefinition>> byKey = readEach(section, attributes, QueueReader::readOne);
-        byKey.keySet().removeAll(List.of(OciQueue.COMPARTMENT, NewQueue.RETENTION));
+        Map<String, UnaryOperator<QueueDefinition>> byKey =
+                readEach(section, ATTRIBUTES, field -> reader.readPart(field, CreateQueueDetails.class).asUpdate()::applyTo);
+        byKey.keySet().removeAll(List.of(ResourceAttributes.COMPARTMENT, RETENTION));
         if (name == null || problems.count() > before) {
-            groups(section, null);
+            consumerGroups(section, null);
             return null;
         }
-        Map<String, Object> fields = fields(section, attributes);
+        Map<String, Object> fields = fields(section, ATTRIBUTES);
         if (defaultCompartment != null) {
-            fields.putIfAbsent(OciQueue.COMPARTMENT, defaultCompartment);
+            fields.putIfAbsent(ResourceAttributes.COMPARTMENT, defaultCompartment);
         }
-        NewQueue queue = NewQueue.read(JsonFields.of(fields));
+        CreateQueueDetails queue = OciJson.convert(fields, CreateQueueDetails.class);
         return new DeclaredQueue(
                 section.place(),
-                section.place(NewQueue.RETENTION),
-                Ocid.deriveQueue(region, queue.compartment(), name),
-                name,
+                section.place(RETENTION),
+                Ocid.deriveQueue(region, queue.compartmentId(), name),
                 queue,
                 byKey,
-                groups(section, queue.details().capabilities()));
+                consumerGroups(section, Capabilities.of(queue.capabilities())));
     }
 
-    private static UnaryOperator<QueueDefinition> readOne(JsonFields in) {
-        if (in.has(OciQueue.COMPARTMENT)) {
-            in.requiredIdentifier(OciQueue.COMPARTMENT);
-        }
-        NewQueue.retention(in);
-        return QueueDetails.read(in)::applyTo;
-    }
 
-    private List<DeclaredGroup> groups(Section section, @Nullable Capabilities capabilities) {
-        Capabilities known = Objects.requireNonNullElse(capabilities, Capabilities.NONE);
-        Map<String, DeclaredGroup> groups = new LinkedHashMap<>();
-        for (Value value : section.items(GROUPS)) {
-            DeclaredGroup group = group(value, String.valueOf(section.text(OciQueue.DISPLAY_NAME)));
-            if (group != null) {
-                add(group, groups, known.primaryGroupName());
+    /** @param capabilities null if the queue is invalid, so that they are unknown */
+    private List<DeclaredConsumerGroup> consumerGroups(Section section, @Nullable Capabilities capabilities) {
+        Capabilities known = Objects.requireNonNullElse(capabilities, Capabilities.of(null));
+        Map<String, DeclaredConsumerGroup> consumerGroups = new LinkedHashMap<>();
+        for (Value value : section.items(CONSUMER_GROUPS)) {
+            DeclaredConsumerGroup consumerGroup = consumerGroup(value, String.valueOf(section.text(ResourceAttributes.DISPLAY_NAME)));
+            if (consumerGroup != null) {
+                add(consumerGroup, consumerGroups, known.primaryName());
             }
         }
         boolean lacksCapability =
-                section.value(OciQueue.CAPABILITIES) == null || capabilities != null && !known.supportsGroups();
-        if (!groups.isEmpty() && lacksCapability) { // D11
+                section.value(ResourceAttributes.CAPABILITIES) == null || capabilities != null && !known.supportsConsumerGroups();
+        if (!consumerGroups.isEmpty() && lacksCapability) { // D11
             problems.add(
-                    section.place(GROUPS),
+                    section.place(CONSUMER_GROUPS),
                     "consumer groups require a capability of the queue; add capabilities: [{type: "
-                            + OciQueue.CONSUMER_GROUPS + "}]");
+                            + QueueCapability.CONSUMER_GROUPS + "}]");
         }
-        return List.copyOf(groups.values());
+        return List.copyOf(consumerGroups.values());
     }
 
-    private @Nullable DeclaredGroup group(Value value, String queue) {
-        Section section = new Section(value, "an OCI consumer group", GROUP_KEYS, problems);
-        String name = section.requiredText(OciQueue.DISPLAY_NAME);
+    private @Nullable DeclaredConsumerGroup consumerGroup(Value value, String queue) {
+        Section section = new Section(value, "an OCI consumer group", CONSUMER_GROUP_KEYS, problems);
+        String name = section.requiredText(ResourceAttributes.DISPLAY_NAME);
         int before = problems.count();
         Map<String, UnaryOperator<GroupDefinition>> byKey =
-                readEach(section, GROUP_KEYS, in -> GroupDetails.readNew(in)::applyTo);
+                readEach(section, CONSUMER_GROUP_KEYS, field -> reader.readPart(field, CreateConsumerGroupDetails.class).asUpdate()::applyTo);
         if (name == null || problems.count() > before) {
             return null;
         }
-        GroupDetails details = GroupDetails.readNew(JsonFields.of(fields(section, GROUP_KEYS)));
-        return new DeclaredGroup(section.place(), queue, name, details, byKey);
+        CreateConsumerGroupDetails details = OciJson.convert(fields(section, CONSUMER_GROUP_KEYS), CreateConsumerGroupDetails.class);
+        return new DeclaredConsumerGroup(section.place(), queue, details, byKey);
     }
 
-    /** @param primaryGroup display name of the primary group, which no other group can have */
-    private void add(DeclaredGroup group, Map<String, DeclaredGroup> groups, String primaryGroup) {
-        if (group.displayName().equalsIgnoreCase(primaryGroup)) {
+    /** @param primaryName display name of the primary consumer group, which no other can have */
+    private void add(DeclaredConsumerGroup consumerGroup, Map<String, DeclaredConsumerGroup> consumerGroups, String primaryName) {
+        if (consumerGroup.displayName().equalsIgnoreCase(primaryName)) {
             problems.add(
-                    group.place(),
-                    "the name " + primaryGroup
+                    consumerGroup.place(),
+                    "the name " + primaryName
                             + " is used by the primary consumer group; choose another name, or rename the primary consumer group with primaryConsumerGroupDisplayName");
         }
-        String what = "the consumer group " + group.displayName() + " of this queue";
-        problems.addUnique(groups, group.displayName().toLowerCase(Locale.ROOT), group, what);
+        String what = "the consumer group " + consumerGroup.displayName() + " of this queue";
+        problems.addUnique(consumerGroups, consumerGroup.displayName().toLowerCase(Locale.ROOT), consumerGroup, what);
     }
 
     /** The values of the keys that are present. Null becomes an empty text, because the API would ignore null. */
@@ -209,8 +147,8 @@ final class QueueReader {
      * @return for each key, how it changes a definition
      */
     private static <D> Map<String, UnaryOperator<D>> readEach(
-            Section section, List<String> keys, Function<JsonFields, UnaryOperator<D>> reader) {
+            Section section, List<String> keys, Function<Map<String, Object>, UnaryOperator<D>> read) {
         return section.readEach(
-                keys, OciException.class, key -> reader.apply(JsonFields.of(fields(section, List.of(key)))));
+                keys, OciException.class, key -> read.apply(fields(section, List.of(key))));
     }
 }

@@ -2,9 +2,9 @@ package dev.polyqueue.api.oci.auth;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.polyqueue.api.oci.OciKeys;
 import dev.polyqueue.security.keys.Key;
 import dev.polyqueue.security.keys.Keys;
-import dev.polyqueue.api.oci.OciKeys;
 import dev.polyqueue.testing.Contract;
 import java.security.PublicKey;
 import java.time.Instant;

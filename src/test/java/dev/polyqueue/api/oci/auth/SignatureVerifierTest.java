@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.polyqueue.api.oci.OciKeys;
 import dev.polyqueue.security.keys.Key;
 import dev.polyqueue.security.keys.Keys;
-import dev.polyqueue.api.oci.OciKeys;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.security.KeyPair;

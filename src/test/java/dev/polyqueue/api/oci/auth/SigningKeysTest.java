@@ -3,8 +3,8 @@ package dev.polyqueue.api.oci.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.polyqueue.security.keys.Key;
 import dev.polyqueue.api.oci.auth.SigningKeys.Setting;
+import dev.polyqueue.security.keys.Key;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,0 +1,38 @@
+package dev.polyqueue.api.oci.consumergroup;
+
+import dev.polyqueue.api.oci.resource.DefinedTags;
+import dev.polyqueue.api.oci.resource.LifecycleState;
+import dev.polyqueue.api.oci.resource.OciConsumerGroup;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * An entry of ListConsumerGroups.
+ *
+ * @param filter empty if there is none
+ */
+record ConsumerGroupSummary(
+        String id,
+        String displayName,
+        Instant timeCreated,
+        Instant timeUpdated,
+        LifecycleState lifecycleState,
+        String filter,
+        String queueId,
+        Map<String, String> freeformTags,
+        DefinedTags definedTags) {
+
+    static ConsumerGroupSummary of(OciConsumerGroup consumerGroup, long now) {
+        return new ConsumerGroupSummary(
+                consumerGroup.id(),
+                consumerGroup.displayName(),
+                Instant.ofEpochMilli(consumerGroup.timeCreated()),
+                Instant.ofEpochMilli(consumerGroup.timeUpdated()),
+                consumerGroup.state(now),
+                Objects.requireNonNullElse(consumerGroup.definition().filter(), ""),
+                consumerGroup.queue().id(),
+                consumerGroup.definition().tags(),
+                consumerGroup.definedTags());
+    }
+}

@@ -1,0 +1,49 @@
+package dev.polyqueue.api.oci.consumergroup;
+
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import dev.polyqueue.api.oci.Ocid;
+import dev.polyqueue.api.oci.resource.DefinedTags;
+import dev.polyqueue.api.oci.resource.ResourceAttributes;
+import dev.polyqueue.api.oci.validation.DisplayName;
+import dev.polyqueue.api.oci.validation.FilterExpression;
+import dev.polyqueue.api.oci.validation.Identifier;
+import dev.polyqueue.api.oci.workrequest.Work;
+import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
+import dev.polyqueue.engine.queue.ConsumerGroup.GroupDraft;
+import jakarta.validation.constraints.NotNull;
+import java.util.Map;
+import org.hibernate.validator.constraints.Range;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The body of CreateConsumerGroup (contract section 2.4).
+ *
+ * @param displayName unique within the queue, ignoring case
+ * @param isEnabled default: true
+ * @param deadLetterQueueDeliveryCount 0 means no dead letters. Default: the queue's value
+ */
+public record CreateConsumerGroupDetails(
+        @NotNull @DisplayName String displayName,
+        @NotNull @Identifier String queueId,
+        @FilterExpression @Nullable String filter,
+        @Nullable Boolean isEnabled,
+        @Range(min = 0, max = 20) @Nullable Integer deadLetterQueueDeliveryCount,
+        @JsonSetter(contentNulls = Nulls.SKIP) @Nullable Map<String, String> freeformTags,
+        @Nullable DefinedTags definedTags) {
+
+    /** The attributes that can also be changed later. */
+    public UpdateConsumerGroupDetails asUpdate() {
+        return new UpdateConsumerGroupDetails(
+                displayName, filter, isEnabled, deadLetterQueueDeliveryCount, freeformTags, definedTags);
+    }
+
+    /** Returns the consumer group for the engine to create. Its name there is the unique part of its OCID. */
+    public GroupDraft toDraft(Ocid ocid, Work work) {
+        GroupDefinition definition = asUpdate().applyTo(GroupDefinition.ALL);
+        return new GroupDraft(
+                ocid.unique(),
+                true,
+                definition.withAttributes(ResourceAttributes.created(definition.attributes(), work)));
+    }
+}

@@ -1,0 +1,54 @@
+package dev.polyqueue.api.oci.consumergroup;
+
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import dev.polyqueue.api.oci.resource.DefinedTags;
+import dev.polyqueue.api.oci.resource.ResourceAttributes;
+import dev.polyqueue.api.oci.validation.DisplayName;
+import dev.polyqueue.api.oci.validation.FilterExpression;
+import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.hibernate.validator.constraints.Range;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The body of UpdateConsumerGroup (contract section 2.4). What is null stays unchanged.
+ *
+ * @param deadLetterQueueDeliveryCount 0 means no dead letters, -1 the queue's value
+ */
+public record UpdateConsumerGroupDetails(
+        @DisplayName @Nullable String displayName,
+        @FilterExpression @Nullable String filter,
+        @Nullable Boolean isEnabled,
+        @Range(min = -1, max = 20) @Nullable Integer deadLetterQueueDeliveryCount,
+        @JsonSetter(contentNulls = Nulls.SKIP) @Nullable Map<String, String> freeformTags,
+        @Nullable DefinedTags definedTags) {
+
+    private static final int COUNT_OF_THE_QUEUE = -1;
+
+    /** Returns the definition of a consumer group with these attributes changed. */
+    public GroupDefinition applyTo(GroupDefinition before) {
+        Map<String, String> attributes = new HashMap<>(before.attributes());
+        if (displayName != null) {
+            attributes.put(ResourceAttributes.DISPLAY_NAME, displayName);
+        }
+        if (definedTags != null) {
+            definedTags.addTo(attributes);
+        }
+        return new GroupDefinition(
+                Objects.requireNonNullElse(isEnabled, before.enabled()),
+                filter == null ? before.filter() : filter.isBlank() ? null : filter,
+                maxReceiveCount(before.maxReceiveCount()),
+                attributes,
+                Objects.requireNonNullElse(freeformTags, before.tags()));
+    }
+
+    private @Nullable Integer maxReceiveCount(@Nullable Integer before) {
+        if (deadLetterQueueDeliveryCount == null) {
+            return before;
+        }
+        return deadLetterQueueDeliveryCount == COUNT_OF_THE_QUEUE ? null : deadLetterQueueDeliveryCount;
+    }
+}

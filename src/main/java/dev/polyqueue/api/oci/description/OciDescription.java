@@ -1,0 +1,238 @@
+package dev.polyqueue.api.oci.description;
+
+import dev.polyqueue.api.oci.OciException;
+import dev.polyqueue.api.oci.OciKeys;
+import dev.polyqueue.api.oci.OciSettings;
+import dev.polyqueue.api.oci.Ocid;
+import dev.polyqueue.api.oci.consumergroup.ConsumerGroupService;
+import dev.polyqueue.api.oci.consumergroup.CreateConsumerGroupDetails;
+import dev.polyqueue.api.oci.consumergroup.UpdateConsumerGroupDetails;
+import dev.polyqueue.api.oci.filter.FilterLanguage;
+import dev.polyqueue.api.oci.filter.InvalidFilterException;
+import dev.polyqueue.api.oci.message.MessageIds;
+import dev.polyqueue.api.oci.message.MessageMetadata;
+import dev.polyqueue.api.oci.message.PutMessagesDetailsEntry;
+import dev.polyqueue.api.oci.queue.CreateQueueDetails;
+import dev.polyqueue.api.oci.queue.OciQueueService;
+import dev.polyqueue.api.oci.queue.UpdateQueueDetails;
+import dev.polyqueue.api.oci.resource.OciConsumerGroup;
+import dev.polyqueue.api.oci.resource.OciQueue;
+import dev.polyqueue.api.oci.resource.Precondition;
+import dev.polyqueue.api.oci.resource.ResourceAttributes;
+import dev.polyqueue.api.oci.validation.DetailsReader;
+import dev.polyqueue.api.oci.web.OciHandlerMapping;
+import dev.polyqueue.engine.account.Account;
+import dev.polyqueue.engine.message.AttributeFilter;
+import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.platform.web.ApiDescription;
+import dev.polyqueue.platform.web.ApiDescription.GroupActions;
+import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.web.OutgoingMessage;
+import dev.polyqueue.platform.web.OutgoingMessage.Field;
+import dev.polyqueue.security.keys.Keys;
+import jakarta.validation.Validator;
+import java.security.PublicKey;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.stereotype.Component;
+import org.springframework.util.StringUtils;
+
+/** Describes the API to the test tools and the console. */
+@Component
+final class OciDescription extends ApiDescription implements GroupActions {
+
+    /** The statuses of the errors that a test can ask for, by code. */
+    private static final Map<String, Integer> STATUSES = Map.ofEntries(
+            Map.entry("CannotParseRequest", 400),
+            Map.entry("InvalidParameter", 400),
+            Map.entry("MissingParameter", 400),
+            Map.entry("NotAuthenticated", 401),
+            Map.entry("NotAuthorized", 403),
+            Map.entry("NotAuthorizedOrNotFound", 404),
+            Map.entry("Conflict", 409),
+            Map.entry("IncorrectState", 409),
+            Map.entry("NoEtagMatch", 412),
+            Map.entry("PayloadTooLarge", 413),
+            Map.entry("TooManyRequests", 429),
+            Map.entry("InternalServerError", 500),
+            Map.entry("ServiceUnavailable", 503));
+
+    private final OciQueueService queues;
+    private final ConsumerGroupService consumerGroups;
+    private final FilterLanguage filters;
+    private final OciHandlerMapping mapping;
+    private final DetailsReader reader;
+
+    OciDescription(
+            OciSettings settings,
+            @Qualifier(OciKeys.BEAN) Keys<PublicKey> keys,
+            OciQueueService queues,
+            ConsumerGroupService consumerGroups,
+            FilterLanguage filters,
+            OciHandlerMapping mapping,
+            Validator validator) {
+        super(new Account(Dialect.OCI, Ocid.account(), settings.region()), keys::areRequired, OciException.class);
+        this.queues = queues;
+        this.consumerGroups = consumerGroups;
+        this.filters = filters;
+        this.mapping = mapping;
+        this.reader = new DetailsReader(validator);
+    }
+
+    /** The display name, which need not be unique. */
+    @Override
+    public String queueName(Queue queue) {
+        return new OciQueue(queue).displayName();
+    }
+
+    @Override
+    public Map<String, String> attributes(Queue queue) {
+        var view = dev.polyqueue.api.oci.queue.Queue.of(new OciQueue(queue), "", queue.modifiedAt());
+        Map<String, String> attributes = new LinkedHashMap<>();
+        attributes.put("id", view.id());
+        attributes.put(ResourceAttributes.COMPARTMENT, view.compartmentId());
+        attributes.put("retentionInSeconds", String.valueOf(view.retentionInSeconds()));
+        attributes.put(ResourceAttributes.DISPLAY_NAME, view.displayName());
+        attributes.put("visibilityInSeconds", String.valueOf(view.visibilityInSeconds()));
+        attributes.put("timeoutInSeconds", String.valueOf(view.timeoutInSeconds()));
+        attributes.put("deadLetterQueueDeliveryCount", String.valueOf(view.deadLetterQueueDeliveryCount()));
+        attributes.put(ResourceAttributes.CHANNEL_LIMIT, String.valueOf(view.channelConsumptionLimit()));
+        if (view.customEncryptionKeyId() != null) {
+            attributes.put(ResourceAttributes.ENCRYPTION_KEY, view.customEncryptionKeyId());
+        }
+        attributes.put(ResourceAttributes.CAPABILITIES, StringUtils.collectionToDelimitedString(new OciQueue(queue).capabilities(), ", "));
+        return attributes;
+    }
+
+    @Override
+    public QueueKey create(Account owner, Map<String, ?> attributes) {
+        return answer(() -> queues.create(read(attributes, CreateQueueDetails.class)));
+    }
+
+    @Override
+    public void change(Queue queue, Map<String, ?> attributes) {
+        answer(() ->
+                queues.update(new OciQueue(queue), read(attributes, UpdateQueueDetails.class), Precondition.NOT_BUSY));
+    }
+
+    @Override
+    public String groupName(Queue queue, ConsumerGroup consumerGroup) {
+        return view(queue, consumerGroup).displayName();
+    }
+
+    @Override
+    public void createGroup(Queue queue, Map<String, ?> attributes) {
+        checkKnown(attributes, UpdateConsumerGroupDetails.class);
+        Map<String, @Nullable Object> fields = new HashMap<>(attributes);
+        fields.put("queueId", new OciQueue(queue).id());
+        answer(() -> consumerGroups.create(reader.read(fields, CreateConsumerGroupDetails.class)));
+    }
+
+    @Override
+    public void changeGroup(Queue queue, ConsumerGroup consumerGroup, Map<String, ?> attributes) {
+        answer(() -> consumerGroups.update(
+                view(queue, consumerGroup), read(attributes, UpdateConsumerGroupDetails.class), Precondition.NOT_BUSY));
+    }
+
+    @Override
+    public void deleteGroup(Queue queue, ConsumerGroup consumerGroup) {
+        answer(() -> consumerGroups.delete(view(queue, consumerGroup), Precondition.NOT_BUSY));
+    }
+
+    private static OciConsumerGroup view(Queue queue, ConsumerGroup consumerGroup) {
+        return new OciConsumerGroup(new OciQueue(queue), consumerGroup);
+    }
+
+    @Override
+    public AttributeFilter filter(String text) {
+        try {
+            return filters.compile(text);
+        } catch (InvalidFilterException invalid) {
+            throw new InvalidRequest(String.valueOf(invalid.getMessage()));
+        }
+    }
+
+    private <T extends Record> T read(Map<String, ?> fields, Class<T> type) {
+        checkKnown(fields, type);
+        return reader.read(fields, type);
+    }
+
+    /** The API itself ignores unknown fields. */
+    private static void checkKnown(Map<String, ?> fields, Class<? extends Record> type) {
+        List<String> known = DetailsReader.fieldNames(type);
+        for (String name : fields.keySet()) {
+            if (!known.contains(name)) {
+                throw new InvalidRequest(name + " cannot be set, only " + String.join(", ", known));
+            }
+        }
+    }
+
+    @Override
+    public String messageId(long id) {
+        return String.valueOf(MessageIds.toApi(id));
+    }
+
+    /** Only long numbers are ids: they begin with the time. */
+    @Override
+    public List<Long> idsOf(String messageId) {
+        return messageId.matches("[0-9]{14,16}") ? MessageIds.toEngine(Long.parseLong(messageId)) : List.of();
+    }
+
+    @Override
+    public Set<Field> messageFields(Queue queue) {
+        return Set.of(Field.CHANNEL);
+    }
+
+    @Override
+    public List<String> attributeTypes() {
+        return List.of();
+    }
+
+    @Override
+    public NewMessage newMessage(Queue queue, OutgoingMessage message) {
+        Map<String, String> properties = new LinkedHashMap<>();
+        message.attributes()
+                .forEach(property -> properties.put(
+                        Objects.toString(property.name(), ""), Objects.toString(property.value(), "")));
+        Map<String, @Nullable Object> entry = new HashMap<>();
+        entry.put("content", message.body());
+        if (message.channel() != null || !properties.isEmpty()) {
+            entry.put("metadata", new MessageMetadata(message.channel(), properties));
+        }
+        try {
+            return reader.read(entry, PutMessagesDetailsEntry.class).toMessage(queue.settings());
+        } catch (OciException refused) {
+            throw InvalidRequest.refused(refused.status(), refused.code(), String.valueOf(refused.getMessage()));
+        }
+    }
+
+    @Override
+    public Set<String> actions() {
+        return mapping.actions();
+    }
+
+    @Override
+    public Set<String> receiveActions() {
+        return Set.of("GetMessages");
+    }
+
+    @Override
+    public Set<String> errors() {
+        return STATUSES.keySet();
+    }
+
+    @Override
+    public RuntimeException error(String code) {
+        return new OciException(Objects.requireNonNull(STATUSES.get(code)), code, "This error was requested by a test");
+    }
+}

@@ -1,0 +1,196 @@
+package dev.polyqueue.api.oci.message;
+
+import dev.polyqueue.api.oci.OciCaller;
+import dev.polyqueue.api.oci.OciErrors;
+import dev.polyqueue.api.oci.OciException;
+import dev.polyqueue.api.oci.Ocid;
+import dev.polyqueue.api.oci.resource.OciConsumerGroup;
+import dev.polyqueue.api.oci.resource.OciQueue;
+import dev.polyqueue.api.oci.resource.OciQueueDirectory;
+import dev.polyqueue.engine.message.Attributes.Attribute;
+import dev.polyqueue.engine.message.Delivery;
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.Receipt;
+import dev.polyqueue.engine.message.ReceiptHandles;
+import dev.polyqueue.engine.message.ReceiptRule;
+import dev.polyqueue.engine.message.SentMessage;
+import dev.polyqueue.engine.message.Settled;
+import dev.polyqueue.engine.message.Settled.Outcome;
+import dev.polyqueue.engine.message.VisibilityChange;
+import dev.polyqueue.engine.time.Clock;
+import dev.polyqueue.engine.time.Clocks;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+
+/**
+ * Puts, delivers, updates and deletes messages. The methods are no transactions: the engine commits the requests that wait
+ * together as one batch, and completes their futures afterwards. A null {@code consumerGroupId} is the primary one.
+ */
+@Service
+class OciMessageService {
+
+    static final int MAX_VISIBILITY_SECONDS = 43_200;
+
+    /** About the size in JSON of what a delivered message has besides its content and attributes. */
+    private static final int ENVELOPE_BYTES = 400;
+
+    private final OciQueueDirectory directory;
+    private final MessageService messages;
+    private final ReceiptHandles receipts;
+    private final OciMetrics metrics;
+    private final Clock clock;
+
+    OciMessageService(
+            OciQueueDirectory directory,
+            MessageService messages,
+            ReceiptHandles receipts,
+            OciMetrics metrics,
+            Clocks clocks) {
+        this.directory = directory;
+        this.messages = messages;
+        this.receipts = receipts;
+        this.metrics = metrics;
+        this.clock = clocks.of(Ocid.account());
+    }
+
+    /** Stores all messages or none (D20). */
+    CompletableFuture<PutMessages> put(String queueId, PutMessagesDetails details, OciCaller caller) {
+        return MessageService.onCurrentQueue(() -> {
+            OciQueue queue = directory.openQueue(Ocid.withoutDeadLetters(queueId), caller);
+            if (queueId.endsWith(Ocid.DEAD_LETTERS)) {
+                throw OciErrors.invalid("Messages cannot be put into a dead-letter queue");
+            }
+            List<NewMessage> newMessages = details.messages().stream()
+                    .map(entry -> entry.toMessage(queue.settings()))
+                    .toList();
+            return messages.send(queue.engineQueue(), newMessages).thenApply(sent -> stored(queue, sent));
+        });
+    }
+
+    private PutMessages stored(OciQueue queue, List<SentMessage> sent) {
+        metrics.countPut(queue, sent);
+        return new PutMessages(sent.stream()
+                .map(message -> new PutMessage(
+                        MessageIds.toApi(message.id()), Instant.ofEpochMilli(queue.expiry(message.visibleAt()))))
+                .toList());
+    }
+
+    /** Delivers messages, and waits for the first one if necessary. */
+    CompletableFuture<GetMessages> get(
+            String queueId, @Nullable String consumerGroupId, ReceiveOptions options, OciCaller caller) {
+        OciConsumerGroup source = directory.openConsumerGroupOrDeadLetters(queueId, consumerGroupId, caller);
+        return messages.receive(options.toReceive(source, caller)).thenApply(deliveries -> {
+            if (!deliveries.isEmpty()) {
+                caller.ifUndelivered(size(deliveries), () -> makeVisibleAgain(source, deliveries));
+            }
+            metrics.countGet(source.queue(), deliveries.size());
+            return new GetMessages(deliveries.stream()
+                    .map(delivery -> GetMessage.of(source.queue(), delivery, receipts.encode(delivery.receipt())))
+                    .toList());
+        });
+    }
+
+    private static long size(List<Delivery> deliveries) {
+        long bytes = 0;
+        for (Delivery delivery : deliveries) {
+            bytes += ENVELOPE_BYTES + delivery.message().body().length;
+            for (Attribute attribute : delivery.message().attributes().user()) {
+                bytes += attribute.name().length() + attribute.value().length;
+            }
+        }
+        return bytes;
+    }
+
+    private void makeVisibleAgain(OciConsumerGroup source, List<Delivery> deliveries) {
+        List<VisibilityChange> changes = deliveries.stream()
+                .map(delivery -> new VisibilityChange(delivery.receipt(), 0))
+                .toList();
+        var unused = messages.changeVisibility(source.engineQueue(), changes, ReceiptRule.LATEST);
+    }
+
+    CompletableFuture<UpdatedMessage> update(
+            String queueId, @Nullable String consumerGroupId, String receipt, int visibilityInSeconds, OciCaller caller) {
+        OciConsumerGroup source = directory.openConsumerGroupOrDeadLetters(queueId, consumerGroupId, caller);
+        List<VisibilityChange> change = List.of(visibilityChange(source, receipt, visibilityInSeconds));
+        return messages.changeVisibility(source.engineQueue(), change, ReceiptRule.LATEST)
+                .thenApply(settled -> updated(source, settled.get(0)));
+    }
+
+    CompletableFuture<UpdateMessagesResult> updateBatch(
+            String queueId, @Nullable String consumerGroupId, UpdateMessagesDetails details, OciCaller caller) {
+        OciConsumerGroup source = directory.openConsumerGroupOrDeadLetters(queueId, consumerGroupId, caller);
+        return BatchEntries.run(
+                        details.entries(),
+                        entry -> visibilityChange(source, entry.receipt(), inRange(entry.visibilityInSeconds())),
+                        valid -> messages.changeVisibility(source.engineQueue(), valid, ReceiptRule.LATEST),
+                        settled -> UpdateMessagesResultEntry.of(updated(source, settled)),
+                        UpdateMessagesResultEntry::failed)
+                .thenApply(UpdateMessagesResult::of);
+    }
+
+    private static int inRange(int visibilityInSeconds) {
+        if (visibilityInSeconds < 0 || visibilityInSeconds > MAX_VISIBILITY_SECONDS) {
+            throw OciErrors.outOfRange("visibilityInSeconds", 0, MAX_VISIBILITY_SECONDS, visibilityInSeconds);
+        }
+        return visibilityInSeconds;
+    }
+
+    private VisibilityChange visibilityChange(OciConsumerGroup source, String receipt, int visibilityInSeconds) {
+        return new VisibilityChange(decode(source, receipt), TimeUnit.SECONDS.toMillis(visibilityInSeconds));
+    }
+
+    private UpdatedMessage updated(OciConsumerGroup source, Settled settled) {
+        Receipt receipt = settled.receipt();
+        if (receipt == null) {
+            throw unknownReceipt();
+        }
+        // A message made visible at once returns to its old position, so its visibility time may lie in the past.
+        long visibleAt = Math.min(
+                Math.max(receipt.visibleAt(), clock.now()), source.queue().expiry(receipt.sentAt()));
+        return new UpdatedMessage(MessageIds.toApi(receipt.id()), Instant.ofEpochMilli(visibleAt));
+    }
+
+    CompletableFuture<Void> delete(String queueId, @Nullable String consumerGroupId, String receipt, OciCaller caller) {
+        OciConsumerGroup source = directory.openConsumerGroupOrDeadLetters(queueId, consumerGroupId, caller);
+        return messages.delete(source.engineQueue(), List.of(decode(source, receipt)), ReceiptRule.LATEST)
+                .thenAccept(settled -> checkDeleted(settled.get(0)));
+    }
+
+    CompletableFuture<DeleteMessagesResult> deleteBatch(
+            String queueId, @Nullable String consumerGroupId, DeleteMessagesDetails details, OciCaller caller) {
+        OciConsumerGroup source = directory.openConsumerGroupOrDeadLetters(queueId, consumerGroupId, caller);
+        return BatchEntries.run(
+                        details.entries(),
+                        entry -> decode(source, entry.receipt()),
+                        valid -> messages.delete(source.engineQueue(), valid, ReceiptRule.LATEST),
+                        settled -> {
+                            checkDeleted(settled);
+                            return DeleteMessagesResultEntry.DELETED;
+                        },
+                        DeleteMessagesResultEntry::failed)
+                .thenApply(DeleteMessagesResult::of);
+    }
+
+    private static void checkDeleted(Settled settled) {
+        if (settled.outcome() != Outcome.DONE) {
+            throw unknownReceipt();
+        }
+    }
+
+    /** @throws OciException if the receipt was not issued by this consumer group of this queue */
+    private Receipt decode(OciConsumerGroup source, String text) {
+        return receipts.decode(text)
+                .filter(receipt -> receipt.queueId() == source.engineQueue().id()
+                        && receipt.groupId() == source.engineConsumerGroup().id())
+                .orElseThrow(OciMessageService::unknownReceipt);
+    }
+
+    private static OciException unknownReceipt() {
+        return OciErrors.notFound("message receipt");
+    }
+}

@@ -1,0 +1,29 @@
+package dev.polyqueue.api.oci.provisioning;
+
+import dev.polyqueue.api.oci.consumergroup.CreateConsumerGroupDetails;
+import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
+import dev.polyqueue.provisioning.DialectPart.Declared;
+import dev.polyqueue.provisioning.Place;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/**
+ * A consumer group that a file declares. Its display name identifies it within its queue, ignoring case.
+ *
+ * @param queue display name of the queue
+ * @param details without the OCID of the queue, which is not known yet
+ * @param byKey for each key in the file, how it changes a consumer group
+ */
+record DeclaredConsumerGroup(
+        Place place, String queue, CreateConsumerGroupDetails details, Map<String, UnaryOperator<GroupDefinition>> byKey)
+        implements Declared {
+
+    String displayName() {
+        return details.displayName();
+    }
+
+    @Override
+    public String title() {
+        return "OCI consumer group " + displayName() + " of " + queue;
+    }
+}

@@ -1,0 +1,184 @@
+package dev.polyqueue.api.oci.provisioning;
+
+import dev.polyqueue.api.oci.OciErrors;
+import dev.polyqueue.api.oci.OciException;
+import dev.polyqueue.api.oci.Ocid;
+import dev.polyqueue.api.oci.queue.UpdateQueueDetails;
+import dev.polyqueue.api.oci.resource.LifecycleState;
+import dev.polyqueue.api.oci.resource.OciConsumerGroup;
+import dev.polyqueue.api.oci.resource.OciQueue;
+import dev.polyqueue.api.oci.resource.OciQueueDirectory;
+import dev.polyqueue.api.oci.resource.OciResourceService;
+import dev.polyqueue.api.oci.resource.Precondition;
+import dev.polyqueue.api.oci.workrequest.OciWorkRequestService;
+import dev.polyqueue.api.oci.workrequest.OperationType;
+import dev.polyqueue.api.oci.workrequest.Work;
+import dev.polyqueue.engine.database.Transactions;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.queue.Revision;
+import dev.polyqueue.engine.time.Clock;
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.provisioning.Report;
+import dev.polyqueue.provisioning.Report.Change;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Service;
+
+/** Creates declared queues and consumer groups, and changes existing ones to match. */
+@Service
+class OciProvisioner {
+
+    private final QueueService queues;
+    private final OciQueueDirectory directory;
+    private final OciResourceService resources;
+    private final OciWorkRequestService workRequests;
+    private final Transactions transactions;
+    private final Clock clock;
+
+    OciProvisioner(
+            QueueService queues,
+            OciQueueDirectory directory,
+            OciResourceService resources,
+            OciWorkRequestService workRequests,
+            Transactions transactions,
+            Clocks clocks) {
+        this.queues = queues;
+        this.directory = directory;
+        this.resources = resources;
+        this.workRequests = workRequests;
+        this.transactions = transactions;
+        this.clock = clocks.of(Ocid.account());
+    }
+
+    /** @throws OciException if the queue exists and cannot be changed to match */
+    void check(DeclaredQueue declared) {
+        find(declared).ifPresent(existing -> {
+            checkNotDeleting(existing);
+            declared.details().asUpdate().revise(existing, accept(OperationType.UPDATE_QUEUE));
+        });
+    }
+
+    /**
+     * Each object has a transaction of its own, so that the report says only what has been committed.
+     *
+     * @throws OciException if the queue or one of its consumer groups cannot be created or changed
+     */
+    void apply(DeclaredQueue declared, Report report) {
+        OciQueue queue = report.provision(
+                declared,
+                () -> find(declared),
+                () -> transactions.call(() -> create(declared)),
+                existing -> change(declared, existing),
+                OciErrors::unavailable);
+        reportUnchangeable(declared, queue, report);
+        for (DeclaredConsumerGroup consumerGroup : declared.consumerGroups()) {
+            report.provision(
+                    consumerGroup,
+                    () -> queues.find(queue.key())
+                            .flatMap(queues::findAgain) // another node may have just created it
+                            .flatMap(current -> named(consumerGroup, directory.consumerGroups(new OciQueue(current)))),
+                    () -> transactions.call(() -> create(consumerGroup, queue)),
+                    existing -> change(consumerGroup, existing),
+                    OciErrors::unavailable);
+        }
+    }
+
+    /** Ignores the configured delay of work requests, because the server starts only when they are finished. */
+    private Work accept(OperationType operation) {
+        return workRequests.accept(operation).immediately();
+    }
+
+    /** Finds a declared queue by its OCID, or else the oldest queue with its display name in its compartment. */
+    private Optional<OciQueue> find(DeclaredQueue declared) {
+        return directory.findQueue(declared.ocid().toString()).or(() -> directory.queues().stream()
+                .filter(other -> other.displayName().equals(declared.details().displayName())
+                        && other.compartment().equals(declared.details().compartmentId())
+                        && !isDeleting(other))
+                .min(Comparator.comparingLong(OciQueue::timeCreated)));
+    }
+
+    private Optional<OciQueue> create(DeclaredQueue declared) {
+        Work work = accept(OperationType.CREATE_QUEUE);
+        Optional<OciQueue> created =
+                queues.create(declared.details().toDraft(declared.ocid(), work)).map(OciQueue::new);
+        created.ifPresent(queue -> workRequests.record(work, queue.compartment(), queue.id()));
+        return created;
+    }
+
+    private Change<OciQueue> change(DeclaredQueue declared, OciQueue existing) {
+        checkNotDeleting(existing);
+        return Change.of(existing.definition(), declared.byKey(), () -> {
+            Work work = accept(OperationType.UPDATE_QUEUE);
+            UpdateQueueDetails details = declared.details().asUpdate();
+            return Optional.of(
+                    resources.change(existing, work, Precondition.NONE, before -> details.revise(before, work)));
+        });
+    }
+
+    private static void reportUnchangeable(DeclaredQueue declared, OciQueue existing, Report report) {
+        Integer retention = declared.details().retentionInSeconds();
+        long actual = existing.settings().retention().toSeconds();
+        if (retention != null && retention != actual) {
+            report.differs(
+                    declared.retentionPlace(),
+                    declared,
+                    "retentionInSeconds is " + actual + " and cannot be changed to " + retention
+                            + "; delete the queue and restart the server to create it again");
+        }
+        if (!existing.compartment().equals(declared.details().compartmentId())) {
+            report.differs(
+                    declared.place(),
+                    declared,
+                    "the queue was moved to the compartment " + existing.compartment() + " and stays there");
+        }
+    }
+
+    private void checkNotDeleting(OciQueue queue) {
+        if (isDeleting(queue)) {
+            throw OciErrors.incorrectState(
+                    queue.id() + " is being deleted; restart the server when the deletion is complete");
+        }
+    }
+
+    private boolean isDeleting(OciQueue queue) {
+        return queue.state(clock.now()) == LifecycleState.DELETING;
+    }
+
+    private static Optional<OciConsumerGroup> named(DeclaredConsumerGroup declared, List<OciConsumerGroup> candidates) {
+        return candidates.stream()
+                .filter(candidate -> candidate.displayName().equalsIgnoreCase(declared.displayName()))
+                .findFirst();
+    }
+
+    /** Returns empty if the queue has the consumer group already. */
+    private Optional<OciConsumerGroup> create(DeclaredConsumerGroup declared, OciQueue queue) {
+        Work work = accept(OperationType.CREATE_CONSUMER_GROUP);
+        Ocid ocid = Ocid.deriveConsumerGroup(queue.ocid(), declared.displayName());
+        Optional<Queue> revised = queues.revise(queue.key(), current -> {
+            boolean exists = current.group(ocid.unique()).isPresent()
+                    || named(declared, new OciQueue(current).consumerGroups(work.acceptedAt())).isPresent();
+            return exists
+                    ? Optional.empty()
+                    : Optional.of(Revision.of(current).withNewGroup(declared.details().toDraft(ocid, work)));
+        });
+        revised.ifPresent(after -> workRequests.record(work, queue.compartment(), ocid.toString()));
+        return revised.flatMap(after -> named(declared, new OciQueue(after).consumerGroups(work.acceptedAt())));
+    }
+
+    private Change<OciConsumerGroup> change(DeclaredConsumerGroup declared, OciConsumerGroup existing) {
+        if (existing.isPrimary()) {
+            throw OciErrors.conflict("The name " + existing.displayName()
+                    + " is used by the primary consumer group; choose another name");
+        }
+        return Change.of(existing.definition(), declared.byKey(), () -> {
+            resources.change(
+                    existing,
+                    accept(OperationType.UPDATE_CONSUMER_GROUP),
+                    Precondition.NONE,
+                    before -> declared.details().asUpdate().applyTo(before.definition()));
+            return Optional.of(existing);
+        });
+    }
+}

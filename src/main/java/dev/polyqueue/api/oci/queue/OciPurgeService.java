@@ -1,0 +1,107 @@
+package dev.polyqueue.api.oci.queue;
+
+import dev.polyqueue.api.oci.OciCaller;
+import dev.polyqueue.api.oci.OciErrors;
+import dev.polyqueue.api.oci.resource.OciQueue;
+import dev.polyqueue.api.oci.resource.OciQueueDirectory;
+import dev.polyqueue.api.oci.resource.OciResourceService;
+import dev.polyqueue.api.oci.resource.Precondition;
+import dev.polyqueue.api.oci.workrequest.OciWorkRequestService;
+import dev.polyqueue.api.oci.workrequest.OperationType;
+import dev.polyqueue.api.oci.workrequest.Work;
+import dev.polyqueue.engine.database.Transactions;
+import dev.polyqueue.engine.message.Channel;
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueService;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+
+/**
+ * Purges the messages or dead letters of a queue. The method is no transaction, because it waits for steps that the engine
+ * takes on other threads; holding the lock of the queue meanwhile would block PutMessages (contract section 2.2).
+ */
+@Service
+class OciPurgeService {
+
+    private static final String ALL_CONSUMER_GROUPS = "all";
+
+    private final QueueService queues;
+    private final MessageService messages;
+    private final OciQueueDirectory directory;
+    private final OciResourceService resources;
+    private final OciWorkRequestService workRequests;
+    private final Transactions transactions;
+
+    OciPurgeService(
+            QueueService queues,
+            MessageService messages,
+            OciQueueDirectory directory,
+            OciResourceService resources,
+            OciWorkRequestService workRequests,
+            Transactions transactions) {
+        this.queues = queues;
+        this.messages = messages;
+        this.directory = directory;
+        this.resources = resources;
+        this.workRequests = workRequests;
+        this.transactions = transactions;
+    }
+
+    /** Returns the OCID of the work request. */
+    String purge(String queueId, PurgeQueueDetails details, Precondition precondition, OciCaller caller) {
+        OciQueue target = directory.queue(queueId, caller);
+        Predicate<String> names = consumerGroupNames(target, details.consumerGroupId());
+        Predicate<ConsumerGroup> chosen = consumerGroup -> details.purgeType().includes(consumerGroup, names);
+        if (details.purgeType() != PurgeType.BOTH) {
+            moveExhaustedToDeadLetters(target.engineQueue(), names);
+        }
+        Work work = workRequests.accept(OperationType.PURGE_QUEUE);
+        if (details.channelIds() == null) {
+            transactions.call(() -> {
+                resources.markBusy(target, work, precondition);
+                return queues.purge(target.key(), chosen);
+            });
+        } else {
+            Queue queue = resources.markBusy(target, work, precondition).engineQueue();
+            List<Channel> channels =
+                    details.channelIds().stream().map(Channel::named).toList();
+            messages.purge(queue, queue.groups().stream().filter(chosen).toList(), channels)
+                    .join();
+        }
+        return work.id();
+    }
+
+    /**
+     * Selects the consumer groups to purge by their names in the engine.
+     *
+     * @param id OCID of a consumer group, or {@link #ALL_CONSUMER_GROUPS}; null for the primary one
+     */
+    private Predicate<String> consumerGroupNames(OciQueue queue, @Nullable String id) {
+        if (ALL_CONSUMER_GROUPS.equals(id)) {
+            return name -> true;
+        }
+        if (id == null || id.equals(queue.id())) {
+            return ConsumerGroup.PRIMARY::equals;
+        }
+        String chosen = directory
+                .findConsumerGroup(id)
+                .filter(found -> found.queue().id().equals(queue.id()))
+                .map(found -> found.engineConsumerGroup().name())
+                .orElseThrow(() -> OciErrors.relatedNotFound("consumer group " + id));
+        return chosen::equals;
+    }
+
+    /** Moves messages that have reached their delivery limit to the dead letters, as the next receive would. */
+    private void moveExhaustedToDeadLetters(Queue queue, Predicate<String> names) {
+        CompletableFuture.allOf(queue.consumerGroups().stream()
+                        .filter(consumerGroup -> names.test(consumerGroup.name()))
+                        .map(consumerGroup -> messages.deadLetterExhausted(queue, consumerGroup))
+                        .toArray(CompletableFuture[]::new))
+                .join();
+    }
+}

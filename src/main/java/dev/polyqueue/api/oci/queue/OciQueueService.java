@@ -1,0 +1,153 @@
+package dev.polyqueue.api.oci.queue;
+
+import dev.polyqueue.api.oci.OciCaller;
+import dev.polyqueue.api.oci.OciErrors;
+import dev.polyqueue.api.oci.OciSettings;
+import dev.polyqueue.api.oci.Ocid;
+import dev.polyqueue.api.oci.paging.Page;
+import dev.polyqueue.api.oci.resource.LifecycleState;
+import dev.polyqueue.api.oci.resource.Listing;
+import dev.polyqueue.api.oci.resource.OciQueue;
+import dev.polyqueue.api.oci.resource.OciQueueDirectory;
+import dev.polyqueue.api.oci.resource.OciResourceService;
+import dev.polyqueue.api.oci.resource.Precondition;
+import dev.polyqueue.api.oci.resource.ResourceAttributes;
+import dev.polyqueue.api.oci.resource.ResourceFilter;
+import dev.polyqueue.api.oci.resource.WithEtag;
+import dev.polyqueue.api.oci.workrequest.NewResource;
+import dev.polyqueue.api.oci.workrequest.OciWorkRequestService;
+import dev.polyqueue.api.oci.workrequest.OperationType;
+import dev.polyqueue.api.oci.workrequest.RetryToken;
+import dev.polyqueue.api.oci.workrequest.Work;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.queue.Revision;
+import dev.polyqueue.engine.time.Clock;
+import dev.polyqueue.engine.time.Clocks;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * Creates, finds, changes and deletes queues. Each change is one transaction, which also records a work request. The
+ * methods for clients return its OCID; those without a caller are for the console.
+ */
+@Service
+public class OciQueueService {
+
+    private final QueueService queues;
+    private final OciQueueDirectory directory;
+    private final OciResourceService resources;
+    private final OciWorkRequestService workRequests;
+    private final Clock clock;
+    private final String region;
+
+    OciQueueService(
+            QueueService queues,
+            OciQueueDirectory directory,
+            OciResourceService resources,
+            OciWorkRequestService workRequests,
+            Clocks clocks,
+            OciSettings settings) {
+        this.queues = queues;
+        this.directory = directory;
+        this.resources = resources;
+        this.workRequests = workRequests;
+        this.clock = clocks.of(Ocid.account());
+        this.region = settings.region();
+    }
+
+    @Transactional
+    String create(CreateQueueDetails details, @Nullable String retryToken, OciCaller caller) {
+        caller.checkMayUseQueue(details.displayName());
+        return create(details, Ocid.random(Ocid.QUEUE, region), RetryToken.of(retryToken, details, caller));
+    }
+
+    @Transactional
+    public QueueKey create(CreateQueueDetails details) {
+        Ocid ocid = Ocid.random(Ocid.QUEUE, region);
+        create(details, ocid, null);
+        return ocid.key();
+    }
+
+    private String create(CreateQueueDetails details, Ocid ocid, @Nullable RetryToken token) {
+        return workRequests.createOnce(
+                OperationType.CREATE_QUEUE,
+                token,
+                () -> new NewResource(ocid, details.compartmentId()),
+                (queueId, work) -> createUnlessPresent(details, Ocid.queue(queueId), work));
+    }
+
+    private void createUnlessPresent(CreateQueueDetails details, Ocid ocid, Work work) {
+        Optional<OciQueue> existing = queues.find(ocid.key()).map(OciQueue::new);
+        if (existing.isEmpty()) {
+            queues.create(details.toDraft(ocid, work));
+        } else if (existing.get().lifecycle().state() == LifecycleState.DELETING) {
+            throw OciErrors.invalidatedRetryToken();
+        }
+    }
+
+    /** Lists the queues that the caller may use. */
+    Page<QueueSummary> list(@Nullable String compartmentId, ResourceFilter filter, Listing listing, OciCaller caller) {
+        long now = clock.now();
+        List<OciQueue> candidates = filter.id() == null
+                ? directory.queues()
+                : directory.findQueue(filter.id()).stream().toList();
+        List<OciQueue> found = candidates.stream()
+                .filter(queue -> compartmentId == null || compartmentId.equals(queue.compartment()))
+                .filter(queue -> filter.matches(queue, now))
+                .filter(queue -> caller.rights().allowsQueue(queue.displayName()))
+                .toList();
+        String endpoint = caller.baseUrl();
+        return listing.page(found).map(queue -> QueueSummary.of(queue, endpoint, now));
+    }
+
+    WithEtag<Queue> get(String queueId, OciCaller caller) {
+        long now = clock.now();
+        OciQueue queue = directory.queue(queueId, caller);
+        return new WithEtag<>(Queue.of(queue, caller.baseUrl(), now), queue.etag(now));
+    }
+
+    @Transactional
+    String update(String queueId, UpdateQueueDetails details, Precondition precondition, OciCaller caller) {
+        OciQueue queue = directory.queue(queueId, caller);
+        if (details.displayName() != null) {
+            caller.checkMayUseQueue(details.displayName());
+        }
+        return update(queue, details, precondition);
+    }
+
+    @Transactional
+    public String update(OciQueue queue, UpdateQueueDetails details, Precondition precondition) {
+        Work work = workRequests.accept(OperationType.UPDATE_QUEUE);
+        resources.change(queue, work, precondition, before -> details.revise(before, work));
+        return work.id();
+    }
+
+    @Transactional
+    String changeCompartment(String queueId, String compartmentId, Precondition precondition, OciCaller caller) {
+        Work work = workRequests.accept(OperationType.MOVE_QUEUE);
+        resources.change(directory.queue(queueId, caller), work, precondition, before -> {
+            Map<String, String> attributes = new HashMap<>(before.attributes());
+            attributes.put(ResourceAttributes.COMPARTMENT, compartmentId);
+            return Revision.of(before.engineQueue())
+                    .withDefinition(before.definition().withAttributes(attributes));
+        });
+        return work.id();
+    }
+
+    /** If the deletion takes time, {@link OciQueueDirectory} removes the queue at the first lookup after that time. */
+    @Transactional
+    String delete(String queueId, Precondition precondition, OciCaller caller) {
+        Work work = workRequests.accept(OperationType.DELETE_QUEUE);
+        OciQueue deleting = resources.markBusy(directory.queue(queueId, caller), work, precondition);
+        if (work.isImmediate()) {
+            resources.remove(deleting);
+        }
+        return work.id();
+    }
+}

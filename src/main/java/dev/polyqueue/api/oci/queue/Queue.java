@@ -1,0 +1,67 @@
+package dev.polyqueue.api.oci.queue;
+
+import dev.polyqueue.api.oci.resource.DefinedTags;
+import dev.polyqueue.api.oci.resource.LifecycleState;
+import dev.polyqueue.api.oci.resource.OciQueue;
+import dev.polyqueue.api.oci.resource.QueueCapability;
+import dev.polyqueue.api.oci.resource.ResourceAttributes;
+import dev.polyqueue.engine.queue.QueueSettings;
+import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The body of GetQueue.
+ *
+ * @param messagesEndpoint the endpoint for the data client
+ */
+public record Queue(
+        String id,
+        String displayName,
+        String compartmentId,
+        Instant timeCreated,
+        Instant timeUpdated,
+        LifecycleState lifecycleState,
+        @Nullable String lifecycleDetails,
+        String messagesEndpoint,
+        long retentionInSeconds,
+        long visibilityInSeconds,
+        long timeoutInSeconds,
+        int deadLetterQueueDeliveryCount,
+        @Nullable String customEncryptionKeyId,
+        Map<String, String> freeformTags,
+        DefinedTags definedTags,
+        int channelConsumptionLimit,
+        @Nullable List<Capability> capabilities) {
+
+    /** A capability. The other fields that a request can set for it are never returned. */
+    public record Capability(QueueCapability type) {}
+
+    /** @param now epoch milliseconds */
+    public static Queue of(OciQueue queue, String messagesEndpoint, long now) {
+        QueueSettings settings = queue.settings();
+        Redrive redrive = settings.redrive();
+        List<Capability> capabilities =
+                queue.capabilities().stream().map(Capability::new).toList();
+        return new Queue(
+                queue.id(),
+                queue.displayName(),
+                queue.compartment(),
+                Instant.ofEpochMilli(queue.timeCreated()),
+                Instant.ofEpochMilli(queue.timeUpdated()),
+                queue.state(now),
+                queue.lifecycleDetails(now),
+                messagesEndpoint,
+                settings.retention().toSeconds(),
+                settings.visibilityTimeout().toSeconds(),
+                settings.receiveWait().toSeconds(),
+                redrive == null ? 0 : redrive.maxReceiveCount(),
+                queue.attribute(ResourceAttributes.ENCRYPTION_KEY),
+                queue.definition().tags(),
+                queue.definedTags(),
+                Integer.parseInt(queue.attributes().getOrDefault(ResourceAttributes.CHANNEL_LIMIT, "100")),
+                capabilities.isEmpty() ? null : capabilities);
+    }
+}

@@ -1,0 +1,45 @@
+package dev.polyqueue.api.oci.queue;
+
+import dev.polyqueue.api.oci.resource.DefinedTags;
+import dev.polyqueue.api.oci.resource.LifecycleState;
+import dev.polyqueue.api.oci.resource.OciQueue;
+import dev.polyqueue.api.oci.resource.QueueCapability;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An entry of ListQueues.
+ *
+ * @param messagesEndpoint the endpoint for the data client
+ */
+record QueueSummary(
+        String id,
+        String displayName,
+        String compartmentId,
+        Instant timeCreated,
+        Instant timeUpdated,
+        LifecycleState lifecycleState,
+        @Nullable String lifecycleDetails,
+        String messagesEndpoint,
+        Map<String, String> freeformTags,
+        DefinedTags definedTags,
+        @Nullable List<QueueCapability> capabilities) {
+
+    static QueueSummary of(OciQueue queue, String messagesEndpoint, long now) {
+        List<QueueCapability> capabilities = queue.capabilities();
+        return new QueueSummary(
+                queue.id(),
+                queue.displayName(),
+                queue.compartment(),
+                Instant.ofEpochMilli(queue.timeCreated()),
+                Instant.ofEpochMilli(queue.timeUpdated()),
+                queue.state(now),
+                queue.lifecycleDetails(now),
+                messagesEndpoint,
+                queue.definition().tags(),
+                queue.definedTags(),
+                capabilities.isEmpty() ? null : capabilities);
+    }
+}

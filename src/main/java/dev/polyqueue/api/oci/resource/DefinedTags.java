@@ -1,0 +1,54 @@
+package dev.polyqueue.api.oci.resource;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
+import dev.polyqueue.api.oci.OciErrors;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The defined tags of a resource. They are stored and returned, and have no other effect.
+ *
+ * @param namespaces for each namespace, strings, numbers and booleans by key
+ */
+public record DefinedTags(@JsonValue Map<String, Map<String, Object>> namespaces) {
+
+    private static final TypeReference<Map<String, Map<String, Object>>> STORED = new TypeReference<>() {};
+
+    /** Reads the tags of a request, in which null counts as absent. */
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    static DefinedTags of(Map<String, @Nullable Map<String, @Nullable Object>> sent) {
+        Map<String, Map<String, Object>> namespaces = new LinkedHashMap<>();
+        sent.forEach((namespace, tags) -> {
+            if (tags != null) {
+                namespaces.put(namespace, scalars(tags));
+            }
+        });
+        return new DefinedTags(namespaces);
+    }
+
+    private static Map<String, Object> scalars(Map<String, @Nullable Object> tags) {
+        Map<String, Object> scalars = new LinkedHashMap<>();
+        tags.forEach((key, value) -> {
+            if (value instanceof String || value instanceof Number || value instanceof Boolean) {
+                scalars.put(key, value);
+            } else if (value != null) {
+                throw OciErrors.cannotParse(key + " must be a string, a number, true or false");
+            }
+        });
+        return scalars;
+    }
+
+    /** Reads what {@link #addTo} has stored; null stands for no tags. */
+    static DefinedTags parse(@Nullable String stored) {
+        return new DefinedTags(stored == null ? Map.of() : JsonMapper.shared().readValue(stored, STORED));
+    }
+
+    /** Stores the tags among the attributes of a resource. */
+    public void addTo(Map<String, String> attributes) {
+        attributes.put(ResourceAttributes.DEFINED_TAGS, JsonMapper.shared().writeValueAsString(namespaces));
+    }
+}

@@ -1,0 +1,106 @@
+package dev.polyqueue.api.oci.resource;
+
+import dev.polyqueue.api.oci.OciErrors;
+import dev.polyqueue.api.oci.OciException;
+import dev.polyqueue.api.oci.workrequest.OciWorkRequestService;
+import dev.polyqueue.api.oci.workrequest.Work;
+import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
+import dev.polyqueue.engine.queue.Queue.QueueDefinition;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.queue.Revision;
+import java.util.Optional;
+import java.util.function.Function;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
+
+/** The steps that all changes of existing queues and consumer groups share. They join the caller's transaction. */
+@Service
+@Transactional
+public class OciResourceService {
+
+    private final QueueService queues;
+    private final OciWorkRequestService workRequests;
+
+    OciResourceService(QueueService queues, OciWorkRequestService workRequests) {
+        this.queues = queues;
+        this.workRequests = workRequests;
+    }
+
+    /**
+     * Locks a queue, changes it and records the work request.
+     *
+     * @param change gets the current state of the queue
+     * @return the queue after the change
+     * @throws OciException if the queue no longer exists or the precondition does not hold
+     */
+    public OciQueue change(OciQueue target, Work work, Precondition precondition, Function<OciQueue, Revision> change) {
+        OciQueue after = queues.revise(target.key(), current -> Optional.of(new OciQueue(current))
+                        .filter(before -> !before.lifecycle().isDeleted(work.acceptedAt()))
+                        .map(before -> {
+                            precondition.check(before, work.acceptedAt());
+                            Revision revision = change.apply(before);
+                            QueueDefinition changed = revision.definition();
+                            return revision.withDefinition(
+                                    changed.withAttributes(ResourceAttributes.changed(changed.attributes(), work)));
+                        }))
+                .map(OciQueue::new)
+                .orElseThrow(() -> OciErrors.notFound("queue " + target.id()));
+        workRequests.record(work, after.compartment(), target.id());
+        return after;
+    }
+
+    /** Starts work that changes only the lifecycle state and the etag of a queue; otherwise like {@code change}. */
+    public OciQueue markBusy(OciQueue target, Work work, Precondition precondition) {
+        return change(target, work, precondition, before -> Revision.of(before.engineQueue()));
+    }
+
+    /**
+     * Locks the queue of a consumer group, changes the consumer group and records the work request.
+     *
+     * @param change gets the current state of the consumer group
+     * @throws OciException if the consumer group no longer exists or the precondition does not hold
+     */
+    public void change(
+            OciConsumerGroup target,
+            Work work,
+            Precondition precondition,
+            Function<OciConsumerGroup, GroupDefinition> change) {
+        OciQueue after = queues.revise(target.queue().key(), current -> new OciQueue(current)
+                        .consumerGroups(work.acceptedAt()).stream()
+                                .filter(candidate -> candidate.id().equals(target.id()))
+                                .findFirst()
+                                .map(before -> {
+                                    precondition.check(before, work.acceptedAt());
+                                    return revision(before, change.apply(before), work);
+                                }))
+                .map(OciQueue::new)
+                .orElseThrow(() -> OciErrors.notFound("consumer group " + target.id()));
+        workRequests.record(work, after.compartment(), target.id());
+    }
+
+    private static Revision revision(OciConsumerGroup before, GroupDefinition changed, Work work) {
+        return Revision.of(before.engineQueue())
+                .withGroup(
+                        before.engineConsumerGroup().name(),
+                        changed.withAttributes(ResourceAttributes.changed(changed.attributes(), work)));
+    }
+
+    /** Removes a queue permanently and invalidates the retry token that it was created with. */
+    public void remove(OciQueue queue) {
+        queues.delete(queue.key());
+        invalidateRetryToken(queue);
+    }
+
+    /** Removes a consumer group permanently and invalidates the retry token that it was created with. */
+    public void remove(OciConsumerGroup consumerGroup) {
+        queues.removeGroup(consumerGroup.queue().key(), consumerGroup.engineConsumerGroup().name());
+        invalidateRetryToken(consumerGroup);
+    }
+
+    private void invalidateRetryToken(OciResource resource) {
+        String workRequest = resource.attribute(ResourceAttributes.CREATED_BY);
+        if (workRequest != null) {
+            workRequests.invalidateRetryToken(workRequest);
+        }
+    }
+}

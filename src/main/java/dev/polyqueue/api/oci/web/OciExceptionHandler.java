@@ -1,0 +1,88 @@
+package dev.polyqueue.api.oci.web;
+
+import dev.polyqueue.api.oci.OciErrors;
+import dev.polyqueue.api.oci.OciException;
+import dev.polyqueue.api.oci.validation.Violations;
+import dev.polyqueue.engine.EngineException;
+import jakarta.validation.ConstraintViolation;
+import java.beans.PropertyEditorSupport;
+import java.util.Arrays;
+import java.util.concurrent.CancellationException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.ResponseEntity;
+import org.springframework.validation.method.ParameterValidationResult;
+import org.springframework.web.bind.WebDataBinder;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.InitBinder;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RestControllerAdvice;
+import org.springframework.web.method.annotation.HandlerMethodValidationException;
+import org.springframework.web.method.annotation.MethodArgumentTypeMismatchException;
+
+/** Turns every failure of a request into an error of OCI Queue (contract section 5.2). */
+@RestControllerAdvice(basePackageClasses = OciErrors.class)
+class OciExceptionHandler {
+
+    private static final Logger log = LoggerFactory.getLogger(OciExceptionHandler.class);
+
+    @ExceptionHandler
+    ResponseEntity<OciError> refused(OciException error) {
+        return ResponseEntity.status(error.status()).body(new OciError(error.code(), String.valueOf(error.getMessage())));
+    }
+
+    /** A query parameter or a header violates a constraint. */
+    @ExceptionHandler
+    ResponseEntity<OciError> invalidParameter(HandlerMethodValidationException invalid) {
+        ParameterValidationResult first = invalid.getParameterValidationResults().get(0);
+        ConstraintViolation<?> violation = first.unwrap(first.getResolvableErrors().get(0), ConstraintViolation.class);
+        RequestHeader header = first.getMethodParameter().getParameterAnnotation(RequestHeader.class);
+        return refused(header == null ? Violations.error(violation) : Violations.error(violation, header.name()));
+    }
+
+    /** A query parameter is not a number, or not a constant of its enum. */
+    @ExceptionHandler
+    ResponseEntity<OciError> wrongType(MethodArgumentTypeMismatchException mismatch) {
+        Object[] constants = mismatch.getParameter().getParameterType().getEnumConstants();
+        String expected = constants == null ? "an integer" : "one of " + Arrays.toString(constants);
+        return refused(OciErrors.invalid(mismatch.getName() + " must be " + expected));
+    }
+
+    @ExceptionHandler(EngineException.QueueMissing.class)
+    ResponseEntity<OciError> queueMissing() {
+        return refused(OciErrors.notFound("the queue"));
+    }
+
+    @ExceptionHandler(EngineException.Overloaded.class)
+    ResponseEntity<OciError> overloaded() {
+        return refused(OciErrors.tooManyRequests("Too many requests; try again later"));
+    }
+
+    @ExceptionHandler({
+        EngineException.StoreUnavailable.class,
+        EngineException.QueueChanged.class,
+        CancellationException.class
+    })
+    ResponseEntity<OciError> unavailable() {
+        return refused(OciErrors.unavailable());
+    }
+
+    @ExceptionHandler
+    ResponseEntity<OciError> unexpected(Throwable failure) {
+        log.error("Unexpected error while handling an OCI Queue request", failure);
+        return refused(OciErrors.internal());
+    }
+
+    /** Spring would also read {@code 0x10} and {@code 1 0} as numbers. */
+    @InitBinder({"limit", "timeoutInSeconds", "visibilityInSeconds"})
+    void readOnlyDecimalNumbers(WebDataBinder binder) {
+        PropertyEditorSupport decimal = new PropertyEditorSupport() {
+            @Override
+            public void setAsText(String text) {
+                setValue(Integer.valueOf(text));
+            }
+        };
+        binder.registerCustomEditor(Integer.class, decimal);
+        binder.registerCustomEditor(int.class, decimal);
+    }
+}

@@ -1,0 +1,208 @@
+package dev.polyqueue.api.oci.workrequest;
+
+import dev.polyqueue.api.oci.OciErrors;
+import dev.polyqueue.api.oci.OciException;
+import dev.polyqueue.api.oci.OciSettings;
+import dev.polyqueue.api.oci.Ocid;
+import dev.polyqueue.api.oci.paging.Page;
+import dev.polyqueue.api.oci.paging.PageToken;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.time.Clock;
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.workrequest.WorkRequest;
+import dev.polyqueue.engine.workrequest.WorkRequest.Retry;
+import dev.polyqueue.engine.workrequest.WorkRequestListing;
+import dev.polyqueue.engine.workrequest.WorkRequestListing.Position;
+import dev.polyqueue.engine.workrequest.WorkRequestService;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Records the work request of every change, in the transaction of the change, and answers queries about them. */
+@Service
+public class OciWorkRequestService {
+
+    private static final String RESOURCE = "resource";
+    private static final String LIST = "work requests";
+
+    private final WorkRequestService store;
+    private final Clock clock;
+    private final OciSettings settings;
+
+    OciWorkRequestService(WorkRequestService store, Clocks clocks, OciSettings settings) {
+        this.store = store;
+        this.clock = clocks.of(Ocid.account());
+        this.settings = settings;
+    }
+
+    /** Accepts an operation now, without recording its work request. */
+    public Work accept(OperationType operation) {
+        long now = clock.now();
+        String id = Ocid.random(Ocid.WORK_REQUEST, settings.region()).toString();
+        return new Work(id, operation, now, now + settings.workRequestDelay().toMillis());
+    }
+
+    /** Records the work request of a change to the resource with an OCID. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void record(Work work, String compartment, String resourceId) {
+        add(work, compartment, resourceId, null);
+    }
+
+    /**
+     * Creates a resource, only one for each retry token. The work request is recorded first, so that concurrent requests
+     * with the same token wait for each other.
+     *
+     * @param token null if the caller will not retry
+     * @param resource not called if the request is a retry
+     * @param create creates the resource with an OCID unless it exists; throws an {@link OciException} if it is refused
+     * @return the OCID of the work request; for a retry, that of the first request
+     */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public String createOnce(
+            OperationType operation,
+            @Nullable RetryToken token,
+            Supplier<NewResource> resource,
+            BiConsumer<String, Work> create) {
+        Retry retry = token == null ? null : token.forOperation(operation);
+        Optional<WorkRequest> first = retry == null ? Optional.empty() : findByToken(retry);
+        if (retry != null && first.isPresent()) {
+            return repeat(first.get(), retry, create);
+        }
+        Work work = accept(operation);
+        NewResource planned = resource.get();
+        if (!add(work, planned.compartment(), planned.ocid().toString(), retry)) {
+            return createOnce(operation, token, resource, create); // a concurrent request with the token was faster
+        }
+        create.accept(planned.ocid().toString(), work);
+        return work.id();
+    }
+
+    private static String repeat(WorkRequest first, Retry retry, BiConsumer<String, Work> create) {
+        if (first.retry() == null || !first.retry().fingerprint().equals(retry.fingerprint())) {
+            throw OciErrors.invalidatedRetryToken();
+        }
+        try {
+            create.accept(resourceId(first), work(first));
+        } catch (OciException refused) {
+            // The first request was valid, so a resource it names has been deleted since, and the created one with it.
+            throw refused.status() == HttpStatus.BAD_REQUEST.value() ? OciErrors.invalidatedRetryToken() : refused;
+        }
+        return first.id();
+    }
+
+    /** Invalidates the retry token of a work request, because what it has created is removed. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void invalidateRetryToken(String workRequestId) {
+        store.spendToken(Dialect.OCI, workRequestId);
+    }
+
+    WorkRequestProgress get(String workRequestId) {
+        return progress(require(workRequestId), clock.now());
+    }
+
+    /** Lists work requests, newest first. */
+    Page<WorkRequestProgress> list(
+            @Nullable String compartmentId, @Nullable String workRequestId, int limit, @Nullable String page) {
+        Position after = position(PageToken.read(page, LIST));
+        List<WorkRequest> found = workRequestId == null
+                ? store.list(new WorkRequestListing(Dialect.OCI, compartmentId, after, limit + 1))
+                : find(workRequestId).stream()
+                        .filter(request -> compartmentId == null || compartmentId.equals(request.owner()))
+                        .toList();
+        long now = clock.now();
+        return Page.of(found, limit, last -> new PageToken(LIST, last.id(), Long.toString(last.acceptedAt())).text())
+                .map(request -> progress(request, now));
+    }
+
+    /** Lists the errors of a work request: none, since invalid requests are refused at once (D15). */
+    Page<WorkRequestError> listErrors(String workRequestId, @Nullable String page) {
+        if (page != null) {
+            throw PageToken.invalidToken();
+        }
+        require(workRequestId);
+        return new Page<>(List.of(), null);
+    }
+
+    /** Lists the events of a work request until now, in chronological order. */
+    Page<WorkRequestLogEntry> listLogs(String workRequestId, int limit, @Nullable String page) {
+        String list = "logs " + workRequestId;
+        PageToken after = PageToken.read(page, list);
+        long begin = after == null ? 0 : Math.max(0, after.number() + 1);
+        List<WorkRequestLogEntry> rest =
+                log(work(require(workRequestId))).stream().skip(begin).toList();
+        return Page.of(
+                rest, limit, last -> new PageToken(list, workRequestId, Long.toString(begin + limit - 1)).text());
+    }
+
+    private List<WorkRequestLogEntry> log(Work work) {
+        var accepted = new WorkRequestLogEntry("accepted " + work.operation(), Instant.ofEpochMilli(work.acceptedAt()));
+        var finished = new WorkRequestLogEntry(
+                "successfully " + work.operation().logText(), Instant.ofEpochMilli(work.finishedAt()));
+        return clock.now() < work.finishedAt() ? List.of(accepted) : List.of(accepted, finished);
+    }
+
+    private static @Nullable Position position(@Nullable PageToken token) {
+        if (token == null) {
+            return null;
+        }
+        if (Ocid.parse(Ocid.WORK_REQUEST, token.id()) == null) {
+            throw PageToken.invalidToken();
+        }
+        return new Position(token.number(), token.id());
+    }
+
+    private WorkRequest require(String id) {
+        return find(id).orElseThrow(() -> OciErrors.notFound("work request " + id));
+    }
+
+    private Optional<WorkRequest> find(String id) {
+        return Ocid.parse(Ocid.WORK_REQUEST, id) == null ? Optional.empty() : store.find(Dialect.OCI, id);
+    }
+
+    /** Finds the work request that was created with a retry token, if the token is still valid. */
+    private Optional<WorkRequest> findByToken(Retry retry) {
+        Optional<WorkRequest> found = store.findByToken(Dialect.OCI, retry.scope(), retry.token());
+        long oldestValid = clock.now() - WorkRequest.TOKEN_KEPT.toMillis();
+        if (found.isPresent() && found.get().acceptedAt() < oldestValid) {
+            store.forget(oldestValid, clock.now() - WorkRequest.KEPT.toMillis());
+            return Optional.empty();
+        }
+        return found;
+    }
+
+    /** Returns false if there is a work request with the same retry token. */
+    private boolean add(Work work, String compartment, String resourceId, @Nullable Retry retry) {
+        return store.add(new WorkRequest(
+                work.id(),
+                Dialect.OCI,
+                Ocid.account(),
+                work.operation().name(),
+                compartment,
+                Map.of(RESOURCE, resourceId),
+                retry,
+                work.acceptedAt(),
+                work.finishedAt()));
+    }
+
+    private static WorkRequestProgress progress(WorkRequest request, long now) {
+        return WorkRequestProgress.of(work(request), request.owner(), resourceId(request), now);
+    }
+
+    private static Work work(WorkRequest request) {
+        OperationType operation = OperationType.valueOf(request.operation());
+        return new Work(request.id(), operation, request.acceptedAt(), request.finishedAt());
+    }
+
+    private static String resourceId(WorkRequest request) {
+        return Objects.requireNonNull(request.attributes().get(RESOURCE));
+    }
+}

@@ -1,0 +1,7 @@
+package dev.polyqueue.api.oci.workrequest;
+
+/** The status of a work request. Work begins when it is accepted, and never fails (D15). */
+enum OperationStatus {
+    IN_PROGRESS,
+    SUCCEEDED
+}

@@ -1,0 +1,40 @@
+package dev.polyqueue.api.oci.workrequest;
+
+import dev.polyqueue.api.oci.OciCaller;
+import dev.polyqueue.api.oci.OciJson;
+import dev.polyqueue.engine.workrequest.WorkRequest.Retry;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Identifies repetitions of a request to create a resource (contract section 5.3).
+ *
+ * @param tenancy tokens are unique within a tenancy and an operation
+ * @param value the header {@code opc-retry-token}
+ * @param fingerprint of the body, which repetitions must not change
+ */
+public record RetryToken(String tenancy, String value, String fingerprint) {
+
+    public static final int MAX_LENGTH = 64;
+
+    /** Returns null if the request has no token. */
+    public static @Nullable RetryToken of(@Nullable String header, Record details, OciCaller caller) {
+        return header == null || header.isEmpty()
+                ? null
+                : new RetryToken(caller.tenancy(), header, sha256(OciJson.write(details)));
+    }
+
+    Retry forOperation(OperationType operation) {
+        return new Retry(operation + " " + tenancy, value, fingerprint);
+    }
+
+    private static String sha256(byte[] body) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(body));
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+}

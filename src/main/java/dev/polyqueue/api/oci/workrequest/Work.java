@@ -1,0 +1,21 @@
+package dev.polyqueue.api.oci.workrequest;
+
+/**
+ * An operation that has been accepted.
+ *
+ * @param id OCID of the work request
+ * @param acceptedAt epoch milliseconds
+ * @param finishedAt epoch milliseconds; may be in the future
+ */
+public record Work(String id, OperationType operation, long acceptedAt, long finishedAt) {
+
+    /** Whether the work is finished as soon as it is accepted, so that clients never see it in progress. */
+    public boolean isImmediate() {
+        return finishedAt <= acceptedAt;
+    }
+
+    /** The same work without the configured delay. */
+    public Work immediately() {
+        return new Work(id, operation, acceptedAt, acceptedAt);
+    }
+}

@@ -1,0 +1,68 @@
+package dev.polyqueue.api.oci.workrequest;
+
+import dev.polyqueue.api.oci.OciHttp;
+import dev.polyqueue.api.oci.paging.Page;
+import dev.polyqueue.api.oci.validation.Identifier;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.platform.web.ApiController;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import org.hibernate.validator.constraints.Range;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** The operations on work requests. */
+@ApiController(Dialect.OCI)
+@RequestMapping(OciHttp.VERSION + "/workRequests")
+@Tag(name = "Work requests")
+class WorkRequestController {
+
+    private final OciWorkRequestService workRequests;
+
+    WorkRequestController(OciWorkRequestService workRequests) {
+        this.workRequests = workRequests;
+    }
+
+    /** Lists work requests. Newest first. Contract section 2.6. */
+    @GetMapping
+    ResponseEntity<WorkRequestSummaryCollection> listWorkRequests(
+            @RequestParam(required = false) @Identifier @Nullable String compartmentId,
+            @RequestParam(required = false) @Identifier @Nullable String workRequestId,
+            @RequestParam(defaultValue = Page.DEFAULT_LIMIT) @Range(min = 1, max = Page.MAX_LIMIT) int limit,
+            @RequestParam(required = false) @Nullable String page) {
+        return workRequests
+                .list(compartmentId, workRequestId, limit, page)
+                .map(WorkRequestProgress::workRequest)
+                .toResponse(WorkRequestSummaryCollection::new);
+    }
+
+    /** Gets a work request. The OCID of a new resource is in {@code resources}. Contract section 2.6. */
+    @GetMapping("/{workRequestId}")
+    ResponseEntity<WorkRequest> getWorkRequest(@PathVariable String workRequestId) {
+        return workRequests.get(workRequestId).toResponse();
+    }
+
+    /**
+     * Lists the errors of a work request. Always empty, because invalid requests are rejected immediately. Contract
+     * section 2.6.
+     */
+    @GetMapping("/{workRequestId}/errors")
+    ResponseEntity<WorkRequestErrorCollection> listWorkRequestErrors(
+            @PathVariable String workRequestId,
+            @RequestParam(defaultValue = Page.DEFAULT_LIMIT) @Range(min = 1, max = Page.MAX_LIMIT) int limit,
+            @RequestParam(required = false) @Nullable String page) {
+        return workRequests.listErrors(workRequestId, page).toResponse(WorkRequestErrorCollection::new);
+    }
+
+    /** Lists the log entries of a work request. Contract section 2.6. */
+    @GetMapping("/{workRequestId}/logs")
+    ResponseEntity<WorkRequestLogEntryCollection> listWorkRequestLogs(
+            @PathVariable String workRequestId,
+            @RequestParam(defaultValue = Page.DEFAULT_LIMIT) @Range(min = 1, max = Page.MAX_LIMIT) int limit,
+            @RequestParam(required = false) @Nullable String page) {
+        return workRequests.listLogs(workRequestId, limit, page).toResponse(WorkRequestLogEntryCollection::new);
+    }
+}

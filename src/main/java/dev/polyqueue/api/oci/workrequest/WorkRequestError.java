@@ -1,0 +1,6 @@
+package dev.polyqueue.api.oci.workrequest;
+
+import java.time.Instant;
+
+/** Why a work request has failed. Only its shape matters, because none fails (D15). */
+record WorkRequestError(String code, String message, Instant timestamp) {}

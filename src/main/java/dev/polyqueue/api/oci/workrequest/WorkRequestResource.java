@@ -1,0 +1,14 @@
+package dev.polyqueue.api.oci.workrequest;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+
+/**
+ * The resource that a work request is about.
+ *
+ * @param identifier the OCID of the resource
+ */
+record WorkRequestResource(
+        @Schema(allowableValues = {"queue", "consumergroup"}) String entityType,
+        ActionType actionType,
+        String identifier,
+        String entityUri) {}

@@ -1,0 +1,149 @@
+package dev.polyqueue.api.oci.resource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.oracle.bmc.auth.SimpleAuthenticationDetailsProvider;
+import com.oracle.bmc.auth.StringPrivateKeySupplier;
+import com.oracle.bmc.http.signing.DefaultRequestSigner;
+import dev.polyqueue.api.oci.conformance.Clients;
+import dev.polyqueue.api.oci.conformance.Http;
+import dev.polyqueue.api.oci.conformance.Http.Answer;
+import dev.polyqueue.api.oci.web.OciHandlerMapping;
+import dev.polyqueue.testing.TestServer;
+import java.io.IOException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Every operation that names a queue or one of its consumer groups checks that the key may use that queue. */
+class QueueRightsIT {
+
+    private static final String KEYS = """
+            oci:
+              - {id: t/owner/f, publicKeyFile: oci.pem}
+              - {id: t/team/f, publicKeyFile: oci.pem, queues: [team-*]}
+              - {id: t/worker/f, publicKeyFile: oci.pem, actions: [DeleteMessage]}
+            """;
+
+    /** Valid for every operation, since each ignores the fields of the others. */
+    private static final String BODY = """
+            {"displayName":"%s","compartmentId":"c","queueId":"%s","purgeType":"BOTH","visibilityInSeconds":1,
+             "capabilities":[{"type":"CONSUMER_GROUPS"}],"deadLetterQueueDeliveryCount":1,
+             "messages":[{"content":"x"}],"entries":[{"receipt":"x","visibilityInSeconds":1}]}""";
+
+    @TempDir
+    private static Path directory;
+
+    private static TestServer server;
+    private static String bills;
+    private static String audit;
+
+    @BeforeAll
+    static void start() throws IOException {
+        Files.writeString(directory.resolve("oci.pem"), Clients.PUBLIC_KEY);
+        server = TestServer.start("polyqueue.keys-file=" + Files.writeString(directory.resolve("keys.yaml"), KEYS));
+        bills = create("/queues", "bills", "");
+        audit = create("/consumerGroups", "audit", bills);
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    @Test
+    void aKeyCannotUseAQueueThatItsEntryLeavesOut() {
+        String before = send("owner", "GET", "/workRequests", "").ok().body();
+        var mappings = server.bean(OciHandlerMapping.class).getHandlerMethods().keySet();
+        int tried = 0;
+        for (var mapping : mappings) {
+            String method = mapping.getMethodsCondition().getMethods().iterator().next().name();
+            String path = mapping.getPatternValues().iterator().next().substring(Http.VERSION.length());
+            if (!path.contains("{queueId}") && !path.contains("{consumerGroupId}") && method.equals("GET")) {
+                continue; // lists and work requests
+            }
+            String body = method.startsWith("P") ? BODY.formatted(path.equals("/queues") ? "bills" : "team-x", bills) : "";
+            String filled = path.replace("{messageReceipt}", "x");
+            assertForbidden(send("team", method, filled.replace("{queueId}", bills).replace("{consumerGroupId}", audit), body));
+            if (path.contains("/messages")) {
+                assertForbidden(send("team", method, filled.replace("{queueId}", bills + "-dlq"), body));
+            }
+            if (path.contains("{consumerGroupId}")) {
+                assertForbidden(send("team", method, filled.replace("{consumerGroupId}", bills), body));
+            }
+            tried++;
+        }
+        assertThat(tried).isEqualTo(18);
+        assertThat(send("owner", "GET", "/workRequests", "").ok().body()).isEqualTo(before);
+    }
+
+    @Test
+    void aKeyCannotRenameItsQueueToANameThatItMayNotUse() {
+        String own = create("/queues", "team-orders", "");
+        assertForbidden(send("team", "PUT", "/queues/" + own, "{\"displayName\":\"bills\"}"));
+        send("team", "PUT", "/queues/" + own, "{\"displayName\":\"team-returns\"}").accepted();
+    }
+
+    @Test
+    void listsLeaveOutWhatAKeyMayNotUse() {
+        for (String list : List.of("/queues?id=" + bills, "/consumerGroups?queueId=" + bills, "/consumerGroups?id=" + audit)) {
+            assertThat(send("owner", "GET", list, "").items()).isNotEmpty();
+            assertThat(send("team", "GET", list, "").items()).isEmpty();
+        }
+    }
+
+    @Test
+    void theRightToAnOperationOnOneMessageIncludesItsBatchAndNothingElse() {
+        String actions = "/queues/" + bills + "/messages/actions/";
+        send("worker", "POST", actions + "deleteMessages", BODY).ok();
+        Answer update = send("worker", "POST", actions + "updateMessages", BODY);
+        update.refused(404, "NotAuthorizedOrNotFound");
+        assertThat(update.body()).contains("may not use UpdateMessages");
+    }
+
+    @Test
+    void unsignedRequestsAreRefusedBeforeTheirUrlIsJudged() {
+        Http http = new Http(server.url());
+        for (String target : List.of("/nowhere", "/queues?id=%ff", "/queues/x/actions/purge")) {
+            http.get(target).refused(401, "NotAuthenticated");
+        }
+    }
+
+    private static void assertForbidden(Answer answer) {
+        assertThat(answer.body()).as("%s", answer.response().request()).contains("may not use the queue bills");
+        answer.refused(404, "NotAuthorizedOrNotFound");
+    }
+
+    private static String create(String path, String name, String queueId) {
+        String work = send("owner", "POST", path, BODY.formatted(name, queueId)).accepted();
+        return send("owner", "GET", "/workRequests/" + work, "")
+                .at("/resources/0/identifier")
+                .stringValue();
+    }
+
+    private static Answer send(String user, String method, String target, String body) {
+        Http http = new Http(server.url());
+        HttpRequest.Builder request = http.request(target).method(method, BodyPublishers.ofString(body));
+        DefaultRequestSigner.createRequestSigner(SimpleAuthenticationDetailsProvider.builder()
+                        .tenantId("t")
+                        .userId(user)
+                        .fingerprint("f")
+                        .privateKeySupplier(new StringPrivateKeySupplier(Clients.KEY))
+                        .build())
+                .signRequest(request.build().uri(), method, Map.of(), body.isEmpty() ? null : body)
+                .forEach((name, value) -> {
+                    if (!Set.of("host", "content-length").contains(name)) {
+                        request.header(name, value);
+                    }
+                });
+        return http.send(request);
+    }
+}
