@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * The body of CreateConsumerGroup (contract section 2.4).
  *
  * @param displayName unique within the queue, ignoring case
+ * @param filter a condition on message attributes: {@code :key}, {@code =}, {@code !=}, {@code <}, {@code <=},
+ *     {@code >}, {@code >=}, {@code hasPrefix(:key, "text")}, {@code hasSuffix}, {@code NOT}, {@code AND}, {@code OR}
+ *     and parentheses. An empty filter matches all messages
  * @param isEnabled default: true
  * @param deadLetterQueueDeliveryCount 0 means no dead letters. Default: the queue's value
  */

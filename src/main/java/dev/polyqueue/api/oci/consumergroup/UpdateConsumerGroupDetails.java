@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The body of UpdateConsumerGroup (contract section 2.4). What is null stays unchanged.
  *
+ * @param filter as in CreateConsumerGroup. An empty one matches all messages
  * @param deadLetterQueueDeliveryCount 0 means no dead letters, -1 the queue's value
  */
 public record UpdateConsumerGroupDetails(
