@@ -1,6 +1,6 @@
 /**
- * The web server. Netty reads the requests of all connections with a few threads and passes them to the APIs. All other requests go
- * on to Spring, which runs in Tomcat, on a port that only this machine can reach.
+ * What Spring MVC and Tomcat need to serve three APIs on one port: reading and writing without blocking ({@code NonBlockingIoFilter}),
+ * limits that follow the heap, and one decision which API and action a request is for ({@code ApiRoutingFilter}).
  */
 @NullMarked
 package dev.polyqueue.platform.web;
