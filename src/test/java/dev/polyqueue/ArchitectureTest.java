@@ -104,6 +104,7 @@ class ArchitectureTest {
                     .and(resideOutsideOfPackages(
                             "dev.polyqueue.provisioning..",
                             "dev.polyqueue.engine..",
+                            "dev.polyqueue.platform.yaml..",
                             "dev.polyqueue.platform.settings..",
                             "dev.polyqueue.platform.web..")));
 
@@ -114,15 +115,12 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat(resideInAPackage("dev.polyqueue..")
                     .and(resideOutsideOfPackages(
-                            "dev.polyqueue.security.keys..",
-                            "dev.polyqueue.provisioning..",
-                            "dev.polyqueue.engine..",
-                            "dev.polyqueue.platform..")));
+                            "dev.polyqueue.security.keys..", "dev.polyqueue.engine..", "dev.polyqueue.platform..")));
 
     @ArchTest
-    static final ArchRule ONLY_QUEUE_FILES_USE_THE_PARSERS_OF_YAML_AND_HOCON = noClasses()
+    static final ArchRule ONLY_THE_READERS_OF_FILES_USE_THE_PARSERS_OF_YAML_AND_HOCON = noClasses()
             .that()
-            .resideOutsideOfPackages("dev.polyqueue", "dev.polyqueue.provisioning..")
+            .resideOutsideOfPackages("dev.polyqueue", "dev.polyqueue.provisioning..", "dev.polyqueue.platform.yaml..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.snakeyaml..", "com.typesafe.config..")

@@ -1,5 +1,8 @@
 package dev.polyqueue.provisioning;
 
+import dev.polyqueue.platform.yaml.Located;
+import dev.polyqueue.platform.yaml.Problems;
+import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.TopicService;
@@ -37,9 +40,7 @@ public interface DialectPart {
     }
 
     /** An object that a file declares, such as a queue. */
-    interface Declared {
-
-        Place place();
+    interface Declared extends Located {
 
         /** The kind and name for people, such as {@code SQS queue orders}. */
         String title();

@@ -1,5 +1,9 @@
 package dev.polyqueue.provisioning;
 
+import dev.polyqueue.platform.yaml.Location;
+import dev.polyqueue.platform.yaml.Problems;
+import dev.polyqueue.platform.yaml.Section;
+import dev.polyqueue.platform.yaml.Value;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
@@ -9,11 +13,11 @@ import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigSyntax;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
-import dev.polyqueue.provisioning.Value.Entries;
-import dev.polyqueue.provisioning.Value.Entry;
-import dev.polyqueue.provisioning.Value.KeyNames;
-import dev.polyqueue.provisioning.Value.Scalar;
-import dev.polyqueue.provisioning.Value.Type;
+import dev.polyqueue.platform.yaml.Value.Entries;
+import dev.polyqueue.platform.yaml.Value.Entry;
+import dev.polyqueue.platform.yaml.Value.KeyNames;
+import dev.polyqueue.platform.yaml.Value.Scalar;
+import dev.polyqueue.platform.yaml.Value.Type;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,7 +79,7 @@ final class ElasticMqFile {
     private static final String VALUE = "value";
 
     /** A key with its value. */
-    private record Member(Place place, String key, ConfigValue value) {
+    private record Member(Location location, String key, ConfigValue value) {
 
         /** The value wrapped in the type that has the library's conversions. */
         Config config() {
@@ -86,7 +90,7 @@ final class ElasticMqFile {
     private final Problems problems;
     private final Consumer<String> notice;
     private final Map<String, Object> settings;
-    private final Place file;
+    private final Location file;
     private final Path path;
 
     /** Whether each queue in the file is a FIFO queue. */
@@ -94,7 +98,7 @@ final class ElasticMqFile {
 
     /** @param settings receives the server settings that the file implies */
     ElasticMqFile(String name, Path path, Problems problems, Consumer<String> notice, Map<String, Object> settings) {
-        this.file = Place.of(name);
+        this.file = Location.of(name);
         this.path = path.toAbsolutePath(); // included files are looked up in its directory
         this.problems = problems;
         this.notice = notice;
@@ -113,13 +117,13 @@ final class ElasticMqFile {
                     .resolve();
             return convert(config.root());
         } catch (ConfigException broken) {
-            Place place = broken.origin() == null ? file : place(broken.origin(), file);
-            problems.add(place, "not valid HOCON: " + reason(broken));
+            Location location = broken.origin() == null ? file : location(broken.origin(), file);
+            problems.add(location, "not valid HOCON: " + reason(broken));
             return null;
         }
     }
 
-    /** Removes the place from the start of the library's message, because it is reported separately. */
+    /** Removes the location from the start of the library's message, because it is reported separately. */
     private static String reason(ConfigException broken) {
         return String.valueOf(broken.getMessage())
                 .replaceFirst("^.*?: \\d+(-\\d+)?: ", "")
@@ -169,38 +173,38 @@ final class ElasticMqFile {
     private Value queue(Member queue, List<Entry> accountAndRegion) {
         boolean fifo = isFifo(queue);
         List<Entry> entries = new ArrayList<>(accountAndRegion);
-        entries.add(new Entry(queue.place(), NAME, name(queue.place(), queue.key(), fifo)));
-        entries.addAll(entries(queue.key(), queue.value(), queue.place(), member -> switch (member.key()) {
+        entries.add(new Entry(queue.location(), NAME, name(queue.location(), queue.key(), fifo)));
+        entries.addAll(entries(queue.key(), queue.value(), queue.location(), member -> switch (member.key()) {
             case VISIBILITY_TIMEOUT, DELAY, WAIT -> seconds(member);
             case FIFO -> flag(member);
             case CONTENT_BASED -> contentBased(member, fifo);
             case DEAD_LETTERS -> deadLetters(member, fifo);
             case COPY_TO, MOVE_TO -> name(member, fifo);
-            case TAGS -> new Entries(member.place(), entries(TAGS, member.value(), member.place(), this::text));
+            case TAGS -> new Entries(member.location(), entries(TAGS, member.value(), member.location(), this::text));
             default -> unknown(member, "a queue", QUEUE_KEYS);
         }));
         return new Entries(
-                queue.place(), entries.stream().map(ElasticMqFile::withOwnKey).toList(), WORDS);
+                queue.location(), entries.stream().map(ElasticMqFile::withOwnKey).toList(), WORDS);
     }
 
     private static Entry withOwnKey(Entry entry) {
-        return new Entry(entry.place(), OWN_KEYS.getOrDefault(entry.key(), entry.key()), entry.value());
+        return new Entry(entry.location(), OWN_KEYS.getOrDefault(entry.key(), entry.key()), entry.value());
     }
 
     /** The entries of an object. The reader returns null for values to leave out. */
-    private List<Entry> entries(String key, ConfigValue object, Place place, Function<Member, @Nullable Value> reader) {
+    private List<Entry> entries(String key, ConfigValue object, Location location, Function<Member, @Nullable Value> reader) {
         List<Entry> entries = new ArrayList<>();
-        for (Member member : members(key, object, place)) {
+        for (Member member : members(key, object, location)) {
             Value value = reader.apply(member);
             if (value != null) {
-                entries.add(new Entry(member.place(), member.key(), value));
+                entries.add(new Entry(member.location(), member.key(), value));
             }
         }
         return entries;
     }
 
     private @Nullable Value unknown(Member member, String what, List<String> keys) {
-        problems.add(member.place(), Section.unknownKey(member.key(), what, keys));
+        problems.add(member.location(), Section.unknownKey(member.key(), what, keys));
         return null;
     }
 
@@ -212,18 +216,18 @@ final class ElasticMqFile {
 
     private @Nullable Value deadLetters(Member member, boolean fifo) {
         int before = problems.count();
-        List<Entry> entries = entries(DEAD_LETTERS, member.value(), member.place(), each -> switch (each.key()) {
+        List<Entry> entries = entries(DEAD_LETTERS, member.value(), member.location(), each -> switch (each.key()) {
             case NAME -> name(each, fifo);
             case MAX_RECEIVE_COUNT -> text(each);
             default -> unknown(each, DEAD_LETTERS, List.of(NAME, MAX_RECEIVE_COUNT));
         });
-        return problems.count() == before ? new Entries(member.place(), entries) : null;
+        return problems.count() == before ? new Entries(member.location(), entries) : null;
     }
 
     /** The name of another queue. */
     private @Nullable Value name(Member member, boolean fifo) {
         Scalar text = text(member);
-        return text == null ? null : name(member.place(), text.text(), fifo);
+        return text == null ? null : name(member.location(), text.text(), fifo);
     }
 
     /**
@@ -231,9 +235,9 @@ final class ElasticMqFile {
      *
      * @param fifo whether to treat a queue that is not in the file as a FIFO queue
      */
-    private Value name(Place place, String name, boolean fifo) {
+    private Value name(Location location, String name, boolean fifo) {
         boolean lacksSuffix = fifoQueues.getOrDefault(name, fifo) && !name.isEmpty() && !name.endsWith(FIFO_SUFFIX);
-        return new Scalar(place, lacksSuffix ? name + FIFO_SUFFIX : name, Type.TEXT);
+        return new Scalar(location, lacksSuffix ? name + FIFO_SUFFIX : name, Type.TEXT);
     }
 
     private static boolean isFifo(Member queue) {
@@ -246,49 +250,49 @@ final class ElasticMqFile {
     }
 
     /**
-     * The place of a value. A value without a line, such as one from an environment variable, gets the place of the
+     * The location of a value. A value without a line, such as one from an environment variable, gets the location of the
      * enclosing object; a value in an included file gets the name of that file.
      */
-    private Place place(ConfigOrigin origin, Place enclosing) {
+    private Location location(ConfigOrigin origin, Location enclosing) {
         if (origin.lineNumber() < 1) {
             return enclosing;
         }
         String name = origin.filename();
         boolean own = name == null || Path.of(name).toAbsolutePath().equals(path);
-        return new Place(own ? file.file() : name, origin.lineNumber(), 0);
+        return new Location(own ? file.file() : name, origin.lineNumber(), 0);
     }
 
     /** The members of an object, sorted by line. */
-    private List<Member> members(String key, ConfigValue value, Place outer) {
+    private List<Member> members(String key, ConfigValue value, Location outer) {
         if (!(value instanceof ConfigObject object)) {
-            problems.add(place(value.origin(), outer), key + " must be an object in braces, not " + shown(value));
+            problems.add(location(value.origin(), outer), key + " must be an object in braces, not " + shown(value));
             return List.of();
         }
-        Place own = place(value.origin(), outer);
+        Location own = location(value.origin(), outer);
         return object.entrySet().stream()
-                .map(entry -> new Member(place(entry.getValue().origin(), own), entry.getKey(), entry.getValue()))
-                .sorted(Comparator.comparing(Member::place).thenComparing(Member::key))
+                .map(entry -> new Member(location(entry.getValue().origin(), own), entry.getKey(), entry.getValue()))
+                .sorted(Comparator.comparing(Member::location).thenComparing(Member::key))
                 .toList();
     }
 
     private @Nullable Scalar text(Member member) {
         return switch (member.value().valueType()) {
             case OBJECT, LIST, NULL -> {
-                problems.add(member.place(), member.key() + " must be a text, not " + shown(member.value()));
+                problems.add(member.location(), member.key() + " must be a text, not " + shown(member.value()));
                 yield null;
             }
-            default -> new Scalar(member.place(), member.config().getString(VALUE), Type.TEXT);
+            default -> new Scalar(member.location(), member.config().getString(VALUE), Type.TEXT);
         };
     }
 
     private @Nullable Scalar flag(Member member) {
         try {
-            return new Scalar(member.place(), Boolean.toString(member.config().getBoolean(VALUE)), Type.FLAG);
+            return new Scalar(member.location(), Boolean.toString(member.config().getBoolean(VALUE)), Type.FLAG);
         } catch (ConfigException notAFlag) {
             String hint = member.value() instanceof ConfigObject
                     ? "; if it is part of the queue's name, put the name in quotation marks"
                     : "";
-            problems.add(member.place(), member.key() + " must be true or false, not " + shown(member.value()) + hint);
+            problems.add(member.location(), member.key() + " must be true or false, not " + shown(member.value()) + hint);
             return null;
         }
     }
@@ -299,13 +303,13 @@ final class ElasticMqFile {
             Duration duration = member.config().getDuration(VALUE);
             if (duration.equals(Duration.ofSeconds(duration.toSeconds()))) {
                 String seconds = Long.toString(duration.toSeconds());
-                return new Scalar(member.place(), seconds, Type.INTEGER, shown(member.value()));
+                return new Scalar(member.location(), seconds, Type.INTEGER, shown(member.value()));
             }
         } catch (ConfigException notADuration) {
             // rejected below
         }
         problems.add(
-                member.place(),
+                member.location(),
                 member.key() + " must be whole seconds, such as 10 seconds, not " + shown(member.value())
                         + (member.value().valueType() == ConfigValueType.NUMBER
                                 ? " (a number without a unit is in milliseconds)"

@@ -1,5 +1,9 @@
 package dev.polyqueue.provisioning;
 
+import dev.polyqueue.platform.yaml.Location;
+import dev.polyqueue.platform.yaml.Problems;
+import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.platform.yaml.YamlFile;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -66,10 +70,10 @@ record QueueFile(String name, Path path, boolean optional) {
                     ? new ElasticMqFile(name, path, problems, notice, settings).read()
                     : new YamlFile(name, problems).read(text);
         } catch (StackOverflowError deep) {
-            problems.add(Place.of(name), "the file is nested too deeply to be read");
+            problems.add(Location.of(name), "the file is nested too deeply to be read");
             return null;
         } catch (CharacterCodingException notUtf8) {
-            problems.add(Place.of(name), "the file is not in UTF-8");
+            problems.add(Location.of(name), "the file is not in UTF-8");
             return null;
         } catch (IOException e) {
             throw QueueFileSettings.bad("contains " + name + ", which cannot be read: "

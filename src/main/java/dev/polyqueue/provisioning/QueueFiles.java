@@ -1,5 +1,8 @@
 package dev.polyqueue.provisioning;
 
+import dev.polyqueue.platform.yaml.Problems;
+import dev.polyqueue.platform.yaml.Section;
+import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.TopicService;

@@ -1,5 +1,6 @@
 package dev.polyqueue.provisioning;
 
+import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.provisioning.DialectPart.Declared;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +71,7 @@ public final class Report {
             if (result.isPresent()) {
                 if (present.isEmpty()) {
                     created++;
-                    info.accept("Created " + declared.title() + " (" + declared.place() + ")");
+                    info.accept("Created " + declared.title() + " (" + declared.location() + ")");
                 }
                 return result.get();
             }
@@ -88,7 +89,7 @@ public final class Report {
         if (result.isPresent()) {
             changed++;
             info.accept("Changed " + declared.title() + ": " + String.join(", ", change.differences()) + " ("
-                    + declared.place() + ")");
+                    + declared.location() + ")");
         }
         return result;
     }
@@ -98,8 +99,8 @@ public final class Report {
      *
      * @param how the difference, and how the user can resolve it
      */
-    public void differs(Place place, Declared declared, String how) {
-        warning.accept(declared.title() + " differs from its declaration: " + how + " (" + place + ")");
+    public void differs(Location location, Declared declared, String how) {
+        warning.accept(declared.title() + " differs from its declaration: " + how + " (" + location + ")");
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.polyqueue.provisioning;
 
+import dev.polyqueue.platform.yaml.Problems;
+import dev.polyqueue.platform.yaml.Value;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;

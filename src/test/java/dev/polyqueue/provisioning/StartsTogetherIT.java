@@ -1,5 +1,9 @@
 package dev.polyqueue.provisioning;
 
+import dev.polyqueue.platform.yaml.Problems;
+import dev.polyqueue.platform.yaml.Section;
+import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.platform.yaml.YamlFile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.engine.queue.Dialect;

@@ -1,10 +1,10 @@
 package dev.polyqueue.security.keys;
 
 import dev.polyqueue.platform.settings.BadSetting;
-import dev.polyqueue.provisioning.Place;
-import dev.polyqueue.provisioning.Problems;
-import dev.polyqueue.provisioning.Section;
-import dev.polyqueue.provisioning.Value;
+import dev.polyqueue.platform.yaml.Location;
+import dev.polyqueue.platform.yaml.Problems;
+import dev.polyqueue.platform.yaml.Section;
+import dev.polyqueue.platform.yaml.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -90,7 +90,7 @@ public final class Keys<S> {
         if (section == null) {
             if (required && settings.isEmpty()) {
                 problems.add(
-                        file.place(),
+                        file.location(),
                         "the section " + format.section() + " is gone, which would let everyone use " + format.api()
                                 + ". To let no one, write \"" + format.section()
                                 + ": []\"; to let everyone, restart the server");
@@ -98,13 +98,13 @@ public final class Keys<S> {
             return () -> use(settings);
         }
         Map<String, Key<S>> keys = new HashMap<>(settings);
-        Map<String, Place> places = new HashMap<>();
+        Map<String, Location> locations = new HashMap<>();
         for (Value item : file.items(format.section())) {
             Key<S> key = new KeyEntry<>(format, item, secrets, problems).read();
             if (key != null) {
-                Place first = places.putIfAbsent(key.id(), item.place());
+                Location first = locations.putIfAbsent(key.id(), item.location());
                 if (first != null) {
-                    problems.add(item.place(), "the key " + key.id() + " is already in line " + first.line());
+                    problems.add(item.location(), "the key " + key.id() + " is already in line " + first.line());
                 }
                 keys.put(key.id(), defaultAccount.apply(key));
             }
@@ -149,7 +149,7 @@ public final class Keys<S> {
         private @Nullable S secret(Section entry, String secretFile) {
             boolean isFile = entry.value(secretFile) != null;
             if (isFile == (entry.value(format.secretName()) != null)) {
-                problems.add(entry.place(), "a key requires either " + format.secretName() + " or " + secretFile);
+                problems.add(entry.location(), "a key requires either " + format.secretName() + " or " + secretFile);
                 return null;
             }
             String name = isFile ? secretFile : format.secretName();
@@ -157,7 +157,7 @@ public final class Keys<S> {
             return text == null
                     ? null
                     : problems.check(
-                            entry.place(name),
+                            entry.location(name),
                             BadSetting.class,
                             () -> isFile
                                     ? format.secret("the content of " + text, secrets.apply(text))
@@ -168,7 +168,7 @@ public final class Keys<S> {
             String account = entry.text(ACCOUNT);
             if (account != null && !format.isAccount(account)) {
                 problems.add(
-                        entry.place(ACCOUNT),
+                        entry.location(ACCOUNT),
                         "account must be " + format.accountRule()
                                 + ". Put it in quotation marks if it begins with a zero");
                 return null;
@@ -182,7 +182,7 @@ public final class Keys<S> {
                 if (format.actions().stream()
                         .noneMatch(name -> PatternMatchUtils.simpleMatchIgnoreCase(pattern, name))) {
                     problems.add(
-                            entry.place(ACTIONS),
+                            entry.location(ACTIONS),
                             "no action of " + format.api() + " matches \"" + pattern + "\". They are "
                                     + String.join(", ", format.actions()));
                 }
@@ -203,7 +203,7 @@ public final class Keys<S> {
             } catch (NumberFormatException notANumber) {
                 // reported below
             }
-            problems.add(entry.place(name), name + " must be a number from 1 to " + Integer.MAX_VALUE);
+            problems.add(entry.location(name), name + " must be a number from 1 to " + Integer.MAX_VALUE);
             return null;
         }
 
@@ -217,7 +217,7 @@ public final class Keys<S> {
                 if (item instanceof Value.Scalar scalar && scalar.type() != Value.Type.NOTHING) {
                     patterns.add(scalar.text());
                 } else {
-                    problems.add(item.place(), name + " must be a list of texts, such as [\"orders-*\"]");
+                    problems.add(item.location(), name + " must be a list of texts, such as [\"orders-*\"]");
                 }
             }
             return patterns;

@@ -2,11 +2,11 @@ package dev.polyqueue.security.keys;
 
 import dev.polyqueue.platform.settings.BadSetting;
 import dev.polyqueue.platform.settings.FileVersions;
-import dev.polyqueue.provisioning.Place;
-import dev.polyqueue.provisioning.Problems;
-import dev.polyqueue.provisioning.Section;
-import dev.polyqueue.provisioning.Value;
-import dev.polyqueue.provisioning.YamlFile;
+import dev.polyqueue.platform.yaml.Location;
+import dev.polyqueue.platform.yaml.Problems;
+import dev.polyqueue.platform.yaml.Section;
+import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.platform.yaml.YamlFile;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -86,7 +86,7 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
         if (problems.count() == 0
                 && (content == null
                         || content instanceof Value.Entries all && all.entries().isEmpty())) {
-            problems.add(Place.of(file), "there are no keys. List them under " + String.join(", ", sections));
+            problems.add(Location.of(file), "there are no keys. List them under " + String.join(", ", sections));
         }
         problems.throwIfAny("polyqueue.keys-file", file);
         changes.forEach(Runnable::run);

@@ -12,12 +12,12 @@ import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.provisioning.DialectPart.Declared;
-import dev.polyqueue.provisioning.Place;
-import dev.polyqueue.provisioning.Problems;
+import dev.polyqueue.platform.yaml.Location;
+import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.provisioning.Report;
 import dev.polyqueue.provisioning.Report.Change;
-import dev.polyqueue.provisioning.Section;
-import dev.polyqueue.provisioning.Value;
+import dev.polyqueue.platform.yaml.Section;
+import dev.polyqueue.platform.yaml.Value;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,15 +29,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * A subscription that a file declares.
  *
- * @param formatPlace position of the format; that of the subscription if the file omits the format
+ * @param formatLocation position of the format; that of the subscription if the file omits the format
  * @param draft the subscription, with defaults for omitted keys
  * @param attributes the attributes that can be changed later
  * @param byKey for each key in the file, how it changes a subscription
  */
 record DeclaredSubscription(
-        Place place,
-        Place endpointPlace,
-        Place formatPlace,
+        Location location,
+        Location endpointLocation,
+        Location formatLocation,
         TopicKey topic,
         Subscription.Draft draft,
         SubscriptionAttributes attributes,
@@ -79,9 +79,9 @@ record DeclaredSubscription(
         return name == null || problems.count() > before
                 ? null
                 : new DeclaredSubscription(
-                        section.place(),
-                        section.place(ENDPOINT),
-                        section.place(FORMAT),
+                        section.location(),
+                        section.location(ENDPOINT),
+                        section.location(FORMAT),
                         topic,
                         reader.read().toDraft(name),
                         reader.read().attributes(),
@@ -108,12 +108,12 @@ record DeclaredSubscription(
         if (!isSame(present.endpoint(), draft.endpoint())) {
             String change = present.endpoint().address() + " and cannot be changed to "
                     + draft.endpoint().address();
-            report.differs(endpointPlace, this, "Endpoint is " + change + CREATE_AGAIN);
+            report.differs(endpointLocation, this, "Endpoint is " + change + CREATE_AGAIN);
         }
         if (byKey.containsKey(FORMAT)
                 && !present.format().equals(draft.format())) {
             String change = present.format() + " and cannot be changed to " + draft.format();
-            report.differs(formatPlace, this, "NotifyContentFormat is " + change + CREATE_AGAIN);
+            report.differs(formatLocation, this, "NotifyContentFormat is " + change + CREATE_AGAIN);
         }
     }
 

@@ -21,12 +21,12 @@ import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.provisioning.DialectPart;
-import dev.polyqueue.provisioning.Place;
-import dev.polyqueue.provisioning.Problems;
+import dev.polyqueue.platform.yaml.Location;
+import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.provisioning.Report;
 import dev.polyqueue.provisioning.Report.Change;
-import dev.polyqueue.provisioning.Section;
-import dev.polyqueue.provisioning.Value;
+import dev.polyqueue.platform.yaml.Section;
+import dev.polyqueue.platform.yaml.Value;
 import jakarta.validation.Validation;
 import jakarta.validation.Validator;
 import java.util.LinkedHashMap;
@@ -123,7 +123,7 @@ public final class MnsPart implements DialectPart {
                         QueueKey key = topic.key.queue(name);
                         Optional<QueueDefinition> queue = after(key, presentQueues.apply(key));
                         problems.check(
-                                subscription.endpointPlace(),
+                                subscription.endpointLocation(),
                                 MnsException.class,
                                 () -> MnsSubscriptionService.checkSize(
                                         definition, queue.map(QueueDefinition::settings)));
@@ -143,17 +143,17 @@ public final class MnsPart implements DialectPart {
         @Override
         public void apply(EngineParts engine, Report report, Problems problems) {
             for (DeclaredQueue queue : queues.values()) {
-                problems.check(queue.place, MnsException.class, () -> queue.apply(engine.queues(), report));
+                problems.check(queue.location, MnsException.class, () -> queue.apply(engine.queues(), report));
             }
             for (DeclaredTopic topic : topics.values()) {
-                problems.check(topic.place, MnsException.class, () -> topic.apply(engine.topics(), report));
+                problems.check(topic.location, MnsException.class, () -> topic.apply(engine.topics(), report));
             }
         }
     }
 
     /** @param byKey for each key in the file, how it changes a queue */
     private record DeclaredQueue(
-            Place place, QueueKey key, QueueAttributes attributes, Map<String, UnaryOperator<QueueDefinition>> byKey)
+            Location location, QueueKey key, QueueAttributes attributes, Map<String, UnaryOperator<QueueDefinition>> byKey)
             implements Declared {
 
         private static final List<String> KEYS = Stream.concat(
@@ -173,7 +173,7 @@ public final class MnsPart implements DialectPart {
             return name == null || problems.count() > before
                     ? null
                     : new DeclaredQueue(
-                            section.place(),
+                            section.location(),
                             new QueueKey(Dialect.MNS, account, region, name),
                             reader.read(),
                             byKey);
@@ -196,7 +196,7 @@ public final class MnsPart implements DialectPart {
 
     /** @param byKey for each key in the file, how it changes a topic */
     private record DeclaredTopic(
-            Place place,
+            Location location,
             TopicKey key,
             TopicAttributes attributes,
             Map<String, UnaryOperator<TopicDefinition>> byKey,
@@ -223,7 +223,7 @@ public final class MnsPart implements DialectPart {
             List<DeclaredSubscription> declared = DeclaredSubscription.readAll(subscriptions, key, requests, problems);
             return problems.count() > before || name == null
                     ? null
-                    : new DeclaredTopic(section.place(), key, reader.read(), byKey, declared);
+                    : new DeclaredTopic(section.location(), key, reader.read(), byKey, declared);
         }
 
         @Override

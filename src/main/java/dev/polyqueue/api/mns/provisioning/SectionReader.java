@@ -4,8 +4,8 @@ import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.xml.RequestReader;
 import dev.polyqueue.api.mns.xml.XmlBinder;
-import dev.polyqueue.provisioning.Problems;
-import dev.polyqueue.provisioning.Section;
+import dev.polyqueue.platform.yaml.Problems;
+import dev.polyqueue.platform.yaml.Section;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +63,7 @@ record SectionReader<R>(Section section, Class<R> type, RequestReader requests, 
     @Nullable
     String name(UnaryOperator<String> check) {
         String given = section.requiredText(NAME);
-        return given == null ? null : problems.check(section.place(NAME), MnsException.class, () -> check.apply(given));
+        return given == null ? null : problems.check(section.location(NAME), MnsException.class, () -> check.apply(given));
     }
 
     /** The account; by default that of the settings. */

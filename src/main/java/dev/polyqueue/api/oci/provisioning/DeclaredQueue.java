@@ -4,7 +4,7 @@ import dev.polyqueue.api.oci.Ocid;
 import dev.polyqueue.api.oci.queue.CreateQueueDetails;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.provisioning.DialectPart.Declared;
-import dev.polyqueue.provisioning.Place;
+import dev.polyqueue.platform.yaml.Location;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -12,13 +12,13 @@ import java.util.function.UnaryOperator;
 /**
  * A queue that a file declares. Its display name identifies it within its compartment.
  *
- * @param retentionPlace position of the retention in the file
+ * @param retentionLocation position of the retention in the file
  * @param ocid the OCID that the queue gets if it is created
  * @param byKey for each key in the file, how it changes a queue
  */
 record DeclaredQueue(
-        Place place,
-        Place retentionPlace,
+        Location location,
+        Location retentionLocation,
         Ocid ocid,
         CreateQueueDetails details,
         Map<String, UnaryOperator<QueueDefinition>> byKey,

@@ -7,10 +7,10 @@ import dev.polyqueue.api.oci.queue.CreateQueueDetails;
 import dev.polyqueue.api.oci.resource.ResourceAttributes;
 import dev.polyqueue.api.oci.validation.DetailsReader;
 import dev.polyqueue.provisioning.DialectPart;
-import dev.polyqueue.provisioning.Problems;
+import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.provisioning.Report;
-import dev.polyqueue.provisioning.Section;
-import dev.polyqueue.provisioning.Value;
+import dev.polyqueue.platform.yaml.Section;
+import dev.polyqueue.platform.yaml.Value;
 import jakarta.validation.Validation;
 import jakarta.validation.ValidatorFactory;
 import java.util.LinkedHashMap;
@@ -52,7 +52,7 @@ public final class OciPart implements DialectPart {
             String compartment = section.text(ResourceAttributes.COMPARTMENT);
             if (compartment != null) {
                 problems.check(
-                        section.place(ResourceAttributes.COMPARTMENT),
+                        section.location(ResourceAttributes.COMPARTMENT),
                         OciException.class,
                         () -> details.readPart(Map.of(ResourceAttributes.COMPARTMENT, compartment), CreateQueueDetails.class));
             }
@@ -73,14 +73,14 @@ public final class OciPart implements DialectPart {
         @Override
         public void check(EngineParts engine, Problems problems) {
             OciProvisioner provisioner = engine.beans().getBean(OciProvisioner.class);
-            queues.forEach(queue -> problems.check(queue.place(), OciException.class, () -> provisioner.check(queue)));
+            queues.forEach(queue -> problems.check(queue.location(), OciException.class, () -> provisioner.check(queue)));
         }
 
         @Override
         public void apply(EngineParts engine, Report report, Problems problems) {
             OciProvisioner provisioner = engine.beans().getBean(OciProvisioner.class);
             queues.forEach(
-                    queue -> problems.check(queue.place(), OciException.class, () -> provisioner.apply(queue, report)));
+                    queue -> problems.check(queue.location(), OciException.class, () -> provisioner.apply(queue, report)));
         }
     }
 

@@ -122,14 +122,14 @@ class OciProvisioner {
         long actual = existing.settings().retention().toSeconds();
         if (retention != null && retention != actual) {
             report.differs(
-                    declared.retentionPlace(),
+                    declared.retentionLocation(),
                     declared,
                     "retentionInSeconds is " + actual + " and cannot be changed to " + retention
                             + "; delete the queue and restart the server to create it again");
         }
         if (!existing.compartment().equals(declared.details().compartmentId())) {
             report.differs(
-                    declared.place(),
+                    declared.location(),
                     declared,
                     "the queue was moved to the compartment " + existing.compartment() + " and stays there");
         }

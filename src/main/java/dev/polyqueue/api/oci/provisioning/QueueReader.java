@@ -12,9 +12,9 @@ import dev.polyqueue.api.oci.resource.ResourceAttributes;
 import dev.polyqueue.api.oci.validation.DetailsReader;
 import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
-import dev.polyqueue.provisioning.Problems;
-import dev.polyqueue.provisioning.Section;
-import dev.polyqueue.provisioning.Value;
+import dev.polyqueue.platform.yaml.Problems;
+import dev.polyqueue.platform.yaml.Section;
+import dev.polyqueue.platform.yaml.Value;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -74,8 +74,8 @@ final class QueueReader {
         }
         CreateQueueDetails queue = OciJson.convert(fields, CreateQueueDetails.class);
         return new DeclaredQueue(
-                section.place(),
-                section.place(RETENTION),
+                section.location(),
+                section.location(RETENTION),
                 Ocid.deriveQueue(region, queue.compartmentId(), name),
                 queue,
                 byKey,
@@ -97,7 +97,7 @@ final class QueueReader {
                 section.value(ResourceAttributes.CAPABILITIES) == null || capabilities != null && !known.supportsConsumerGroups();
         if (!consumerGroups.isEmpty() && lacksCapability) { // D11
             problems.add(
-                    section.place(CONSUMER_GROUPS),
+                    section.location(CONSUMER_GROUPS),
                     "consumer groups require a capability of the queue; add capabilities: [{type: "
                             + QueueCapability.CONSUMER_GROUPS + "}]");
         }
@@ -114,14 +114,14 @@ final class QueueReader {
             return null;
         }
         CreateConsumerGroupDetails details = OciJson.convert(fields(section, CONSUMER_GROUP_KEYS), CreateConsumerGroupDetails.class);
-        return new DeclaredConsumerGroup(section.place(), queue, details, byKey);
+        return new DeclaredConsumerGroup(section.location(), queue, details, byKey);
     }
 
     /** @param primaryName display name of the primary consumer group, which no other can have */
     private void add(DeclaredConsumerGroup consumerGroup, Map<String, DeclaredConsumerGroup> consumerGroups, String primaryName) {
         if (consumerGroup.displayName().equalsIgnoreCase(primaryName)) {
             problems.add(
-                    consumerGroup.place(),
+                    consumerGroup.location(),
                     "the name " + primaryName
                             + " is used by the primary consumer group; choose another name, or rename the primary consumer group with primaryConsumerGroupDisplayName");
         }

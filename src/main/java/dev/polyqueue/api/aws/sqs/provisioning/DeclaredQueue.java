@@ -11,7 +11,7 @@ import dev.polyqueue.engine.queue.Queue.QueueDraft;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.provisioning.DialectPart.Declared;
-import dev.polyqueue.provisioning.Place;
+import dev.polyqueue.platform.yaml.Location;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * A queue that a file declares. Each attribute is valid by itself; their combination may not be.
  *
- * @param redrivePlace where the file names the dead-letter queue
+ * @param redriveLocation where the file names the dead-letter queue
  * @param attributes the checked attributes
  * @param destinations where messages are copied and moved to
  * @param tags the tags that the queue must have; it may have others
  */
 record DeclaredQueue(
-        Place place,
-        Place redrivePlace,
+        Location location,
+        Location redriveLocation,
         QueueKey key,
         QueueKind kind,
         Map<QueueAttribute, String> attributes,
@@ -49,19 +49,19 @@ record DeclaredQueue(
         return policy.isEmpty() ? null : RedrivePolicy.parse(policy).target().key();
     }
 
-    /** The dead-letter queue, if there is one, with the place that names it. */
-    Map<QueueKey, Place> deadLetterPlaces() {
+    /** The dead-letter queue, if there is one, with the location that names it. */
+    Map<QueueKey, Location> deadLetterPlaces() {
         QueueKey target = deadLetterQueue();
-        return target == null ? Map.of() : Map.of(target, redrivePlace);
+        return target == null ? Map.of() : Map.of(target, redriveLocation);
     }
 
-    /** The queues that messages are copied and moved to, with the places that name them. */
-    Map<QueueKey, Place> destinationPlaces() {
-        Map<QueueKey, Place> places = new HashMap<>();
+    /** The queues that messages are copied and moved to, with the locations that name them. */
+    Map<QueueKey, Location> destinationPlaces() {
+        Map<QueueKey, Location> locations = new HashMap<>();
         destinations
                 .values()
-                .forEach(destination -> places.putIfAbsent(key.sibling(destination.name()), destination.place()));
-        return places;
+                .forEach(destination -> locations.putIfAbsent(key.sibling(destination.name()), destination.location()));
+        return locations;
     }
 
     /** @throws AwsException if the queue may not use its dead-letter queue */
@@ -95,5 +95,5 @@ record DeclaredQueue(
      *
      * @param name the name of a queue in the same account and region; empty to remove the setting
      */
-    record Destination(Place place, String name) {}
+    record Destination(Location location, String name) {}
 }

@@ -14,10 +14,10 @@ import dev.polyqueue.api.aws.sqs.queue.Tags;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.provisioning.Place;
-import dev.polyqueue.provisioning.Problems;
-import dev.polyqueue.provisioning.Section;
-import dev.polyqueue.provisioning.Value;
+import dev.polyqueue.platform.yaml.Location;
+import dev.polyqueue.platform.yaml.Problems;
+import dev.polyqueue.platform.yaml.Section;
+import dev.polyqueue.platform.yaml.Value;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -81,12 +81,12 @@ final class QueueReader {
 
     private @Nullable DeclaredQueue read() {
         boolean hasValidName = givenName != null && isValidName(givenName);
-        Place redrivePlace =
-                section.place(section.value(DEAD_LETTER_QUEUE) == null ? REDRIVE_POLICY : DEAD_LETTER_QUEUE);
+        Location redriveLocation =
+                section.location(section.value(DEAD_LETTER_QUEUE) == null ? REDRIVE_POLICY : DEAD_LETTER_QUEUE);
         DeclaredQueue queue =
-                new DeclaredQueue(section.place(), redrivePlace, key, kind, attributes(), destinations(), tags());
+                new DeclaredQueue(section.location(), redriveLocation, key, kind, attributes(), destinations(), tags());
         problems.check(
-                queue.place(),
+                queue.location(),
                 AwsException.class,
                 () -> { // rules that involve several attributes
                     QueueAttributes.checkTogether(queue.attributes());
@@ -111,7 +111,7 @@ final class QueueReader {
             }
         }
         if (mistake != null) {
-            problems.add(section.place(NAME), mistake);
+            problems.add(section.location(NAME), mistake);
         }
         return mistake == null;
     }
@@ -129,7 +129,7 @@ final class QueueReader {
         if (deadLetterQueue != null) {
             if (section.value(REDRIVE_POLICY) != null) {
                 problems.add(
-                        deadLetterQueue.place(),
+                        deadLetterQueue.location(),
                         "RedrivePolicy and deadLetterQueue have the same meaning; remove one of them");
             }
             String fileKey = section.words().key(DEAD_LETTER_QUEUE);
@@ -170,31 +170,31 @@ final class QueueReader {
         try {
             return text == null ? Map.of() : QueueAttributes.check(Map.of(name, text), kind);
         } catch (InvalidPolicyException wrong) {
-            problems.add(place(value, wrong.path()), fileKey + wrong.explanation());
+            problems.add(location(value, wrong.path()), fileKey + wrong.explanation());
         } catch (AwsException refused) {
-            problems.add(value.place(), fileKey + reason(attribute(name), value, String.valueOf(refused.getMessage())));
+            problems.add(value.location(), fileKey + reason(attribute(name), value, String.valueOf(refused.getMessage())));
         }
         return Map.of();
     }
 
-    /** The place of a part of a policy in the file. In a policy written as a string, all parts share one place. */
-    private static Place place(Value policy, List<String> path) {
+    /** The location of a part of a policy in the file. In a policy written as a string, all parts share one location. */
+    private static Location location(Value policy, List<String> path) {
         Value value = policy;
-        Place place = policy.place();
+        Location location = policy.location();
         for (String step : path) {
             if (value instanceof Value.Items list) {
                 value = list.values().get(Integer.parseInt(step));
-                place = value.place();
+                location = value.location();
             } else if (value instanceof Value.Entries mapping) {
                 Value.Entry entry = mapping.entries().stream()
                         .filter(member -> member.key().equals(step))
                         .findFirst()
                         .orElseThrow();
                 value = entry.value();
-                place = entry.place();
+                location = entry.location();
             }
         }
-        return place;
+        return location;
     }
 
     private String reason(QueueAttribute attribute, Value value, String refusal) {
@@ -212,32 +212,32 @@ final class QueueReader {
         Map<Forwarding, Destination> destinations = new EnumMap<>(Forwarding.class);
         for (Forwarding forwarding : Forwarding.values()) {
             String name = section.text(forwarding.key());
-            Place place = section.place(forwarding.key());
-            if (name != null && (name.isEmpty() || isValidDestination(forwarding, name, place))) {
-                destinations.put(forwarding, new Destination(place, name));
+            Location location = section.location(forwarding.key());
+            if (name != null && (name.isEmpty() || isValidDestination(forwarding, name, location))) {
+                destinations.put(forwarding, new Destination(location, name));
             }
         }
         return destinations;
     }
 
-    private boolean isValidDestination(Forwarding forwarding, String name, Place place) {
+    private boolean isValidDestination(Forwarding forwarding, String name, Location location) {
         if (name.equals(key.name())) {
-            problems.add(place, forwarding.key() + " must be another queue, not " + name + " itself");
+            problems.add(location, forwarding.key() + " must be another queue, not " + name + " itself");
             return false;
         }
         if (name.endsWith(QueueNames.FIFO_SUFFIX) != (kind == QueueKind.FIFO)) {
             String rule = kind == QueueKind.FIFO
                     ? " of a FIFO queue must be a FIFO queue, but " + name + " is a standard queue"
                     : " of a standard queue must be a standard queue, but " + name + " is a FIFO queue";
-            problems.add(place, forwarding.key() + rule);
+            problems.add(location, forwarding.key() + rule);
             return false;
         }
-        return problems.check(place, AwsException.class, () -> QueueNames.check(name, kind)) != null;
+        return problems.check(location, AwsException.class, () -> QueueNames.check(name, kind)) != null;
     }
 
     private Map<String, String> tags() {
         Map<String, String> tags = Objects.requireNonNullElse(section.texts(TAGS), Map.of());
-        problems.check(section.place(TAGS), AwsException.class, () -> Tags.check(tags, key.name()));
+        problems.check(section.location(TAGS), AwsException.class, () -> Tags.check(tags, key.name()));
         return tags;
     }
 }

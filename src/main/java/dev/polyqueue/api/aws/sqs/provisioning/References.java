@@ -5,8 +5,8 @@ import dev.polyqueue.api.aws.sqs.queue.DeadLetterCandidate;
 import dev.polyqueue.api.aws.sqs.queue.Forwarding;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
-import dev.polyqueue.provisioning.Place;
-import dev.polyqueue.provisioning.Problems;
+import dev.polyqueue.platform.yaml.Location;
+import dev.polyqueue.platform.yaml.Problems;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -50,7 +50,7 @@ record References(Map<QueueKey, DeclaredQueue> queues) {
                         && !queues.containsKey(key)
                         && server.find(key).isEmpty()) {
                     problems.add(
-                            destination.place(),
+                            destination.location(),
                             "the queue " + destination.name() + " of " + forwarding.key()
                                     + " does not exist in this account and region; declare it");
                 }
@@ -74,7 +74,7 @@ record References(Map<QueueKey, DeclaredQueue> queues) {
         }
         if (targets.apply(target).isEmpty()) {
             problems.add(
-                    queue.redrivePlace(),
+                    queue.redriveLocation(),
                     "the dead-letter queue " + target.name()
                             + " exists neither in the files nor on the server; declare it");
             return;
@@ -85,30 +85,30 @@ record References(Map<QueueKey, DeclaredQueue> queues) {
             String reason = String.valueOf(refused.getMessage())
                     .replaceFirst("^.*Reason: ", "")
                     .replaceFirst("\\.+$", "");
-            problems.add(queue.redrivePlace(), "dead-letter queue " + target.name() + ": " + reason);
+            problems.add(queue.redriveLocation(), "dead-letter queue " + target.name() + ": " + reason);
         }
     }
 
     /**
      * Reports each cycle once, at the queue that is declared first.
      *
-     * @param places returns the queues that a declaration refers to, with the places where it does
+     * @param locations returns the queues that a declaration refers to, with the locations where it does
      * @param next returns the queues that a queue refers to, which may be on the server only
      */
     private void checkForCycles(
             String what,
-            Function<DeclaredQueue, Map<QueueKey, Place>> places,
+            Function<DeclaredQueue, Map<QueueKey, Location>> locations,
             Function<QueueKey, List<QueueKey>> next,
             Problems problems) {
         Set<QueueKey> reported = new HashSet<>();
         for (DeclaredQueue queue : queues.values()) {
-            Map<QueueKey, Place> own = places.apply(queue);
+            Map<QueueKey, Location> own = locations.apply(queue);
             if (!own.isEmpty() && !reported.contains(queue.key())) {
                 List<QueueKey> cycle = cycle(queue.key(), next);
                 reported.addAll(cycle);
                 if (!cycle.isEmpty()) {
                     String names = cycle.stream().map(QueueKey::name).collect(Collectors.joining(" -> "));
-                    problems.add(own.getOrDefault(cycle.get(1), queue.place()), what + " form a cycle: " + names);
+                    problems.add(own.getOrDefault(cycle.get(1), queue.location()), what + " form a cycle: " + names);
                 }
             }
         }

@@ -13,11 +13,11 @@ import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.provisioning.DialectPart;
-import dev.polyqueue.provisioning.Problems;
+import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.provisioning.Report;
 import dev.polyqueue.provisioning.Report.Change;
-import dev.polyqueue.provisioning.Section;
-import dev.polyqueue.provisioning.Value;
+import dev.polyqueue.platform.yaml.Section;
+import dev.polyqueue.platform.yaml.Value;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -69,7 +69,7 @@ public final class SqsPart implements DialectPart {
             for (DeclaredQueue queue : queues) {
                 engine.queues()
                         .find(queue.key())
-                        .ifPresent(present -> problems.check(queue.place(), AwsException.class, () -> {
+                        .ifPresent(present -> problems.check(queue.location(), AwsException.class, () -> {
                             Tags.added(queue.key(), present.definition(), queue.tags());
                             QueueAttributes.changed(present, present.definition(), queue.attributes());
                         }));
@@ -79,7 +79,7 @@ public final class SqsPart implements DialectPart {
         @Override
         public void apply(EngineParts engine, Report report, Problems problems) {
             for (DeclaredQueue queue : queues) {
-                problems.check(queue.place(), AwsException.class, () -> apply(queue, engine.queues(), report));
+                problems.check(queue.location(), AwsException.class, () -> apply(queue, engine.queues(), report));
             }
         }
 

@@ -1,7 +1,6 @@
-package dev.polyqueue.provisioning;
+package dev.polyqueue.platform.yaml;
 
 import dev.polyqueue.platform.settings.BadSetting;
-import dev.polyqueue.provisioning.DialectPart.Declared;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -9,14 +8,14 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Collects all mistakes in the queue files, so that the user can fix them in one go. */
+/** Collects all mistakes in files, so that the user can fix them in one go. */
 public final class Problems {
 
-    private record Problem(Place place, String text) implements Comparable<Problem> {
+    private record Problem(Location location, String text) implements Comparable<Problem> {
 
         @Override
         public int compareTo(Problem other) {
-            int order = place.compareTo(other.place);
+            int order = location.compareTo(other.location);
             return order != 0 ? order : text.compareTo(other.text);
         }
     }
@@ -25,8 +24,8 @@ public final class Problems {
     private int count;
 
     /** @param text what is wrong and how to fix it, without a full stop */
-    public void add(Place place, String text) {
-        found.add(new Problem(place, text));
+    public void add(Location location, String text) {
+        found.add(new Problem(location, text));
         count++;
     }
 
@@ -36,23 +35,23 @@ public final class Problems {
      * @param refusal the type of exception with which the dialect refuses
      * @return the result of the step, or null if it was refused
      */
-    public <T> @Nullable T check(Place place, Class<? extends RuntimeException> refusal, Supplier<T> step) {
+    public <T> @Nullable T check(Location location, Class<? extends RuntimeException> refusal, Supplier<T> step) {
         try {
             return step.get();
         } catch (RuntimeException refused) {
             if (!refusal.isInstance(refused)) {
                 throw refused;
             }
-            add(place, withoutFullStop(String.valueOf(refused.getMessage())));
+            add(location, withoutFullStop(String.valueOf(refused.getMessage())));
             return null;
         }
     }
 
-    /** Like {@link #check(Place, Class, Supplier)}, for a step without a result. */
-    public void check(Place place, Class<? extends RuntimeException> refusal, Runnable step) {
-        check(place, refusal, () -> {
+    /** Like {@link #check(Location, Class, Supplier)}, for a step without a result. */
+    public void check(Location location, Class<? extends RuntimeException> refusal, Runnable step) {
+        check(location, refusal, () -> {
             step.run();
-            return place;
+            return location;
         });
     }
 
@@ -61,10 +60,10 @@ public final class Problems {
      *
      * @param what the object and where its name is unique, such as {@code the queue a of this account}
      */
-    public <K, D extends Declared> void addUnique(Map<K, D> declared, K key, D object, String what) {
+    public <K, D extends Located> void addUnique(Map<K, D> declared, K key, D object, String what) {
         D first = declared.putIfAbsent(key, object);
         if (first != null) {
-            add(object.place(), what + " is already declared at " + first.place());
+            add(object.location(), what + " is already declared at " + first.location());
         }
     }
 
@@ -91,10 +90,10 @@ public final class Problems {
         }
     }
 
-    /** One line per problem, {@code place: text}, sorted by place. */
-    List<String> lines() {
+    /** One line per problem, {@code location: text}, sorted by location. */
+    public List<String> lines() {
         return found.stream()
-                .map(problem -> problem.place() + ": " + problem.text())
+                .map(problem -> problem.location() + ": " + problem.text())
                 .toList();
     }
 }

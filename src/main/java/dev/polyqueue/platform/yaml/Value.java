@@ -1,4 +1,4 @@
-package dev.polyqueue.provisioning;
+package dev.polyqueue.platform.yaml;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A value in a queue file, with its place. */
+/** A value in a file, with its location. */
 public sealed interface Value permits Value.Scalar, Value.Items, Value.Entries {
 
-    Place place();
+    Location location();
 
     /** A description for messages, such as {@code a list}. */
     String kind();
@@ -35,11 +35,11 @@ public sealed interface Value permits Value.Scalar, Value.Items, Value.Entries {
      * @param text the value without quotation marks
      * @param written the value for messages, as the file has it
      */
-    record Scalar(Place place, String text, Type type, String written) implements Value {
+    record Scalar(Location location, String text, Type type, String written) implements Value {
 
         /** A value whose text is exactly what the file has. */
-        Scalar(Place place, String text, Type type) {
-            this(place, text, type, "\"" + text + "\"");
+        public Scalar(Location location, String text, Type type) {
+            this(location, text, type, "\"" + text + "\"");
         }
 
         @Override
@@ -77,7 +77,7 @@ public sealed interface Value permits Value.Scalar, Value.Items, Value.Entries {
     }
 
     /** A list. */
-    record Items(Place place, List<Value> values) implements Value {
+    record Items(Location location, List<Value> values) implements Value {
 
         public Items {
             values = List.copyOf(values);
@@ -101,15 +101,15 @@ public sealed interface Value permits Value.Scalar, Value.Items, Value.Entries {
      *
      * @param words the words that the file's format uses for the keys
      */
-    record Entries(Place place, List<Entry> entries, KeyNames words) implements Value {
+    record Entries(Location location, List<Entry> entries, KeyNames words) implements Value {
 
         public Entries {
             entries = List.copyOf(entries);
         }
 
         /** A mapping with Polyqueue's own keys. */
-        Entries(Place place, List<Entry> entries) {
-            this(place, entries, KeyNames.OWN);
+        public Entries(Location location, List<Entry> entries) {
+            this(location, entries, KeyNames.OWN);
         }
 
         @Override
@@ -128,9 +128,9 @@ public sealed interface Value permits Value.Scalar, Value.Items, Value.Entries {
     /**
      * An entry of a mapping.
      *
-     * @param place the place of the key
+     * @param location the location of the key
      */
-    record Entry(Place place, String key, Value value) {}
+    record Entry(Location location, String key, Value value) {}
 
     /**
      * The words that a file format uses for Polyqueue's keys, so that messages can use the words in the user's file.
@@ -141,7 +141,7 @@ public sealed interface Value permits Value.Scalar, Value.Items, Value.Entries {
     record KeyNames(Map<String, String> names, String assignment) {
 
         /** The words of Polyqueue's own format. */
-        static final KeyNames OWN = new KeyNames(Map.of(), ": ");
+        public static final KeyNames OWN = new KeyNames(Map.of(), ": ");
 
         /** The format's name for a key. */
         public String key(String key) {

@@ -1,7 +1,7 @@
-package dev.polyqueue.provisioning;
+package dev.polyqueue.platform.yaml;
 
-import dev.polyqueue.provisioning.Value.Entry;
-import dev.polyqueue.provisioning.Value.Type;
+import dev.polyqueue.platform.yaml.Value.Entry;
+import dev.polyqueue.platform.yaml.Value.Type;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -22,7 +22,7 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
-/** Reads YAML 1.2, which includes JSON, and keeps the place of every value. */
+/** Reads YAML 1.2, which includes JSON, and keeps the location of every value. */
 public final class YamlFile {
 
     private static final Map<Tag, Type> TYPES = Map.of(
@@ -39,7 +39,7 @@ public final class YamlFile {
     /** Values by node, because anchors can be referenced repeatedly. Empty during a conversion, to detect cycles. */
     private final Map<Node, Optional<Value>> converted = new IdentityHashMap<>();
 
-    YamlFile(String name, Problems problems) {
+    public YamlFile(String name, Problems problems) {
         this(name, problems, false);
     }
 
@@ -63,9 +63,9 @@ public final class YamlFile {
             return new Compose(settings).composeString(text).map(this::value).orElse(null);
         } catch (MarkedYamlEngineException broken) {
             Optional<Mark> mark = broken.getProblemMark().or(broken::getContextMark);
-            problems.add(place(mark), "not valid YAML: " + reason(broken));
+            problems.add(location(mark), "not valid YAML: " + reason(broken));
         } catch (YamlEngineException broken) {
-            problems.add(Place.of(name), secret ? "not valid YAML" : "not valid YAML: " + oneLine(broken.getMessage()));
+            problems.add(Location.of(name), secret ? "not valid YAML" : "not valid YAML: " + oneLine(broken.getMessage()));
         }
         return null;
     }
@@ -94,49 +94,49 @@ public final class YamlFile {
     }
 
     private Value reportCycle(Node node) {
-        Place place = place(node.getStartMark());
-        problems.add(place, "this alias refers to itself");
-        return new Value.Scalar(place, "", Type.NOTHING);
+        Location location = location(node.getStartMark());
+        problems.add(location, "this alias refers to itself");
+        return new Value.Scalar(location, "", Type.NOTHING);
     }
 
     private Value convert(Node node) {
-        Place place = place(node.getStartMark());
+        Location location = location(node.getStartMark());
         if (node instanceof MappingNode mapping) {
-            return new Value.Entries(place, entries(mapping));
+            return new Value.Entries(location, entries(mapping));
         }
         if (node instanceof SequenceNode sequence) {
             return new Value.Items(
-                    place, sequence.getValue().stream().map(this::value).toList());
+                    location, sequence.getValue().stream().map(this::value).toList());
         }
         ScalarNode scalar = (ScalarNode) node;
         Type type = TYPES.getOrDefault(scalar.getTag(), Type.TEXT);
         return secret
-                ? new Value.Scalar(place, scalar.getValue(), type, "a single value")
-                : new Value.Scalar(place, scalar.getValue(), type);
+                ? new Value.Scalar(location, scalar.getValue(), type, "a single value")
+                : new Value.Scalar(location, scalar.getValue(), type);
     }
 
     private List<Entry> entries(MappingNode mapping) {
         Map<String, Entry> entries = new LinkedHashMap<>();
         for (NodeTuple tuple : mapping.getValue()) {
-            Place place = place(tuple.getKeyNode().getStartMark());
+            Location location = location(tuple.getKeyNode().getStartMark());
             if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
-                problems.add(place, "a key must be a single value");
+                problems.add(location, "a key must be a single value");
                 continue;
             }
-            Entry entry = new Entry(place, key.getValue(), value(tuple.getValueNode()));
+            Entry entry = new Entry(location, key.getValue(), value(tuple.getValueNode()));
             Entry first = entries.putIfAbsent(entry.key(), entry);
             if (first != null) {
                 problems.add(
-                        place,
+                        location,
                         "duplicate key \"" + entry.key() + "\", first used in line "
-                                + first.place().line());
+                                + first.location().line());
             }
         }
         return new ArrayList<>(entries.values());
     }
 
-    private Place place(Optional<Mark> mark) {
-        return mark.map(found -> new Place(name, found.getLine() + 1, found.getColumn() + 1))
-                .orElseGet(() -> Place.of(name));
+    private Location location(Optional<Mark> mark) {
+        return mark.map(found -> new Location(name, found.getLine() + 1, found.getColumn() + 1))
+                .orElseGet(() -> Location.of(name));
     }
 }

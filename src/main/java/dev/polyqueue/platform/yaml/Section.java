@@ -1,12 +1,12 @@
-package dev.polyqueue.provisioning;
+package dev.polyqueue.platform.yaml;
 
 import org.apache.commons.text.similarity.LevenshteinDistance;
-import dev.polyqueue.provisioning.Value.Entries;
-import dev.polyqueue.provisioning.Value.Entry;
-import dev.polyqueue.provisioning.Value.Items;
-import dev.polyqueue.provisioning.Value.KeyNames;
-import dev.polyqueue.provisioning.Value.Scalar;
-import dev.polyqueue.provisioning.Value.Type;
+import dev.polyqueue.platform.yaml.Value.Entries;
+import dev.polyqueue.platform.yaml.Value.Entry;
+import dev.polyqueue.platform.yaml.Value.Items;
+import dev.polyqueue.platform.yaml.Value.KeyNames;
+import dev.polyqueue.platform.yaml.Value.Scalar;
+import dev.polyqueue.platform.yaml.Value.Type;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,7 +40,7 @@ public final class Section {
         if (section instanceof Entries mapping) {
             mapping.entries().forEach(entry -> add(entry, keys));
         } else if (!isNothing(section)) {
-            problems.add(section.place(), what + " must be a mapping, not " + section.kind());
+            problems.add(section.location(), what + " must be a mapping, not " + section.kind());
         }
     }
 
@@ -48,7 +48,7 @@ public final class Section {
         if (keys.contains(entry.key())) {
             entries.put(entry.key(), entry);
         } else {
-            problems.add(entry.place(), unknownKey(entry.key(), what, keys));
+            problems.add(entry.location(), unknownKey(entry.key(), what, keys));
         }
     }
 
@@ -58,7 +58,7 @@ public final class Section {
      * @param what the name of the mapping in messages, such as {@code a queue}
      * @param keys the valid keys, at least one
      */
-    static String unknownKey(String key, String what, List<String> keys) {
+    public static String unknownKey(String key, String what, List<String> keys) {
         String nearest = keys.stream()
                 .min(Comparator.comparingInt(known -> distance(known, key)))
                 .orElseThrow();
@@ -79,8 +79,8 @@ public final class Section {
     }
 
     /** Where the section begins. */
-    public Place place() {
-        return section.place();
+    public Location location() {
+        return section.location();
     }
 
     /** The words that the file's format uses for the keys. */
@@ -88,10 +88,10 @@ public final class Section {
         return section instanceof Entries mapping ? mapping.words() : KeyNames.OWN;
     }
 
-    /** The place of a key's value, or of the section if the key is absent. */
-    public Place place(String key) {
+    /** The location of a key's value, or of the section if the key is absent. */
+    public Location location(String key) {
         Entry entry = entries.get(key);
-        return entry == null ? place() : entry.value().place();
+        return entry == null ? location() : entry.value().location();
     }
 
     public @Nullable Value value(String key) {
@@ -108,7 +108,7 @@ public final class Section {
     /** Like {@link #text}, but reports a missing key. */
     public @Nullable String requiredText(String key) {
         if (value(key) == null && (section instanceof Entries || isNothing(section))) {
-            problems.add(place(), what + " requires the key " + words().key(key));
+            problems.add(location(), what + " requires the key " + words().key(key));
         }
         return text(key);
     }
@@ -121,13 +121,13 @@ public final class Section {
     public String text(String key, String defaultValue, Predicate<String> isValid, String rule) {
         String text = text(key);
         if (text != null && !isValid.test(text)) {
-            problems.add(place(key), words().key(key) + " must " + rule + ", not \"" + text + "\"");
+            problems.add(location(key), words().key(key) + " must " + rule + ", not \"" + text + "\"");
         }
         return text == null ? defaultValue : text;
     }
 
     /**
-     * Reads each key that is present separately, so that mistakes are reported at its place. Refused ones are left out.
+     * Reads each key that is present separately, so that mistakes are reported at its location. Refused ones are left out.
      *
      * @param refusal the type of exception with which the reader refuses
      */
@@ -135,7 +135,7 @@ public final class Section {
             List<String> keys, Class<? extends RuntimeException> refusal, Function<String, T> reader) {
         Map<String, T> byKey = new LinkedHashMap<>();
         for (String key : keys) {
-            T read = value(key) == null ? null : problems.check(place(key), refusal, () -> reader.apply(key));
+            T read = value(key) == null ? null : problems.check(location(key), refusal, () -> reader.apply(key));
             if (read != null) {
                 byKey.put(key, read);
             }
@@ -150,7 +150,7 @@ public final class Section {
             return items.values();
         }
         if (value != null && !isNothing(value)) {
-            problems.add(value.place(), words().key(key) + " must be a list, not " + value.kind());
+            problems.add(value.location(), words().key(key) + " must be a list, not " + value.kind());
         }
         return List.of();
     }
@@ -170,24 +170,24 @@ public final class Section {
                 }
             }
         } else if (!isNothing(value)) {
-            problems.add(value.place(), words().key(key) + " must be a mapping, not " + value.kind());
+            problems.add(value.location(), words().key(key) + " must be a mapping, not " + value.kind());
         }
         return texts;
     }
 
     private @Nullable String text(String key, Value value) {
         if (isNothing(value)) {
-            problems.add(value.place(), words().key(key) + " has no value; set one or remove the key");
+            problems.add(value.location(), words().key(key) + " has no value; set one or remove the key");
             return null;
         }
         if (value instanceof Scalar scalar) {
             if (scalar.text().indexOf('\0') < 0) { // PostgreSQL accepts no such text
                 return scalar.text();
             }
-            problems.add(value.place(), words().key(key) + " must not contain a null character");
+            problems.add(value.location(), words().key(key) + " must not contain a null character");
             return null;
         }
-        problems.add(value.place(), words().key(key) + " must be a single value, not " + value.kind());
+        problems.add(value.location(), words().key(key) + " must be a single value, not " + value.kind());
         return null;
     }
 

@@ -1,0 +1,35 @@
+package dev.polyqueue.platform.yaml;
+
+import java.util.Comparator;
+
+/**
+ * A position in a file.
+ *
+ * @param file the name of the file, as the user gave it
+ * @param line from 1; 0 if only the file is known
+ * @param column from 1; 0 if only the line is known
+ */
+public record Location(String file, int line, int column) implements Comparable<Location> {
+
+    private static final Comparator<Location> ORDER =
+            Comparator.comparing(Location::file).thenComparingInt(Location::line).thenComparingInt(Location::column);
+
+    /** The location that stands for a whole file. */
+    public static Location of(String file) {
+        return new Location(file, 0, 0);
+    }
+
+    @Override
+    public int compareTo(Location other) {
+        return ORDER.compare(this, other);
+    }
+
+    /** Formats the location as compilers do, so that terminals and editors turn it into a link. */
+    @Override
+    public String toString() {
+        if (line == 0) {
+            return file;
+        }
+        return file + ":" + line + (column == 0 ? "" : ":" + column);
+    }
+}
