@@ -21,6 +21,9 @@ import org.springframework.util.PatternMatchUtils;
  */
 public final class Keys<S> {
 
+    /** Stands in the keys file instead of a list of keys, to let everyone use an API. */
+    static final String OPEN = "open";
+
     private final KeyFormat<S> format;
     private UnaryOperator<Key<S>> defaultAccount = UnaryOperator.identity();
     private Map<String, Key<S>> settings = Map.of();
@@ -37,7 +40,10 @@ public final class Keys<S> {
         use(keys);
     }
 
-    /** Whether requests must be signed with one of the keys. */
+    /**
+     * Whether requests must be signed with one of the keys. On a secured server they must, even if there is no key, unless the keys
+     * file declares the API open.
+     */
     public boolean areRequired() {
         return required;
     }
@@ -58,10 +64,19 @@ public final class Keys<S> {
                 : format.api() + " accepts " + inForce.size() + (inForce.size() == 1 ? " key" : " keys");
     }
 
-    /** @throws BadSetting if the settings of the API contain invalid keys */
-    void readSettings(Environment environment) {
+    /**
+     * @param secured whether requests must be signed even if the settings have no keys for this API
+     * @throws BadSetting if the settings of the API contain invalid keys
+     */
+    void readSettings(Environment environment, boolean secured) {
         defaultAccount = key -> key.account() != null ? key : key.withAccount(format.accountOf(key.id(), environment));
         use(format.inSettings(environment));
+        required = secured || !settings.isEmpty();
+    }
+
+    /** Whether nobody can use the API. */
+    boolean admitNobody() {
+        return required && inForce.isEmpty();
     }
 
     /** The keys that may store only a number of messages. */
@@ -82,20 +97,18 @@ public final class Keys<S> {
     /**
      * Reads the section of this API. Keys that are in the settings too are replaced, because their entries here can restrict them.
      *
-     * @param section null if the file has none
      * @param secrets reads the secret in a file
      * @return puts the keys into force
      */
-    Runnable read(@Nullable Value section, Section file, UnaryOperator<String> secrets, Problems problems) {
-        if (section == null) {
-            if (required && settings.isEmpty()) {
-                problems.add(
-                        file.location(),
-                        "the section " + format.section() + " is gone, which would let everyone use " + format.api()
-                                + ". To let no one, write \"" + format.section()
-                                + ": []\"; to let everyone, restart the server");
+    Runnable read(Section file, UnaryOperator<String> secrets, Problems problems) {
+        if (file.value(format.section()) instanceof Value.Scalar scalar && scalar.text().equals(OPEN)) {
+            if (!settings.isEmpty()) {
+                problems.add(scalar.location(), format.section() + " cannot be open, because the settings have keys for it");
             }
-            return () -> use(settings);
+            return () -> {
+                required = false;
+                inForce = Map.of();
+            };
         }
         Map<String, Key<S>> keys = new HashMap<>(settings);
         Map<String, Location> locations = new HashMap<>();
@@ -112,6 +125,10 @@ public final class Keys<S> {
         return () -> {
             inForce = Map.copyOf(keys);
             required = true;
+            // Otherwise, removing the entry of such a key would lift its restrictions
+            Map<String, Key<S>> notReplaced = new HashMap<>(settings);
+            notReplaced.keySet().removeAll(locations.keySet());
+            settings = Map.copyOf(notReplaced);
         };
     }
 

@@ -1,5 +1,7 @@
 package dev.polyqueue.security.keys;
 
+import java.util.ArrayList;
+import java.util.stream.Stream;
 import dev.polyqueue.platform.settings.BadSetting;
 import dev.polyqueue.platform.settings.FileVersions;
 import dev.polyqueue.platform.yaml.Location;
@@ -23,7 +25,7 @@ import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.support.GenericApplicationContext;
 
 /**
- * The file with the keys of callers. It is read before anything starts, so that mistakes are reported at once, and again when it or
+ * The file with the keys of callers and with users. It is read before anything starts, so that mistakes are reported at once, and again when it or
  * a file that it names has changed. If the new version has mistakes, the old one stays in force.
  */
 public final class KeysFile implements ApplicationContextInitializer<GenericApplicationContext> {
@@ -31,6 +33,7 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
     private static final Logger log = LoggerFactory.getLogger("polyqueue");
 
     private final List<Keys<?>> apis;
+    private final Users users = new Users();
     private @Nullable String name;
     private FileVersions files = new FileVersions();
 
@@ -42,11 +45,16 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
     /** @throws BadSetting with all mistakes, one per line */
     @Override
     public void initialize(GenericApplicationContext context) {
-        apis.forEach(keys -> keys.readSettings(context.getEnvironment()));
+        KeysSettings.refuseDefaultUser(context.getEnvironment());
+        boolean secured = KeysSettings.isSecured(context.getEnvironment());
+        apis.forEach(keys -> keys.readSettings(context.getEnvironment(), secured));
         name = KeysSettings.of(context.getEnvironment()).keysFile();
         if (name != null) {
             read(name);
+        } else if (secured) {
+            logClosedApis("a keys file");
         }
+        context.registerBean(Users.class, () -> users);
         apis.forEach(keys -> context.registerBean(keys.format().section() + "Keys", Keys.class, () -> keys));
         context.registerBean(KeysFile.class, () -> this);
     }
@@ -73,33 +81,33 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
         files.add(path);
         Problems problems = new Problems();
         Value content = new YamlFile(file, problems, true).read(text(path, file));
-        List<String> sections =
-                apis.stream().map(keys -> keys.format().section()).toList();
-        List<Runnable> changes = List.of();
-        if (content != null) {
-            Section all = new Section(content, "the file", sections, problems);
-            changes = apis.stream()
-                    .map(keys ->
-                            keys.read(all.value(keys.format().section()), all, name -> secret(path, name), problems))
-                    .toList();
-        }
-        if (problems.count() == 0
-                && (content == null
-                        || content instanceof Value.Entries all && all.entries().isEmpty())) {
-            problems.add(Location.of(file), "there are no keys. List them under " + String.join(", ", sections));
-        }
+        List<String> sections = Stream.concat(apis.stream().map(keys -> keys.format().section()), Stream.of(Users.SECTION))
+                .toList();
+        Section all = new Section(
+                content != null ? content : new Value.Entries(Location.of(file), List.of()), "the file", sections, problems);
+        List<Runnable> changes = new ArrayList<>();
+        apis.forEach(keys -> changes.add(keys.read(all, name -> secret(path, name), problems)));
+        changes.add(users.read(all, problems));
         problems.throwIfAny("polyqueue.keys-file", file);
         changes.forEach(Runnable::run);
-        log.info("Read {}. {}", file, apis.stream().map(Keys::summary).collect(Collectors.joining(", ")));
-        for (Keys<?> keys : apis) {
-            if (!keys.areRequired()) {
-                log.warn(
-                        "Everyone can use {} on this server. To let no one, add \"{}: []\" to {}",
-                        keys.format().api(),
-                        keys.format().section(),
-                        file);
-            }
-        }
+        log.info(
+                "Read {}. {}. Users: {}",
+                file,
+                apis.stream().map(Keys::summary).collect(Collectors.joining(", ")),
+                users.count());
+        logClosedApis(file);
+    }
+
+    private void logClosedApis(String file) {
+        apis.stream()
+                .filter(Keys::admitNobody)
+                .map(Keys::format)
+                .forEach(format -> log.info(
+                        "Nobody can use {}, because it has no keys. To let everyone, write \"{}: {}\" in {}",
+                        format.api(),
+                        format.section(),
+                        Keys.OPEN,
+                        file));
     }
 
     private static Path path(String name) {

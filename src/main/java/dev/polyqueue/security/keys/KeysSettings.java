@@ -1,5 +1,9 @@
 package dev.polyqueue.security.keys;
 
+import org.springframework.boot.context.properties.bind.Bindable;
+import dev.polyqueue.engine.queue.Dialect;
+import java.util.Locale;
+import java.util.stream.Stream;
 import dev.polyqueue.platform.settings.BadSetting;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -9,15 +13,15 @@ import org.springframework.core.env.Environment;
 /**
  * The setting {@code polyqueue.keys-file}.
  *
- * @param keysFile a YAML file with the keys of callers, and what they may do. Requests to the APIs that it names must be signed.
- *     Changes to it apply within seconds
+ * @param keysFile a YAML file with the keys of callers, what they may do, and the users of the console. If it is set, every
+ *     request needs a key or a login, except to APIs that the file declares open. Changes to it apply within seconds
  */
 @ConfigurationProperties(KeysSettings.PREFIX)
-record KeysSettings(@Nullable String keysFile) {
+public record KeysSettings(@Nullable String keysFile) {
 
     static final String PREFIX = "polyqueue";
 
-    KeysSettings {
+    public KeysSettings {
         keysFile = keysFile == null || keysFile.isBlank() ? null : keysFile.strip();
     }
 
@@ -27,5 +31,27 @@ record KeysSettings(@Nullable String keysFile) {
 
     static BadSetting bad(String reason) {
         return new BadSetting("polyqueue.keys-file " + reason);
+    }
+
+    /** Whether a keys file, a key or a provider of OpenID Connect is configured, so that every request needs a caller. */
+    public static boolean isSecured(Environment environment) {
+        return of(environment).keysFile() != null
+                || isAnySetBelow("spring.security.oauth2.client", environment)
+                || Stream.of(Dialect.values())
+                        .map(dialect -> PREFIX + "." + dialect.name().toLowerCase(Locale.ROOT) + ".keys")
+                        .anyMatch(list -> isAnySetBelow(list, environment));
+    }
+
+    /** Whoever sets Spring Boot's default user expects a login, and must not get an open server. */
+    static void refuseDefaultUser(Environment environment) {
+        if (isAnySetBelow("spring.security.user", environment)) {
+            throw new BadSetting("spring.security.user is not supported. List users in the file polyqueue.keys-file");
+        }
+    }
+
+    private static boolean isAnySetBelow(String prefix, Environment environment) {
+        return Binder.get(environment)
+                .bind(prefix, Bindable.mapOf(String.class, Object.class))
+                .isBound();
     }
 }

@@ -1,23 +1,19 @@
 package dev.polyqueue.security.keys;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
+import io.github.bucket4j.Bucket;
+import java.time.Duration;
+import io.github.bucket4j.TimeMeter;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How much the holder of a key may use.
- *
- * <p>Requests are limited by a token bucket that holds the requests of one second. It is kept as the time at which it will be full
- * again, so that one number tells all.
- */
+/** How much the holder of a key may use. Requests are limited by a token bucket that holds the requests of one second. */
 final class Quota {
 
-    private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+    /** The most that Bucket4j accepts: a token each nanosecond. */
+    private static final int MAX_RATE = 1_000_000_000;
 
     private final int requestsPerSecond;
     private final long maxMessages;
-    private final long start = System.nanoTime();
-    private final AtomicLong full = new AtomicLong();
+    private final @Nullable Bucket requests;
     private volatile long messages;
 
     /**
@@ -25,8 +21,20 @@ final class Quota {
      * @param maxMessages the number of messages in the queues of the key from which on it may send no more; null for any number
      */
     Quota(@Nullable Integer requestsPerSecond, @Nullable Integer maxMessages) {
+        this(requestsPerSecond, maxMessages, TimeMeter.SYSTEM_NANOTIME);
+    }
+
+    Quota(@Nullable Integer requestsPerSecond, @Nullable Integer maxMessages, TimeMeter time) {
+        this.requests = requestsPerSecond == null ? null : bucket(Math.min(requestsPerSecond, MAX_RATE), time);
         this.requestsPerSecond = requestsPerSecond == null ? 0 : requestsPerSecond;
         this.maxMessages = maxMessages == null ? Long.MAX_VALUE : maxMessages;
+    }
+
+    private static Bucket bucket(int perSecond, TimeMeter time) {
+        return Bucket.builder()
+                .withCustomTimePrecision(time)
+                .addLimit(limit -> limit.capacity(perSecond).refillGreedy(perSecond, Duration.ofSeconds(1)))
+                .build();
     }
 
     /** A quota that is never used up. */
@@ -42,7 +50,7 @@ final class Quota {
      */
     @Nullable
     String use(boolean sends) {
-        if (requestsPerSecond > 0 && !takeToken(System.nanoTime() - start)) {
+        if (requests != null && !requests.tryConsume(1)) {
             return "may make " + requestsPerSecond + " requests a second";
         }
         return sends && messages >= maxMessages
@@ -50,19 +58,7 @@ final class Quota {
                 : null;
     }
 
-    /** @param now nanoseconds since the quota exists */
-    boolean takeToken(long now) {
-        while (true) {
-            long before = full.get();
-            long after = Math.max(before, now) + SECOND / requestsPerSecond;
-            if (after - now > SECOND) {
-                return false;
-            }
-            if (full.compareAndSet(before, after)) {
-                return true;
-            }
-        }
-    }
+
 
     boolean limitsMessages() {
         return maxMessages < Long.MAX_VALUE;

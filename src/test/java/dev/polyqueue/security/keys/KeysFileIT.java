@@ -1,5 +1,8 @@
 package dev.polyqueue.security.keys;
 
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+import dev.polyqueue.testing.TestUsers;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -84,7 +87,7 @@ class KeysFileIT {
         assertThat(orders.rights().allowsQueue("bills")).isFalse();
         assertThat(keys("mns").find("LTAI").secret()).isEqualTo("from a file");
         assertThat(keys("mns").find("LTAI").rights().allowsQueue("bills")).isTrue();
-        assertThat(keys("oci").areRequired()).isFalse();
+        assertThat(keys("oci").areRequired()).as("an API without a section").isTrue();
     }
 
     @ParameterizedTest
@@ -106,7 +109,12 @@ class KeysFileIT {
                 "oci: [{id: t/u/f, publicKey: hush}]|:1:30: publicKey does not contain a complete PEM block",
                 "oci: [{id: t/u/f, publicKey: hush, account: x}]|:1:36: unknown key \"account\"",
                 "aws: []|:1:1: unknown key \"aws\"; did you mean \"sqs\"?",
-                "# nothing|: there are no keys. List them under sqs, oci, mns",
+                "sqs: opne|:1:6: sqs must be a list, not a single value",
+                "users: [{name: a, passwordHash: hush, role: viewer}]|:1:33: passwordHash must be a bcrypt hash",
+                "users: [{name: a, password: hush, role: viewer}]|:1:19: unknown key \"password\"; did you mean \"passwordHash\"?",
+                "users: [{name: a, role: hush}]|:1:25: role must be viewer or operator",
+                "users: [{name: a b}]|:1:16: name must have up to 128 letters",
+                "users: [{name: a}]|:1:9: a user requires the key role",
             })
     void mistakesAreToldWithTheirPlaceAndWithoutSecrets(String text, String message) {
         assertThatThrownBy(() -> start(text))
@@ -144,19 +152,67 @@ class KeysFileIT {
         assertThat(keys("sqs").find("A")).as("a revoked key").isNull();
     }
 
-    /** Otherwise a file that was emptied by mistake would open the server to everyone. */
-    @Test
-    void anApiThatRequiresSignaturesIsNotOpenedByAChange() throws IOException {
-        start("sqs: [{id: A, secret: one}]\nmns: [{id: B, secret: two}]");
+    @ParameterizedTest
+    @ValueSource(strings = {"", "# nothing", "{}", "sqs:", "sqs: []", "mns: open"})
+    void removingKeysAndUsersOpensNothing(String remainder) throws IOException {
+        start("sqs: [{id: A, secret: one}]\n" + TestUsers.YAML);
+        assertThat(context.getBean(Users.class).find(TestUsers.VIEWER)).map(UserEntry::role).contains(Role.VIEWER);
 
-        write("mns: [{id: B, secret: two}]");
+        write(remainder);
         refresh();
-        assertThat(keys("sqs").find("A")).isNotNull();
 
-        write("sqs: []\nmns: [{id: B, secret: two}]");
-        refresh();
         assertThat(keys("sqs").find("A")).isNull();
         assertThat(keys("sqs").areRequired()).isTrue();
+        assertThat(context.getBean(Users.class).count()).isZero();
+    }
+
+    @Test
+    void anEmptyFileClosesEveryApi() throws IOException {
+        start("");
+
+        assertThat(keysFile.apis()).hasSize(3).allMatch(Keys::areRequired);
+    }
+
+    @Test
+    void anApiIsOpenOnlyWhileTheFileSaysSo() throws IOException {
+        start("sqs: open");
+        assertThat(keys("sqs").areRequired()).isFalse();
+        assertThat(keys("mns").areRequired()).isTrue();
+
+        write("");
+        refresh();
+        assertThat(keys("sqs").areRequired()).isTrue();
+    }
+
+    @Test
+    void anApiWithKeysInTheSettingsCannotBeDeclaredOpen() {
+        assertThatThrownBy(() -> start("mns: open", "polyqueue.mns.keys[0].id=A", "polyqueue.mns.keys[0].secret=one"))
+                .hasMessageContaining("mns cannot be open");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "POLYQUEUE_MNS_KEYS_0_ID POLYQUEUE_MNS_KEYS_0_SECRET, true",
+        "SPRING_SECURITY_OAUTH2_CLIENT_REGISTRATION_SSO_CLIENTID, true",
+        "POLYQUEUE_SQS_REGION, false"
+    })
+    void aKeyOfOneApiOrAnOpenIdProviderClosesEveryApi(String variables, boolean secured) {
+        Map<String, Object> values = new HashMap<>();
+        List.of(variables.split(" ")).forEach(name -> values.put(name, "x"));
+        context.getEnvironment()
+                .getPropertySources()
+                .addFirst(new SystemEnvironmentPropertySource("test-systemEnvironment", values));
+
+        keysFile.initialize(context);
+
+        assertThat(KeysSettings.isSecured(context.getEnvironment())).isEqualTo(secured);
+        assertThat(keysFile.apis()).allMatch(keys -> keys.areRequired() == secured);
+    }
+
+    @Test
+    void theDefaultUserOfSpringBootIsRefusedAndNotIgnored() {
+        assertThatThrownBy(() -> start("", "spring.security.user.password=hush"))
+                .hasMessageStartingWith("spring.security.user is not supported");
     }
 
     @Test
@@ -174,7 +230,8 @@ class KeysFileIT {
 
         write("sqs: []");
         refresh();
-        assertThat(keys("mns").find("A").secret()).as("without the entry").isEqualTo("one");
+        assertThat(keys("mns").find("A")).as("without the entry that restricted it").isNull();
+        assertThat(keys("mns").find("B")).isNotNull();
     }
 
     @Test

@@ -1,0 +1,79 @@
+package dev.polyqueue.security.keys;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import dev.polyqueue.platform.yaml.Location;
+import dev.polyqueue.platform.yaml.Problems;
+import dev.polyqueue.platform.yaml.Section;
+import dev.polyqueue.platform.yaml.Value;
+
+/** The users in the keys file. They can change at any time. */
+public final class Users {
+
+    static final String SECTION = "users";
+
+    private static final String NAME = "name";
+    private static final String PASSWORD_HASH = "passwordHash";
+    private static final String ROLE = "role";
+
+    /** HTTP Basic ends a name at a colon, and the audit log at a space. */
+    private static final Pattern VALID_NAME = Pattern.compile("[\\p{L}\\p{N}._@+-]{1,128}");
+
+    /** Each step of the cost doubles the time of a check, which at 14 is about a second. */
+    private static final Pattern BCRYPT = Pattern.compile("\\$2[aby]\\$(0[4-9]|1[0-4])\\$[./A-Za-z0-9]{53}");
+
+    private volatile Map<String, UserEntry> inForce = Map.of();
+
+    public Optional<UserEntry> find(String name) {
+        return Optional.ofNullable(inForce.get(name));
+    }
+
+    public int count() {
+        return inForce.size();
+    }
+
+    /** @return puts the users into force */
+    Runnable read(Section file, Problems problems) {
+        Map<String, UserEntry> users = new HashMap<>();
+        Map<String, Location> locations = new HashMap<>();
+        for (Value item : file.items(SECTION)) {
+            UserEntry user = user(new Section(item, "a user", List.of(NAME, PASSWORD_HASH, ROLE), problems), problems);
+            if (user != null) {
+                Location first = locations.putIfAbsent(user.name(), item.location());
+                if (first != null) {
+                    problems.add(item.location(), "the user " + user.name() + " is already in line " + first.line());
+                }
+                users.put(user.name(), user);
+            }
+        }
+        return () -> inForce = Map.copyOf(users);
+    }
+
+    private static @Nullable UserEntry user(Section entry, Problems problems) {
+        String name = entry.requiredText(NAME);
+        if (name != null && !VALID_NAME.matcher(name).matches()) {
+            problems.add(entry.location(NAME), "name must have up to 128 letters, digits and the characters ._@+-");
+        }
+        String hash = entry.requiredText(PASSWORD_HASH);
+        if (hash != null && !BCRYPT.matcher(hash).matches()) {
+            problems.add(
+                    entry.location(PASSWORD_HASH),
+                    "passwordHash must be a bcrypt hash with a cost of at most 14. It is what \"htpasswd -nBC 10 name\""
+                            + " prints after the colon");
+        }
+        String roleName = entry.requiredText(ROLE);
+        Role role = Stream.of(Role.values())
+                .filter(each -> each.toString().equals(roleName))
+                .findFirst()
+                .orElse(null);
+        if (roleName != null && role == null) {
+            problems.add(entry.location(ROLE), "role must be viewer or operator");
+        }
+        return name == null || hash == null || role == null ? null : new UserEntry(name, hash, role);
+    }
+}
