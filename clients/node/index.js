@@ -3,8 +3,12 @@ import { randomInt } from 'node:crypto';
 
 /** An account on a running Polyqueue server. index.d.ts describes the methods. */
 export class Polyqueue {
+  #login;
+
   constructor({ url = process.env.POLYQUEUE_URL || 'http://localhost:9324', account = newAccount() } = {}) {
-    this.url = url.replace(/\/$/, '');
+    const { username, password } = new URL(url);
+    this.#login = username && { Authorization: `Basic ${Buffer.from(decodeURIComponent(`${username}:${password}`)).toString('base64')}` };
+    this.url = url.replace(/\/\/[^/]*@/, '//').replace(/\/$/, '');
     this.account = account;
   }
 
@@ -73,7 +77,7 @@ export class Polyqueue {
     }
     const response = await fetch(`${this.url}/_polyqueue/${path}?${query}`, {
       method,
-      headers: { 'Content-Type': 'application/json' },
+      headers: { 'Content-Type': 'application/json', ...this.#login },
       body: body && JSON.stringify(body),
     }).catch((cause) => {
       throw new Error(`There is no Polyqueue at ${this.url}. Start it, or set POLYQUEUE_URL to its address`, { cause });

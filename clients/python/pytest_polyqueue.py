@@ -1,6 +1,7 @@
 """Gives each test an account of its own on a running Polyqueue server, and tools to move its time, inject faults and check
 what happened to its messages. See README.md."""
 
+import base64
 import datetime
 import json
 import os
@@ -22,7 +23,10 @@ class Polyqueue:
     """
 
     def __init__(self, url, account=None):
-        self.url = url.rstrip("/")
+        parts = urllib.parse.urlsplit(url)
+        login, _, host = parts.netloc.rpartition("@")
+        self.url = parts._replace(netloc=host).geturl().rstrip("/")
+        self._login = {"Authorization": "Basic " + base64.b64encode(urllib.parse.unquote_to_bytes(login)).decode()} if login else {}
         self.account = account or _new_account()
         self._faults = {}
         self._shared = account is not None
@@ -131,7 +135,7 @@ class Polyqueue:
             f"{self.url}/_polyqueue/{path}?{query}",
             method=method,
             data=None if content is None else json.dumps(content).encode(),
-            headers={"Content-Type": "application/json"},
+            headers={"Content-Type": "application/json", **self._login},
         )
         try:
             with urllib.request.urlopen(request) as response:

@@ -1,8 +1,10 @@
+import { logIn, sessionHeaders } from './session.js';
+
 /** The server's own API, which `openapi/console.yaml` describes. An address with a password in it cannot be the base of a request. */
 const BASE = new URL('../_polyqueue', location.origin + location.pathname).href;
 const INTERVAL = 2000;
 
-/** What the server allows: `readOnly` and `testTools`. Known before anything is shown. */
+/** What the server allows, `readOnly` and `testTools`, and the `user` who is logged in, if any. Known before anything is shown. */
 export const server = {};
 
 export async function connect() {
@@ -31,12 +33,15 @@ export async function request(method, path, parameters = {}, body = undefined) {
   const content = body instanceof Blob ? { body } : body && { headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) };
   let response;
   try {
-    response = await fetch(url(path, parameters), { method, ...content });
+    response = await fetch(url(path, parameters), { method, ...content, headers: { ...content?.headers, ...sessionHeaders() } });
   } catch (failure) {
     report(true);
     throw new Error('The server does not respond', { cause: failure });
   }
   report(response.status === 503);
+  if (response.status === 401) {
+    logIn();
+  }
   if (response.status === 204) {
     return undefined;
   }

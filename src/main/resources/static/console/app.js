@@ -7,10 +7,11 @@ import { QueueScreen } from './queue.js';
 import { QueuesScreen } from './queues.js';
 import { address, current } from './route.js';
 import { ServerScreen } from './server.js';
+import { logOut } from './session.js';
 import { TestScreen } from './testing.js';
 import { TopicScreen, TopicsScreen } from './topics.js';
 
-const { a, header, main, nav, p, span } = tags;
+const { a, button, header, main, nav, p, span } = tags;
 
 const SCREENS = { new: NewQueueScreen, topics: TopicsScreen, server: ServerScreen, test: TestScreen };
 
@@ -35,9 +36,13 @@ class App extends Component {
           link({ screen: 'topics' }, 'Topics'),
           link({ screen: 'test', filters: { account } }, 'Test'),
           link({ screen: 'server' }, 'Server')),
-        server.readOnly && span({ class: 'tag', title: 'POLYQUEUE_CONSOLE=read-only' }, 'Read-only'),
+        server.readOnly && server.user?.role !== 'viewer' && span({ class: 'tag', title: 'POLYQUEUE_CONSOLE=read-only' }, 'Read-only'),
         lost && span({ class: 'lost', role: 'status' }, 'The server does not respond. Trying again…'),
-        a({ href: '../swagger-ui.html', class: 'quiet' }, 'API')),
+        a({ href: '../swagger-ui.html', class: 'quiet' }, 'API'),
+        server.user && span({ class: 'user' },
+          span({ class: 'name', title: server.user.name }, server.user.name),
+          span({ class: 'tag' }, server.user.role),
+          button({ type: 'button', class: 'quiet', onClick: logOut }, 'Log out'))),
       main(queue ? h(QueueScreen, { key: address({ queue }), route })
         : topic ? h(TopicScreen, { key: address({ topic }), topic })
         : h(SCREENS[screen] ?? QueuesScreen, { filters })),

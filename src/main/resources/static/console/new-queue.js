@@ -41,7 +41,8 @@ export class NewQueueScreen extends Component {
 
   render({ filters: { api = 'SQS' } }, { apis, format, name, fifo, account, region }) {
     if (server.readOnly) {
-      return div({ class: 'empty' }, h1('The console is read-only'), p('It cannot create queues.'), a({ href: address({}) }, 'All queues'));
+      return div({ class: 'empty' }, h1('The console is read-only'),
+        p(server.user?.role === 'viewer' ? 'Only operators can create queues.' : 'It cannot create queues.'), a({ href: address({}) }, 'All queues'));
     }
     const defaults = apis?.find(each => each.api === api);
     if (!format || !defaults) {

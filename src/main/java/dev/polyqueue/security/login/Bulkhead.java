@@ -1,0 +1,41 @@
+package dev.polyqueue.security.login;
+
+/** Keeps slow work that anybody can ask for from taking the threads and processors that the APIs need. */
+final class Bulkhead {
+
+    private static final Duration MAX_WAIT = Duration.ofSeconds(10);
+
+    private final Semaphore admitted;
+    private final Semaphore running;
+
+    /**
+     * @param threads how many threads may run the work or wait to
+     * @param parallelism how many of them may run it at the same time
+     */
+    Bulkhead(int threads, int parallelism) {
+        this.admitted = new Semaphore(threads);
+        this.running = new Semaphore(parallelism, true);
+    }
+
+    /** @throws TooManyLoginsException if too many threads wait already, or this one has waited too long */
+    <T> T run(Supplier<T> work) {
+        if (!admitted.tryAcquire()) {
+            throw new TooManyLoginsException();
+        }
+        try {
+            if (!running.tryAcquire(MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+                throw new TooManyLoginsException();
+            }
+            try {
+                return work.get();
+            } finally {
+                running.release();
+            }
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            throw new TooManyLoginsException();
+        } finally {
+            admitted.release();
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package dev.polyqueue.security.login;
+
+/** Gives a user of an OpenID provider the role that a claim names, and refuses the login if it names none. */
+final class ClaimAuthoritiesMapper implements GrantedAuthoritiesMapper {
+
+    static final String NO_ROLE = "no_role";
+
+    private final OidcSettings settings;
+
+    ClaimAuthoritiesMapper(OidcSettings settings) {
+        this.settings = settings;
+    }
+
+    @Override
+    public List<GrantedAuthority> mapAuthorities(Collection<? extends GrantedAuthority> authorities) {
+        Set<@Nullable Object> values = new HashSet<>();
+        for (GrantedAuthority authority : authorities) {
+            if (authority instanceof OAuth2UserAuthority user) {
+                Object claim = claim(user.getAttributes(), settings.rolesClaim());
+                values.addAll(claim instanceof Collection<?> list ? list : Collections.singleton(claim));
+            }
+        }
+        if (values.contains(settings.operatorRole())) {
+            return AuthorityUtils.createAuthorityList(Role.OPERATOR.authority());
+        }
+        if (values.contains(settings.viewerRole())) {
+            return AuthorityUtils.createAuthorityList(Role.VIEWER.authority());
+        }
+        throw new OAuth2AuthenticationException(
+                new OAuth2Error(NO_ROLE),
+                "The claim " + settings.rolesClaim() + " contains neither " + settings.operatorRole() + " nor "
+                        + settings.viewerRole());
+    }
+
+    /** The whole name comes first, because some providers name claims with URLs, which contain dots. */
+    private static @Nullable Object claim(Map<?, ?> claims, String name) {
+        int dot = name.indexOf('.');
+        if (claims.containsKey(name) || dot < 0) {
+            return claims.get(name);
+        }
+        return claims.get(name.substring(0, dot)) instanceof Map<?, ?> nested
+                ? claim(nested, name.substring(dot + 1))
+                : null;
+    }
+}

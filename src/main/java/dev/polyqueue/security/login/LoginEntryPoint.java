@@ -1,0 +1,46 @@
+package dev.polyqueue.security.login;
+
+/** Answers a request without a valid caller: leads people to the login page, and asks programs for HTTP Basic. */
+final class LoginEntryPoint implements AuthenticationEntryPoint {
+
+    private final boolean hasLoginPage;
+
+    LoginEntryPoint(boolean hasLoginPage) {
+        this.hasLoginPage = hasLoginPage;
+    }
+
+    @Override
+    public void commence(HttpServletRequest request, HttpServletResponse response, AuthenticationException failure)
+            throws IOException {
+        if (failure instanceof TooManyLoginsException) {
+            response.setHeader(HttpHeaders.RETRY_AFTER, "60");
+            Report.json(429, "TooManyLogins", String.valueOf(failure.getMessage())).writeTo(response);
+            return;
+        }
+        if (hasLoginPage && opensPage(request)) {
+            new DefaultRedirectStrategy().sendRedirect(request, response, LoginPaths.PAGE);
+            return;
+        }
+        if (!hasLoginPage || !isFromScript(request)) { // for which a browser would open a dialog of its own
+            response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Basic realm=\"Polyqueue\", charset=\"UTF-8\"");
+        }
+        Report report = failure instanceof BadCredentialsException
+                ? Report.json(401, "BadCredentials", "The name or the password is wrong")
+                : Report.json(401, "LoginRequired", "Log in, or send the name and password of a user with HTTP Basic");
+        report.writeTo(response);
+    }
+
+    /** Java's {@code HttpURLConnection} accepts HTML too, but names no language. */
+    private static boolean opensPage(HttpServletRequest request) {
+        String accept = request.getHeader(HttpHeaders.ACCEPT);
+        return request.getMethod().equals("GET")
+                && accept != null
+                && accept.contains(MediaType.TEXT_HTML_VALUE)
+                && request.getHeader(HttpHeaders.ACCEPT_LANGUAGE) != null;
+    }
+
+    /** Browsers send {@code Sec-Fetch-Site} only over HTTPS and to localhost, so the console sends a header of its own. */
+    private static boolean isFromScript(HttpServletRequest request) {
+        return request.getHeader("X-Requested-With") != null || request.getHeader("Sec-Fetch-Site") != null;
+    }
+}

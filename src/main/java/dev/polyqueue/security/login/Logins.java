@@ -1,0 +1,73 @@
+package dev.polyqueue.security.login;
+
+/** Adds the ways to log in to a filter chain. Without a console, there is only HTTP Basic, and no session. */
+@Component
+@ConditionalOnSecured
+@EnableConfigurationProperties(OidcSettings.class)
+public class Logins {
+
+    private static final RequestMatcher PASSWORD_LOGIN = PathPatternRequestMatcher.pathPattern(LoginPaths.PASSWORD);
+
+    private final Users users;
+    private final ObjectProvider<SessionLimit> sessionLimit;
+    private final ObjectProvider<ClientRegistrationRepository> registrations;
+    private final OidcSettings oidc;
+    private final InstantSource wallClock;
+    private final boolean hasConsole;
+
+    /** How many of the web server's threads may be busy with passwords, and how many with OpenID providers. */
+    private final int threads;
+
+    Logins(
+            Users users,
+            ObjectProvider<SessionLimit> sessionLimit,
+            ObjectProvider<ClientRegistrationRepository> registrations,
+            OidcSettings oidc,
+            ConsoleSettings console,
+            InstantSource wallClock,
+            @Value("${server.tomcat.threads.max:200}") int serverThreads) {
+        this.users = users;
+        this.sessionLimit = sessionLimit;
+        this.registrations = registrations;
+        this.oidc = oidc;
+        this.wallClock = wallClock;
+        this.hasConsole = console.isOn();
+        this.threads = Math.max(1, serverThreads / 4);
+    }
+
+    public void configure(HttpSecurity http) {
+        LoginEntryPoint entryPoint = new LoginEntryPoint(hasConsole);
+        Bulkhead hashing = new Bulkhead(threads, Math.max(1, Runtime.getRuntime().availableProcessors() / 4));
+        http.authenticationProvider(new PasswordAuthenticationProvider(
+                        users, new BCryptPasswordEncoder(), hashing, TimeMeter.SYSTEM_NANOTIME))
+                .httpBasic(basic -> basic.authenticationEntryPoint(entryPoint))
+                .exceptionHandling(failures -> failures.authenticationEntryPoint(entryPoint));
+        if (hasConsole) {
+            configureSessions(http, entryPoint);
+        }
+    }
+
+    /** The pages send the form and the logout with {@code fetch}, so these are answered with a status instead of a redirect. */
+    private void configureSessions(HttpSecurity http, LoginEntryPoint entryPoint) {
+        SessionLimit sessions = sessionLimit.getObject();
+        http.formLogin(form -> form.loginPage(LoginPaths.PAGE)
+                        .loginProcessingUrl(LoginPaths.PASSWORD)
+                        .successHandler((request, response, user) -> {
+                            sessions.loggedIn(user.getName(), request.getSession());
+                            response.setStatus(HttpServletResponse.SC_NO_CONTENT);
+                        })
+                        .failureHandler(entryPoint::commence))
+                .logout(logout -> logout.logoutUrl(LoginPaths.LOGOUT)
+                        .logoutSuccessHandler(new HttpStatusReturningLogoutSuccessHandler(HttpStatus.NO_CONTENT)))
+                .csrf(csrf -> csrf.spa().requireCsrfProtectionMatcher(Logins::needsCsrfToken))
+                .addFilterAfter(new StaleSessionFilter(users, wallClock), SecurityContextHolderFilter.class);
+        registrations.ifAvailable(providers -> http.oauth2Login(
+                login -> new OidcLogin(providers, oidc, new Bulkhead(threads, threads)).configure(login, sessions)));
+    }
+
+    /** Changes that use a session or begin one. Programs, which send their password every time, need no token. */
+    private static boolean needsCsrfToken(HttpServletRequest request) {
+        return CsrfFilter.DEFAULT_CSRF_MATCHER.matches(request)
+                && (request.getSession(false) != null || PASSWORD_LOGIN.matches(request));
+    }
+}

@@ -1,0 +1,75 @@
+package dev.polyqueue.security.login;
+
+/** The login with the OpenID providers in {@code spring.security.oauth2.client}. */
+final class OidcLogin {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    private final ClientRegistrationRepository registrations;
+    private final OidcSettings settings;
+    private final Bulkhead calls;
+
+    /** @param calls limits the threads that wait for a provider */
+    OidcLogin(ClientRegistrationRepository registrations, OidcSettings settings, Bulkhead calls) {
+        this.registrations = registrations;
+        this.settings = settings;
+        this.calls = calls;
+    }
+
+    void configure(OAuth2LoginConfigurer<HttpSecurity> login, SessionLimit sessions) {
+        RedirectStrategy redirects = new DefaultRedirectStrategy();
+        login.loginPage(LoginPaths.PAGE)
+                .loginProcessingUrl(LoginPaths.CALLBACK + "/*")
+                .authorizedClientRepository(new HttpSessionOAuth2AuthorizedClientRepository())
+                .authorizationEndpoint(endpoint -> endpoint.authorizationRequestResolver(
+                                new DefaultOAuth2AuthorizationRequestResolver(this::find, LoginPaths.AUTHORIZATION))
+                        .authorizationRequestRepository(new PendingAuthorizationRequests()))
+                .tokenEndpoint(endpoint -> endpoint.accessTokenResponseClient(tokenClient()))
+                .userInfoEndpoint(endpoint -> endpoint.userAuthoritiesMapper(new ClaimAuthoritiesMapper(settings)))
+                .successHandler((request, response, user) -> {
+                    sessions.loggedIn(user.getName(), request.getSession());
+                    redirects.sendRedirect(request, response, LoginPaths.CONSOLE);
+                })
+                .failureHandler((request, response, failure) ->
+                        redirects.sendRedirect(request, response, LoginPaths.PAGE + "?error=" + reason(failure)));
+    }
+
+    private static String reason(AuthenticationException failure) {
+        return failure instanceof OAuth2AuthenticationException refusal
+                        && refusal.getError().getErrorCode().equals(ClaimAuthoritiesMapper.NO_ROLE)
+                ? "role"
+                : "provider";
+    }
+
+    /** Completes a registration with this server's callback, and with the scopes of OpenID Connect if it names none. */
+    private @Nullable ClientRegistration find(String id) {
+        ClientRegistration given = registrations.findByRegistrationId(id);
+        if (given == null) {
+            return null;
+        }
+        ClientRegistration.Builder complete = ClientRegistration.withClientRegistration(given);
+        if ("{baseUrl}/{action}/oauth2/code/{registrationId}".equals(given.getRedirectUri())) {
+            complete.redirectUri("{baseUrl}" + LoginPaths.CALLBACK + "/{registrationId}");
+        }
+        if (CollectionUtils.isEmpty(given.getScopes())) {
+            complete.scope(OidcScopes.OPENID, OidcScopes.PROFILE);
+        }
+        return complete.build();
+    }
+
+    /** Anybody can make the server ask a provider for a token, so that call has a deadline and few threads. */
+    private OAuth2AccessTokenResponseClient<OAuth2AuthorizationCodeGrantRequest> tokenClient() {
+        SimpleClientHttpRequestFactory connections = new SimpleClientHttpRequestFactory();
+        connections.setConnectTimeout(TIMEOUT);
+        connections.setReadTimeout(TIMEOUT);
+        RestClientAuthorizationCodeTokenResponseClient client = new RestClientAuthorizationCodeTokenResponseClient();
+        client.setRestClient(RestClient.builder()
+                .requestFactory(connections)
+                .configureMessageConverters(converters -> converters
+                        .addCustomConverter(new FormHttpMessageConverter())
+                        .addCustomConverter(new OAuth2AccessTokenResponseHttpMessageConverter()))
+                .defaultStatusHandler(new OAuth2ErrorResponseErrorHandler())
+                .build());
+        return request -> calls.run(() -> client.getTokenResponse(request));
+    }
+}

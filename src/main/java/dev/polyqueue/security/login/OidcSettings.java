@@ -1,0 +1,15 @@
+package dev.polyqueue.security.login;
+
+/**
+ * The settings {@code polyqueue.oidc.*}. The provider itself is configured with {@code spring.security.oauth2.client.*}.
+ *
+ * @param rolesClaim the claim with the roles of a user, in the ID token or the user info. Dots lead into nested claims, as in
+ *     {@code realm_access.roles}
+ * @param operatorRole the value of that claim that makes a user an operator
+ * @param viewerRole the value of that claim that makes a user a viewer. Users with neither value cannot log in
+ */
+@ConfigurationProperties("polyqueue.oidc")
+record OidcSettings(
+        @DefaultValue("roles") String rolesClaim,
+        @DefaultValue("operator") String operatorRole,
+        @DefaultValue("viewer") String viewerRole) {}

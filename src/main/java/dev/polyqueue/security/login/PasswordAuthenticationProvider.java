@@ -1,0 +1,68 @@
+package dev.polyqueue.security.login;
+
+/**
+ * Checks the passwords of the users in the keys file, and throttles guessing. Programs send their password with every request, so a
+ * correct one is remembered for some minutes instead of being hashed again.
+ */
+final class PasswordAuthenticationProvider implements AuthenticationProvider {
+
+    static final int FAILURES_PER_ADDRESS = 20;
+
+    /** More than one address may have, so that it cannot lock a user out. */
+    static final int FAILURES_PER_NAME = 60;
+
+    private final Users users;
+    private final DaoAuthenticationProvider hashes;
+    private final Bulkhead hashing;
+    private final FailureLimit addresses;
+    private final FailureLimit names;
+    private final String salt = KeyGenerators.string().generateKey();
+    private final Cache<String, FileUser> verified = Caffeine.newBuilder()
+            .maximumSize(1_000)
+            .expireAfterAccess(Duration.ofMinutes(10))
+            .build();
+
+    PasswordAuthenticationProvider(Users users, PasswordEncoder encoder, Bulkhead hashing, TimeMeter time) {
+        this.users = users;
+        this.hashes = new DaoAuthenticationProvider(name ->
+                users.find(name).map(FileUser::new).orElseThrow(() -> new UsernameNotFoundException("No such user")));
+        this.hashes.setPasswordEncoder(encoder);
+        this.hashing = hashing;
+        this.addresses = new FailureLimit(FAILURES_PER_ADDRESS, time);
+        this.names = new FailureLimit(FAILURES_PER_NAME, time);
+    }
+
+    @Override
+    public boolean supports(Class<?> authentication) {
+        return UsernamePasswordAuthenticationToken.class.isAssignableFrom(authentication);
+    }
+
+    /**
+     * A throttled address is refused even with a remembered password, and a password is remembered only for its address. Otherwise,
+     * the difference between success and refusal would let an attacker guess without limit.
+     */
+    @Override
+    public Authentication authenticate(Authentication login) {
+        String address = login.getDetails() instanceof WebAuthenticationDetails web ? web.getRemoteAddress() : "";
+        String fingerprint = Sha512DigestUtils.shaHex(
+                String.join("\0", salt, address, login.getName(), String.valueOf(login.getCredentials())));
+        FileUser user = addresses.attempt(
+                address,
+                () -> remembered(fingerprint)
+                        .orElseGet(() -> names.attempt(login.getName(), () -> verify(login, fingerprint))));
+        return UsernamePasswordAuthenticationToken.authenticated(user, null, user.getAuthorities());
+    }
+
+    private Optional<FileUser> remembered(String fingerprint) {
+        return Optional.ofNullable(verified.getIfPresent(fingerprint)).filter(user -> user.isStillIn(users));
+    }
+
+    /** Asks the cache again, because another request of the same program may have been verified during the wait. */
+    private FileUser verify(Authentication login, String fingerprint) {
+        return hashing.run(() -> remembered(fingerprint).orElseGet(() -> {
+            FileUser user = (FileUser) Objects.requireNonNull(hashes.authenticate(login).getPrincipal());
+            verified.put(fingerprint, user);
+            return user;
+        }));
+    }
+}

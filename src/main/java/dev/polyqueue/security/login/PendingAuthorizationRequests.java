@@ -1,0 +1,55 @@
+package dev.polyqueue.security.login;
+
+/**
+ * Remembers the logins that have gone to an OpenID provider, each for the browser with a cookie. Spring's repository would create a
+ * session for each, and anybody could fill the memory with those.
+ */
+final class PendingAuthorizationRequests implements AuthorizationRequestRepository<OAuth2AuthorizationRequest> {
+
+    private static final String COOKIE = "POLYQUEUE_LOGIN";
+    private static final Duration LIFETIME = Duration.ofMinutes(10);
+
+    /** Of their URLs, which contain the header {@code Host}. Enough for some thousand logins. */
+    private static final int MAX_CHARACTERS = 1_000_000;
+
+    private final Cache<String, OAuth2AuthorizationRequest> pending = Caffeine.newBuilder()
+            .maximumWeight(MAX_CHARACTERS)
+            .<String, OAuth2AuthorizationRequest>weigher(
+                    (id, request) -> request.getAuthorizationRequestUri().length())
+            .expireAfterWrite(LIFETIME)
+            .build();
+
+    @Override
+    public void saveAuthorizationRequest(
+            OAuth2AuthorizationRequest authorization, HttpServletRequest request, HttpServletResponse response) {
+        String id = UUID.randomUUID().toString();
+        pending.put(id, authorization);
+        ResponseCookie cookie = ResponseCookie.from(COOKIE, id)
+                .path(request.getContextPath() + LoginPaths.CALLBACK)
+                .maxAge(LIFETIME)
+                .httpOnly(true)
+                .secure(request.isSecure())
+                .sameSite("Lax")
+                .build();
+        response.addHeader(HttpHeaders.SET_COOKIE, cookie.toString());
+    }
+
+    @Override
+    public @Nullable OAuth2AuthorizationRequest loadAuthorizationRequest(HttpServletRequest request) {
+        OAuth2AuthorizationRequest found = pending.getIfPresent(id(request));
+        return found != null && Objects.equals(found.getState(), request.getParameter(OAuth2ParameterNames.STATE))
+                ? found
+                : null;
+    }
+
+    @Override
+    public @Nullable OAuth2AuthorizationRequest removeAuthorizationRequest(
+            HttpServletRequest request, HttpServletResponse response) {
+        return loadAuthorizationRequest(request) == null ? null : pending.asMap().remove(id(request));
+    }
+
+    private static String id(HttpServletRequest request) {
+        Cookie cookie = WebUtils.getCookie(request, COOKIE);
+        return cookie == null ? "" : cookie.getValue();
+    }
+}

@@ -1,0 +1,39 @@
+package dev.polyqueue.security.login;
+
+/** Ends a session before its request is served, if the entry of its user has changed or the login is too long ago. */
+final class StaleSessionFilter extends OncePerRequestFilter {
+
+    /** An open console never lets its session time out, and an OpenID provider is asked only at a login. */
+    static final Duration MAX_AGE = Duration.ofHours(12);
+
+    private final Users users;
+    private final InstantSource wallClock;
+
+    StaleSessionFilter(Users users, InstantSource wallClock) {
+        this.users = users;
+        this.wallClock = wallClock;
+    }
+
+    @Override
+    protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws ServletException, IOException {
+        HttpSession session = request.getSession(false);
+        if (session != null && isStale(session)) {
+            SessionLimit.end(session);
+            SecurityContextHolder.clearContext();
+        }
+        chain.doFilter(request, response);
+    }
+
+    private boolean isStale(HttpSession session) {
+        Authentication caller = SecurityContextHolder.getContext().getAuthentication();
+        if (caller != null && caller.getPrincipal() instanceof FileUser user && !user.isStillIn(users)) {
+            return true;
+        }
+        try {
+            return wallClock.millis() - session.getCreationTime() > MAX_AGE.toMillis();
+        } catch (IllegalStateException endedMeanwhile) {
+            return true;
+        }
+    }
+}

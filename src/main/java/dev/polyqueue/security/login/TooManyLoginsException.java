@@ -1,0 +1,9 @@
+package dev.polyqueue.security.login;
+
+/** Thrown instead of checking a login if too many have failed, or too many are being checked. */
+final class TooManyLoginsException extends AuthenticationException {
+
+    TooManyLoginsException() {
+        super("Too many attempts to log in. Try again in a minute");
+    }
+}

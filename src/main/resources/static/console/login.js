@@ -1,0 +1,43 @@
+import { sessionHeaders } from './session.js';
+
+const ERRORS = new Map([
+  ['role', 'Your account has no role for this server. Ask its operator for one.'],
+  ['provider', 'The login with the provider has failed. Try again, or ask the operator of this server.'],
+]);
+const NO_ANSWER = 'The server does not respond.';
+
+const form = document.querySelector('form');
+const problem = document.querySelector('[role=alert]');
+
+async function offer() {
+  const response = await fetch('login/options', { headers: sessionHeaders() });
+  if (response.status === 404) {
+    location.replace('./'); // this server needs no login
+    return;
+  }
+  const { passwords, providers } = await response.json();
+  form.hidden = !passwords;
+  form.username.focus();
+  problem.before(...providers.map(({ id, name }) => Object.assign(document.createElement('a'),
+    { className: 'button', href: `login/oauth2/authorization/${encodeURIComponent(id)}`, textContent: `Log in with ${name}` })));
+  problem.textContent = passwords || providers.length > 0
+    ? ERRORS.get(new URLSearchParams(location.search).get('error')) ?? ''
+    : 'This server has no users. Add one to the keys file (POLYQUEUE_KEYS_FILE).';
+}
+
+async function submit() {
+  const response = await fetch('login', { method: 'POST', headers: sessionHeaders(), body: new URLSearchParams(new FormData(form)) });
+  if (response.ok) {
+    location.replace(`./${location.hash}`);
+  } else {
+    problem.textContent = `${(await response.json()).message}.`;
+    form.password.select();
+  }
+}
+
+form.addEventListener('submit', event => {
+  event.preventDefault();
+  problem.textContent = '';
+  submit().catch(() => problem.textContent = NO_ANSWER);
+});
+offer().catch(() => problem.textContent = NO_ANSWER);
