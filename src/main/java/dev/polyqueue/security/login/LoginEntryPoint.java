@@ -1,5 +1,6 @@
 package dev.polyqueue.security.login;
 
+import dev.polyqueue.platform.web.ErrorFormat.Report;
 /** Answers a request without a valid caller: leads people to the login page, and asks programs for HTTP Basic. */
 final class LoginEntryPoint implements AuthenticationEntryPoint {
 

@@ -1,0 +1,29 @@
+package dev.polyqueue.admin;
+
+import dev.polyqueue.platform.web.ErrorFormat.Report;
+
+/** What is switched off has no handlers. This tells its callers how to switch it on. */
+@RestControllerAdvice
+class SwitchedOffAdvice {
+
+    private final ConsoleSettings console;
+    private final PolyqueueSettings settings;
+
+    SwitchedOffAdvice(ConsoleSettings console, PolyqueueSettings settings) {
+        this.console = console;
+        this.settings = settings;
+    }
+
+    @ExceptionHandler(NoHandlerFoundException.class)
+    void notFound(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        if (!console.isOn() && AdminRoutes.CONSOLE.matches(request)) {
+            Report.json(404, "ConsoleOff", "The console is off. To turn it on, set POLYQUEUE_CONSOLE=on")
+                    .writeTo(response);
+        } else if (!settings.hasTestTools() && AdminRoutes.TEST_TOOLS.matches(request)) {
+            Report.json(404, "TestToolsOff", "The test tools are off. To turn them on, set POLYQUEUE_TEST_TOOLS=true")
+                    .writeTo(response);
+        } else {
+            response.sendError(HttpServletResponse.SC_NOT_FOUND);
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package dev.polyqueue.security;
+
+import static org.springframework.security.web.servlet.util.matcher.PathPatternRequestMatcher.pathPattern;
+
+/** The kinds of requests outside the queue APIs. They are matched as Spring MVC matches them, so no spelling makes a difference. */
+public final class AdminRoutes {
+
+    /** The requests of the console and of the test tools. */
+    static final RequestMatcher DATA = pathPattern("/_polyqueue/**");
+
+    static final RequestMatcher CONSOLE_PAGES = pathPattern("/console/**");
+
+    public static final RequestMatcher TEST_TOOLS = new OrRequestMatcher(
+            pathPattern("/_polyqueue/{tool:clock|events|faults|reset|snapshots}/**"),
+            pathPattern("/_polyqueue/queues/*/idle"));
+
+    /** The console's pages, and the requests that they make. */
+    public static final RequestMatcher CONSOLE =
+            request -> CONSOLE_PAGES.matches(request) || DATA.matches(request) && !TEST_TOOLS.matches(request);
+
+    static final RequestMatcher EXPORTS = pathPattern("/_polyqueue/queues/*/export");
+
+    static final RequestMatcher IMPORTS = pathPattern("/_polyqueue/queues/*/import");
+
+    /** Every request that may change something. */
+    static final RequestMatcher CHANGES = request -> !List.of("GET", "HEAD", "OPTIONS").contains(request.getMethod());
+
+    private AdminRoutes() {}
+}

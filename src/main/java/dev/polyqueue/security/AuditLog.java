@@ -1,0 +1,155 @@
+package dev.polyqueue.security;
+
+import org.springframework.context.event.EventListener;
+import org.slf4j.event.Level;
+import java.util.function.IntConsumer;
+import java.util.StringJoiner;
+import tools.jackson.databind.node.MissingNode;
+import org.springframework.security.access.AccessDeniedException;
+import dev.polyqueue.platform.web.ErrorFormat.Report;
+
+/** Logs logins, and who has changed or exported what outside the queue APIs. No line contains a password or a message. */
+@Component
+class AuditLog {
+
+    private static final Logger log = LoggerFactory.getLogger(AuditLog.class);
+
+    /** What tells which queue or topic is meant, and what is done to it. Others may contain parts of messages. */
+    private static final List<String> PARAMETERS = List.of("api", "account", "region", "group");
+
+    private static final List<String> BODY_FIELDS = List.of("name", "displayName", "action");
+
+    private static final int MAX_BODY_BYTES = 256 * 1024;
+    private static final int MAX_VALUE_LENGTH = 400;
+    private static final Pattern UNSAFE = Pattern.compile("[\\p{C}\\p{Z}]");
+
+    private final Users users;
+    private final AccessMode mode;
+
+    AuditLog(Users users, AccessMode mode) {
+        this.users = users;
+        this.mode = mode;
+    }
+
+    @EventListener
+    void loggedIn(InteractiveAuthenticationSuccessEvent event) {
+        log.info("login {}", caller(event.getAuthentication().getName(), event.getAuthentication()));
+    }
+
+    @EventListener
+    void loggedOut(LogoutSuccessEvent event) {
+        log.info("logout {}", caller(event.getAuthentication().getName(), event.getAuthentication()));
+    }
+
+    /** An unknown name is left out, because it may be a password in the wrong field. Throttled attempts cause no event. */
+    @EventListener
+    void loginFailed(AbstractAuthenticationFailureEvent event) {
+        Authentication attempt = event.getAuthentication();
+        log.warn(
+                "login-failed {} reason={}",
+                caller(users.find(attempt.getName()).isPresent() ? attempt.getName() : "-", attempt),
+                event.getException() instanceof OAuth2AuthenticationException refusal
+                        ? safe(refusal.getError().getErrorCode())
+                        : "bad_credentials");
+    }
+
+    private static String caller(String name, Authentication login) {
+        String address = login.getDetails() instanceof WebAuthenticationDetails web ? web.getRemoteAddress() : "-";
+        return "user=" + safe(name) + " address=" + safe(address);
+    }
+
+    /** The filter between authentication and authorization, so that the refused attempts of users are logged too. */
+    void doFilter(ServletRequest servletRequest, ServletResponse servletResponse, FilterChain chain)
+            throws IOException, ServletException {
+        HttpServletRequest request = (HttpServletRequest) servletRequest;
+        HttpServletResponse response = (HttpServletResponse) servletResponse;
+        if (!isAudited(request)) {
+            chain.doFilter(request, response);
+            return;
+        }
+        // Without logins, every test would leave lines about its clock and its reset
+        Level level = !mode.isSecured() && AdminRoutes.TEST_TOOLS.matches(request) ? Level.DEBUG : Level.INFO;
+        String line = describe(request);
+        IntConsumer write = status -> log.atLevel(level).log("{} status={}", line, status);
+        try {
+            chain.doFilter(request, response);
+        } catch (AccessDeniedException refused) {
+            write.accept(HttpServletResponse.SC_FORBIDDEN);
+            throw refused;
+        } catch (IOException | ServletException | RuntimeException failure) {
+            write.accept(HttpServletResponse.SC_INTERNAL_SERVER_ERROR);
+            throw failure;
+        }
+        if (request.isAsyncStarted()) {
+            request.getAsyncContext().addListener(new Completion(() -> write.accept(response.getStatus())));
+        } else {
+            write.accept(response.getStatus());
+        }
+    }
+
+    /** Not the attempts of anonymous callers of a secured server, with which anybody could fill the log. */
+    private boolean isAudited(HttpServletRequest request) {
+        return request.getDispatcherType() == DispatcherType.REQUEST
+                && AdminRoutes.DATA.matches(request)
+                && (AdminRoutes.CHANGES.matches(request) || AdminRoutes.EXPORTS.matches(request))
+                && (request.getRemoteUser() != null || !mode.isSecured());
+    }
+
+    private static String describe(HttpServletRequest request) {
+        StringJoiner line = new StringJoiner(" ")
+                .add(AdminRoutes.CHANGES.matches(request) ? "change" : "export")
+                .add("user=" + safe(Objects.requireNonNullElse(request.getRemoteUser(), "-")))
+                .add("address=" + safe(request.getRemoteAddr()))
+                .add("method=" + safe(request.getMethod()))
+                .add("path=" + safe(request.getRequestURI().substring(request.getContextPath().length())));
+        for (String name : PARAMETERS) {
+            String[] values = request.getParameterValues(name);
+            if (values != null) {
+                line.add(name + "=" + safe(String.join(",", values)));
+            }
+        }
+        JsonNode body = jsonBody(request);
+        BODY_FIELDS.stream()
+                .filter(name -> body.path(name).isString())
+                .forEach(name -> line.add(name + "=" + safe(body.path(name).stringValue())));
+        return line.toString();
+    }
+
+    /** An import is no request in JSON, but messages. */
+    private static JsonNode jsonBody(HttpServletRequest request) {
+        ApiRequest wire = ApiRequest.find(request);
+        try {
+            return wire == null || wire.isLongerThan(MAX_BODY_BYTES) || AdminRoutes.IMPORTS.matches(request)
+                    ? MissingNode.getInstance()
+                    : JsonMapper.shared().readTree(wire.body());
+        } catch (JacksonException invalid) {
+            return MissingNode.getInstance(); // which the controller refuses
+        }
+    }
+
+    /** Keeps a caller from forging fields or lines. */
+    private static String safe(String value) {
+        return UNSAFE.matcher(value.substring(0, Math.min(value.length(), MAX_VALUE_LENGTH))).replaceAll("_");
+    }
+
+    /** Runs a task when an asynchronous request is over, however it ends. */
+    private record Completion(Runnable task) implements AsyncListener {
+
+        @Override
+        public void onComplete(AsyncEvent event) {
+            task.run();
+        }
+
+        /** The container forgets its listeners whenever a request becomes asynchronous again. */
+        @Override
+        public void onStartAsync(AsyncEvent event) {
+            event.getAsyncContext().addListener(this);
+        }
+
+        @Override
+        public void onTimeout(AsyncEvent event) {}
+
+        @Override
+        public void onError(AsyncEvent event) {}
+    }
+}

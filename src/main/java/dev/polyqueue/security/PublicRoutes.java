@@ -1,0 +1,44 @@
+package dev.polyqueue.security;
+
+import static org.springframework.http.HttpMethod.GET;
+import static org.springframework.http.HttpMethod.POST;
+import static org.springframework.security.web.servlet.util.matcher.PathPatternRequestMatcher.pathPattern;
+
+import org.springframework.boot.security.autoconfigure.actuate.web.servlet.EndpointRequest;
+
+/** All that a secured server serves without a caller. Both filter chains ask here, and refuse whatever is not listed. */
+@Component
+final class PublicRoutes implements RequestMatcher {
+
+    /** Matched against what has been determined about a call of an API, never against its path. */
+    private final List<Predicate<ApiCall>> calls = List.of(
+            ApiCall::isPreflight, // browsers send no credentials with it
+            call -> call.dialect() == Dialect.MNS && "GetSigningCertificate".equals(call.action())); // to verify pushes
+
+    private final RequestMatcher paths = new OrRequestMatcher(
+            EndpointRequest.to("health"), // without details
+            pathPattern(GET, LoginPaths.PAGE),
+            pathPattern(GET, "/console/login.js"),
+            pathPattern(GET, "/console/session.js"),
+            pathPattern(GET, "/console/console.css"),
+            pathPattern(GET, "/console/icon.svg"),
+            pathPattern(GET, LoginPaths.OPTIONS),
+            pathPattern(POST, LoginPaths.PASSWORD),
+            pathPattern(GET, LoginPaths.AUTHORIZATION + "/*"),
+            pathPattern(GET, LoginPaths.CALLBACK + "/*"),
+            pathPattern(POST, LoginPaths.LOGOUT));
+
+    @Override
+    public boolean matches(HttpServletRequest request) {
+        ApiCall call = ApiCall.find(request);
+        if (call == null) {
+            return paths.matches(request);
+        }
+        for (Predicate<ApiCall> isPublic : calls) {
+            if (isPublic.test(call)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,53 @@
+package dev.polyqueue.security;
+
+import dev.polyqueue.platform.web.ErrorFormat.Report;
+/** Refuses requests that no login would allow. An authorization rule would ask anonymous callers to log in instead. */
+abstract class RefusalFilter extends OncePerRequestFilter {
+
+    private final Report refusal;
+
+    private RefusalFilter(String code, String message) {
+        this.refusal = Report.json(HttpServletResponse.SC_FORBIDDEN, code, message);
+    }
+
+    abstract boolean refuses(HttpServletRequest request);
+
+    @Override
+    protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws ServletException, IOException {
+        if (refuses(request)) {
+            refusal.writeTo(response);
+        } else {
+            chain.doFilter(request, response);
+        }
+    }
+
+    /** Other sites may link to the server's pages, and do nothing else. This also protects a server without logins. */
+    static final class OtherSites extends RefusalFilter {
+
+        OtherSites() {
+            super("Forbidden", "Pages of other sites may not use this server. A proxy must pass on the header Host");
+        }
+
+        @Override
+        boolean refuses(HttpServletRequest request) {
+            ApiRequest wire = ApiRequest.find(request);
+            return wire != null
+                    && wire.isFromOtherSite()
+                    && (AdminRoutes.DATA.matches(request) || AdminRoutes.CHANGES.matches(request));
+        }
+    }
+
+    /** Applies to operators too, but not to the test tools. */
+    static final class ReadOnlyConsole extends RefusalFilter {
+
+        ReadOnlyConsole() {
+            super("ReadOnly", "The console is read-only. To change something with it, set POLYQUEUE_CONSOLE=on");
+        }
+
+        @Override
+        boolean refuses(HttpServletRequest request) {
+            return AdminRoutes.CHANGES.matches(request) && AdminRoutes.CONSOLE.matches(request);
+        }
+    }
+}
