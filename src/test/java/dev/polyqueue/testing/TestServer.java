@@ -98,6 +98,11 @@ public final class TestServer implements AutoCloseable {
         return context.getBean(type);
     }
 
+    /** Returns all beans of a type. */
+    public <T> List<T> beans(Class<T> type) {
+        return List.copyOf(context.getBeansOfType(type).values());
+    }
+
     /** Returns the bean of that name. */
     public <T> T bean(String name, Class<T> type) {
         return context.getBean(name, type);

@@ -98,27 +98,25 @@ class AccessBypassIT {
         try (TestServer server = start(
                         "polyqueue.console=off",
                         "polyqueue.test-tools=false",
-                        "polyqueue.sqs.keys[0].id=id",
-                        "polyqueue.sqs.keys[0].secret=secret");
+                        TestUsers.keysFile("sqs: open"));
                 Client client = new Client(server)) {
-            client.assertRefused(Map.of(), List.of(READS, PAGES, TEST_TOOLS, CHANGES));
+            client.assertRefused(login(TestUsers.OPERATOR), List.of(READS, PAGES, TEST_TOOLS, CHANGES));
         }
     }
 
     @Test
-    void noSpellingAvoidsThePassword() throws Exception {
-        try (TestServer server = start("polyqueue.console-password=right");
+    void noSpellingAvoidsTheLogin() throws Exception {
+        try (TestServer server = start(TestUsers.keysFile("sqs: open"));
                 Client client = new Client(server)) {
-            client.assertRefused(Map.of(), List.of(READS, PAGES, CHANGES));
-            client.assertRefused(password("wrong"), List.of(READS, PAGES, CHANGES));
-
-            client.assertServed(password("right"), List.of(READS, PAGES, CHANGES));
+            client.assertRefused(Map.of(), List.of(READS, PAGES, TEST_TOOLS, CHANGES));
+            client.assertRefused(login(TestUsers.VIEWER), List.of(CHANGES));
+            
+            client.assertServed(login(TestUsers.OPERATOR), List.of(READS, PAGES, CHANGES));
         }
     }
 
-    private static Map<String, String> password(String password) {
-        byte[] credentials = ("anyone:" + password).getBytes(StandardCharsets.UTF_8);
-        return Map.of("Authorization", "Basic " + Base64.getEncoder().encodeToString(credentials));
+    private static Map<String, String> login(String user) {
+        return Map.of("Authorization", TestUsers.basic(user));
     }
 
     @Test
@@ -160,45 +158,6 @@ class AccessBypassIT {
         }
     }
 
-    /** Ways to write a target that some layer of a server may take for the same. */
-    private static List<String> spellings(String target, URI server) {
-        String rest = target.substring(1);
-        String first = rest.substring(0, rest.indexOf('/'));
-        String others = rest.substring(first.length() + 1);
-        String encoded = "%%%02X".formatted((int) rest.charAt(0)) + rest.substring(1);
-        List<String> paths = List.of(
-                target,
-                "/" + encoded,
-                "/%25" + encoded.substring(1),
-                "/" + first + ";a/" + others,
-                "/" + first + ";/" + others,
-                "/" + first + "%3Ba/" + others,
-                "/" + first + "/" + others.replaceFirst("^[a-z]+", "$0;a=b"),
-                "/" + first + "/" + others.replaceFirst("e", "%65"),
-                target.replaceFirst("\\?|$", ";a$0"),
-                target.replaceFirst("\\?|$", "/$0"),
-                target.replaceFirst("\\?|$", "%00$0"),
-                target.replaceFirst("\\?|$", "#/idle$0"),
-                "/;a" + target,
-                "/" + target,
-                "/" + first + "//" + others,
-                "/." + target,
-                "/%2e" + target,
-                "/" + first + "/./" + others,
-                "/a/.." + target,
-                "/actuator/health/../.." + target,
-                "/swagger-ui/.." + target,
-                "/swagger-ui/..;" + target,
-                "/swagger-ui/%2e%2e" + target,
-                "/" + first.toUpperCase(Locale.ROOT) + "/" + others,
-                "/" + first + "%2F" + others,
-                "/" + first + "\\" + others,
-                "/" + first + "%5C" + others,
-                "\\" + rest,
-                rest);
-        Stream<String> absolute = Stream.of(target, "/" + encoded, "?" + target).map(path -> server + path);
-        return Stream.concat(paths.stream(), absolute).toList();
-    }
 
     private record Response(int status, String text) {
 
@@ -266,7 +225,7 @@ class AccessBypassIT {
             List<String> served = new ArrayList<>();
             for (String request : requests.stream().flatMap(List::stream).toList()) {
                 String method = request.split(" ")[0];
-                for (String target : spellings(request.split(" ")[1], url)) {
+                for (String target : PathSpellings.of(request.split(" ")[1], url)) {
                     if (http1(sockets, url.getPort(), method + " " + target, headers, "")
                             .isServed()) {
                         served.add(method + " " + target);

@@ -1,0 +1,233 @@
+package dev.polyqueue.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.security.RawRequest.Response;
+
+/** Takes every route of a secured server from Spring, and tries to get past Spring Security with it. */
+class EveryRouteIT {
+
+    private static final String PASSED = "X-Passed";
+    private static final String DRY_RUN = "X-Dry-Run";
+    private static final String FORM = "application/x-www-form-urlencoded";
+
+    /** What {@link Checkpoint} reports for the public routes. Written down again, so that no route becomes public by accident. */
+    private static final Set<String> PUBLIC = Set.of(
+            "GET /actuator/health",
+            "GET /actuator/health/x",
+            "GET /console/login.html",
+            "GET /console/login.js",
+            "GET /console/session.js",
+            "GET /console/console.css",
+            "GET /console/icon.svg",
+            "GET /console/login/options",
+            "SQS preflight",
+            "MNS GetSigningCertificate");
+
+    /** What makes a request look like one for another API or action. */
+    private static final List<UnaryOperator<RawRequest>> MARKS = List.of(
+            request -> request.with("X-Amz-Target", "AmazonSQS.ListQueues").withBody(Route.SQS_JSON, "{}"),
+            request -> request.with("X-Amz-Target", "AmazonSQS.ListQueues"),
+            request -> request.withParameter("Action=ListQueues"),
+            request -> request.withBody(FORM, "Action=ListQueues"),
+            request -> request.with("x-mns-version", "2015-06-06"),
+            request -> request.with("x-mns-version", "2015-06-06").withParameter("Action=ListQueues"),
+            request -> request.to(request.target().replaceFirst("\\?|$", "/20210201/queues$0")),
+            request -> request.to(request.target().replaceFirst("\\?|$", "/topics/.push/certificate.pem$0")),
+            request -> request.withParameter("a=/topics/.push/certificate.pem"),
+            request -> request.to("/actuator/health" + request.target()),
+            request -> request.with("Origin", "http://localhost:3000").with("Access-Control-Request-Method", "POST"),
+            request -> request.with("X-HTTP-Method-Override", "GET").withParameter("_method=GET"),
+            request -> request.with("X-Forwarded-Prefix", "/actuator/health"));
+
+    @TempDir
+    private static Path directory;
+
+    private static KeysFileFixture keys;
+    private static TestServer server;
+    private static List<Route> all;
+
+    /** Those that need a caller. */
+    private static List<Route> guarded;
+
+    /** The last filter. Tells the client what has passed Spring Security, whatever the handler then answers. */
+    static final class Checkpoint extends OncePerRequestFilter {
+
+        @Override
+        protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+                throws ServletException, IOException {
+            ApiCall call = ApiCall.find(request);
+            response.setHeader(
+                    PASSED,
+                    call == null
+                            ? request.getMethod() + " " + request.getRequestURI()
+                            : call.dialect() + " " + (call.isPreflight() ? "preflight" : call.action()));
+            if (request.getHeader(DRY_RUN) == null) {
+                chain.doFilter(request, response);
+            }
+        }
+    }
+
+    @BeforeAll
+    static void start() throws IOException {
+        keys = new KeysFileFixture(directory.resolve("keys.yaml"));
+        server = TestServer.with(Checkpoint.class, new Checkpoint(), TestPostgres.newDatabase(), keys.create());
+        all = Route.allOf(server);
+        guarded = all.stream()
+                .filter(route -> passed(withAllRights(route)).filter(PUBLIC::contains).isEmpty())
+                .toList();
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    private static Optional<String> passed(RawRequest request) {
+        return request.send(server.port()).header(PASSED);
+    }
+
+    private static RawRequest withAllRights(Route route) {
+        return as(route, route.api() == null ? TestUsers.OPERATOR : "all", route.request()).with(DRY_RUN, "true");
+    }
+
+    private static RawRequest withTooFewRights(Route route, RawRequest request) {
+        return as(route, route.api() == null ? TestUsers.VIEWER : "none", request);
+    }
+
+    private static RawRequest as(Route route, String caller, RawRequest request) {
+        return route.api() == null
+                ? request.with("Authorization", TestUsers.basic(caller))
+                : Signatures.sign(route.api(), caller, request, server.url());
+    }
+
+    /** A viewer may use the others. */
+    private static List<Route> needingRights() {
+        return guarded.stream()
+                .filter(route -> route.api() != null || !route.request().method().equals("GET"))
+                .toList();
+    }
+
+    /** Shows that the examples lead to their routes, so that the refusals in the other tests mean something. */
+    @Test
+    void everyRouteAndEveryActionIsReachedWithAllRights() {
+        assertThat(all).allSatisfy(route -> assertThat(passed(withAllRights(route))).as("%s", route).isPresent());
+        List<String> reached = all.stream().flatMap(route -> passed(withAllRights(route)).stream()).toList();
+
+        assertThat(reached)
+                .contains("GET /actuator/prometheus", "GET /_localstack/health", "POST /_polyqueue/reset", "GET /console/")
+                .anyMatch(route -> route.startsWith("GET /swagger-ui"))
+                .noneMatch(route -> route.endsWith(" null"));
+        assertThat(server.beans(ApiHandlerMapping.class)).hasSize(Dialect.values().length).allSatisfy(api -> assertThat(
+                        reached.stream().map(route -> route.toLowerCase(Locale.ROOT)))
+                .containsAll(api.actions().stream()
+                        .map(action -> (api.dialect() + " " + action).toLowerCase(Locale.ROOT))
+                        .toList()));
+    }
+
+    @Test
+    void onlyThePublicRoutesNeedNoCaller() {
+        assertThat(all.stream().flatMap(route -> passed(route.request()).stream()).distinct())
+                .containsExactlyInAnyOrderElementsOf(PUBLIC);
+        assertThat(guarded).allSatisfy(route -> assertThat(route.request().send(server.port()).status())
+                .as("%s", route)
+                .isIn(route.api() == null ? Set.of(401) : Set.of(400, 401, 403)));
+    }
+
+    @Test
+    void tooFewRightsAreRefused() {
+        assertThat(needingRights()).allSatisfy(route -> {
+            Response response = withTooFewRights(route, route.request()).send(server.port());
+            assertThat(response.header(PASSED)).as("%s", route).isEmpty();
+            assertThat(response.text()).containsAnyOf("OperatorRequired", "AccessDenied", "NotAuthorizedOrNotFound");
+        });
+    }
+
+    @Test
+    void noSpellingOfAPathMakesADifference() {
+        URI url = URI.create(server.url());
+        for (Route route : guarded) {
+            assertOnlyPasses(
+                    PUBLIC::contains,
+                    PathSpellings.of(route.request().target(), url).stream().map(route.request()::to));
+        }
+        for (Route route : needingRights()) {
+            assertOnlyPasses(
+                    passed -> passed.endsWith(" null"), // a caller is told that there is no such action
+                    PathSpellings.of(route.request().target(), url).stream()
+                            .filter(target -> route.api() == null || target.matches("/[^\\\\#]*")) // else no URI to sign
+                            .map(target -> withTooFewRights(route, route.request().to(target))));
+        }
+    }
+
+    /** Tomcat then calls the filters in an asynchronous dispatch, which many of them skip by default. */
+    @Test
+    void aBodyThatArrivesLateMakesNoDifference() {
+        for (Route route : guarded) {
+            assertThat(route.request().sendWithLateBody(server.port()).header(PASSED)).as("%s", route).isEmpty();
+            assertThat(withAllRights(route).sendWithLateBody(server.port()).header(PASSED)).as("%s", route).isPresent();
+        }
+        for (Route route : needingRights()) {
+            assertThat(withTooFewRights(route, route.request()).sendWithLateBody(server.port()).header(PASSED))
+                    .as("%s", route)
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void theMarksOfAnOpenApiLeadToNothingButThatApi() throws IOException {
+        try {
+            for (Dialect open : Dialect.values()) {
+                keys.open(server, Set.of(open));
+                assertOnlyPasses(
+                        passed -> passed.startsWith(open + " ") || PUBLIC.contains(passed) || isBelowHealth(passed),
+                        guarded.stream()
+                                .filter(route -> route.api() != open)
+                                .flatMap(route -> MARKS.stream().map(mark -> mark.apply(route.request()))));
+            }
+        } finally {
+            keys.open(server, Set.of());
+        }
+    }
+
+    private static boolean isBelowHealth(String passed) {
+        return passed.matches("\\w+ /actuator/health/[^/]*");
+    }
+
+    @Test
+    void theMarksOfAnAllowedActionLeadToNothingButThatAction() {
+        Route sqs = new Route(Dialect.SQS, RawRequest.of("POST", "/"));
+        RawRequest create = sqs.request().withBody(FORM, "Action=CreateQueue&QueueName=kept");
+        assertThat(as(sqs, "all", create).send(server.port()).status()).isEqualTo(200);
+        String queue = server.url() + "/000000000000/kept";
+        RawRequest delete = sqs.request().withBody(FORM, "Action=DeleteQueue&QueueUrl=" + queue);
+        RawRequest deleteInJson = sqs.request()
+                .with("X-Amz-Target", "AmazonSQS.DeleteQueue")
+                .withBody(Route.SQS_JSON, "{\"Action\":\"ListQueues\",\"QueueUrl\":\"" + queue + "\"}");
+        Stream<Route> twoActions = Stream.of(
+                        delete,
+                        deleteInJson,
+                        delete.withBody(FORM, delete.body() + "&Action=ListQueues"),
+                        delete.withBody(FORM, "Action=ListQueues&" + delete.body()),
+                        delete.withParameter(delete.body()))
+                .map(request -> new Route(Dialect.SQS, request));
+
+        assertOnlyPasses(
+                passed -> passed.matches("\\w+ (ListQueues?|ListQueueTags|null)") || PUBLIC.contains(passed) || isBelowHealth(passed),
+                Stream.concat(twoActions, guarded.stream().filter(route -> route.api() != null))
+                        .flatMap(route -> Stream.concat(Stream.of(UnaryOperator.<RawRequest>identity()), MARKS.stream())
+                                .map(mark -> as(route, "list", mark.apply(route.request())))));
+
+        assertThat(as(sqs, "list", sqs.request().withBody(FORM, "Action=ListQueues")).send(server.port()).text())
+                .contains(queue);
+    }
+
+    private static void assertOnlyPasses(Predicate<String> allowed, Stream<RawRequest> requests) {
+        assertThat(requests.flatMap(request -> {
+                    Response response = request.send(server.port());
+                    boolean isRefused = response.header(PASSED).map(allowed::test).orElse(response.status() / 100 == 4);
+                    return isRefused ? Stream.empty() : Stream.of(request + " -> " + response);
+                }))
+                .isEmpty();
+    }
+}

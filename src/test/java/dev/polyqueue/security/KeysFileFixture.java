@@ -1,0 +1,31 @@
+package dev.polyqueue.security;
+
+import static org.awaitility.Awaitility.await;
+
+/** The keys file of a running server. */
+record KeysFileFixture(Path path) {
+
+    /** The setting that names a file with keys for all APIs, and with {@link TestUsers}. */
+    String create() throws IOException {
+        Files.writeString(path, text(Set.of()));
+        return "polyqueue.keys-file=" + path;
+    }
+
+    /** Declares these APIs open and gives keys to the others, and waits until the server has noticed. */
+    void open(TestServer server, Set<Dialect> apis) throws IOException {
+        Files.writeString(path, text(apis));
+        await().until(() -> Stream.of(Dialect.values())
+                .allMatch(api -> server.bean(section(api) + "Keys", Keys.class).areRequired() != apis.contains(api)));
+    }
+
+    private static String text(Set<Dialect> open) {
+        return Stream.of(Dialect.values())
+                        .map(api -> open.contains(api) ? section(api) + ": open\n" : Signatures.keys(api))
+                        .collect(Collectors.joining())
+                + TestUsers.YAML;
+    }
+
+    private static String section(Dialect api) {
+        return api.name().toLowerCase(Locale.ROOT);
+    }
+}

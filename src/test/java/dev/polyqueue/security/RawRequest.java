@@ -1,0 +1,88 @@
+package dev.polyqueue.security;
+
+/**
+ * A request that is written to the socket as it is, because HTTP clients would correct it.
+ *
+ * @param target the path and the query
+ */
+record RawRequest(String method, String target, Map<String, String> headers, String body) {
+
+    private static final int TIMEOUT_MILLIS = 60_000;
+    private static final String END_OF_HEAD = "\r\n\r\n";
+
+    /** @param text the head and the body */
+    record Response(int status, String text) {
+
+        Optional<String> header(String name) {
+            return text.substring(0, Math.max(0, text.indexOf(END_OF_HEAD)))
+                    .lines()
+                    .filter(line -> line.regionMatches(true, 0, name + ":", 0, name.length() + 1))
+                    .map(line -> line.substring(name.length() + 1).strip())
+                    .findFirst();
+        }
+    }
+
+    static RawRequest of(String method, String target) {
+        return new RawRequest(method, target, Map.of(), "");
+    }
+
+    RawRequest to(String otherTarget) {
+        return new RawRequest(method, otherTarget, headers, body);
+    }
+
+    RawRequest withParameter(String parameter) {
+        return to(target + (target.contains("?") ? "&" : "?") + parameter);
+    }
+
+    RawRequest with(String header, String value) {
+        Map<String, String> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        all.putAll(headers);
+        all.put(header, value);
+        return new RawRequest(method, target, all, body);
+    }
+
+    RawRequest withBody(String contentType, String text) {
+        return new RawRequest(method, target, headers, text).with("Content-Type", contentType);
+    }
+
+    Response send(int port) {
+        return send(port, false);
+    }
+
+    /** Sends the body in a chunk, and only after the server has asked for it, so the server's first read cannot get all of it. */
+    Response sendWithLateBody(int port) {
+        return send(port, true);
+    }
+
+    private Response send(int port, boolean late) {
+        RawRequest complete = late
+                ? with("Transfer-Encoding", "chunked").with("Expect", "100-continue")
+                : with("Content-Length", Integer.toString(body.length()));
+        StringBuilder head = new StringBuilder(method + " " + target + " HTTP/1.1\r\nConnection: close\r\n");
+        complete.with("Host", "localhost:" + port).headers.forEach((name, value) -> head.append(name + ": " + value + "\r\n"));
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.setSoTimeout(TIMEOUT_MILLIS);
+            socket.setTcpNoDelay(true);
+            InputStream in = socket.getInputStream();
+            socket.getOutputStream().write((head + "\r\n" + (late ? "" : body)).getBytes(StandardCharsets.UTF_8));
+            String response = late ? readHead(in) : "";
+            if (response.startsWith("HTTP/1.1 100")) {
+                String chunk = body.isEmpty() ? "" : Integer.toHexString(body.length()) + "\r\n" + body + "\r\n";
+                socket.getOutputStream().write((chunk + "0" + END_OF_HEAD).getBytes(StandardCharsets.UTF_8));
+                response = "";
+            }
+            response += new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            return new Response(response.startsWith("HTTP/") ? Integer.parseInt(response.split(" ")[1]) : 0, response);
+        } catch (IOException e) {
+            throw new UncheckedIOException(toString(), e);
+        }
+    }
+
+    private static String readHead(InputStream in) throws IOException {
+        StringBuilder head = new StringBuilder();
+        for (int next; head.indexOf(END_OF_HEAD) < 0 && (next = in.read()) >= 0; ) {
+            head.append((char) next);
+        }
+        return head.toString();
+    }
+}

@@ -1,0 +1,101 @@
+package dev.polyqueue.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import org.springframework.web.servlet.HandlerMapping;
+
+/**
+ * A route that Spring has mapped.
+ *
+ * @param api null for the server's own routes
+ * @param request an example without credentials
+ */
+record Route(@Nullable Dialect api, RawRequest request) {
+
+    static final String SQS_JSON = "application/x-amz-json-1.0";
+
+    /** Asks every handler mapping, and fails if there is one whose routes it cannot list. */
+    static List<Route> allOf(TestServer server) throws IOException {
+        List<Route> routes = new ArrayList<>();
+        for (HandlerMapping mapping : server.beans(HandlerMapping.class)) {
+            if (mapping instanceof RequestMappingInfoHandlerMapping methods) {
+                Dialect api = mapping instanceof ApiHandlerMapping ofApi ? ofApi.dialect() : null;
+                methods.getHandlerMethods().forEach((info, handler) -> routes.addAll(of(api, info, handler)));
+            } else if (mapping instanceof AbstractUrlHandlerMapping urls) {
+                assertThat(urls.getRootHandler()).isNull();
+                for (String pattern : urls.getHandlerMap().keySet()) {
+                    files(pattern).forEach(path -> routes.add(new Route(null, RawRequest.of("GET", path))));
+                }
+            } else if (mapping instanceof RouterFunctionMapping functions) {
+                assertThat(functions.getRouterFunction()).isNull();
+            } else {
+                assertThat(mapping.getClass().getSimpleName())
+                        .as("a mapping without routes of its own")
+                        .isEqualTo("SelectedHandlerMapping");
+            }
+        }
+        return routes.stream().distinct().toList();
+    }
+
+    private static List<String> files(String pattern) throws IOException {
+        if (!pattern.equals("/console/**")) {
+            return List.of(example(pattern));
+        }
+        try (Stream<Path> files = Files.list(Path.of("src/main/resources/static/console"))) {
+            return files.map(file -> "/console/" + file.getFileName()).toList();
+        }
+    }
+
+    private static List<Route> of(@Nullable Dialect api, RequestMappingInfo info, HandlerMethod handler) {
+        Set<RequestMethod> methods = info.getMethodsCondition().getMethods();
+        List<Route> routes = new ArrayList<>();
+        for (String pattern : info.getPatternValues()) {
+            for (RequestMethod method : methods.isEmpty() ? Set.of(RequestMethod.POST) : methods) {
+                RawRequest request = RawRequest.of(method.name(), example(pattern));
+                for (NameValueExpression<String> parameter : info.getParamsCondition().getExpressions()) {
+                    if (!parameter.isNegated()) {
+                        request = request.withParameter(
+                                parameter.getName() + "=" + Objects.requireNonNullElse(parameter.getValue(), "1"));
+                    }
+                }
+                routes.add(new Route(api, api == null ? request : onTheWire(api, request, handler)));
+            }
+        }
+        return routes;
+    }
+
+    private static String example(String pattern) {
+        return pattern.replaceAll("\\{[^/]*}|\\*\\*", "x").replace("*", "");
+    }
+
+    /** The APIs map normalized requests. */
+    private static RawRequest onTheWire(Dialect api, RawRequest request, HandlerMethod handler) {
+        return switch (api) {
+            case SQS -> sqs(request);
+            case OCI -> List.of("POST", "PUT").contains(request.method())
+                    ? request.withBody("application/json", "{}")
+                    : request;
+            case MNS -> mns(request.with("x-mns-version", "2015-06-06"), handler);
+        };
+    }
+
+    /** An action in the JSON protocol at the root, and in the query protocol at the URL of a queue. */
+    private static RawRequest sqs(RawRequest request) {
+        String action = request.target().substring(request.target().lastIndexOf('/') + 1);
+        if (request.method().equals("OPTIONS")) {
+            return RawRequest.of("OPTIONS", "/")
+                    .with("Origin", "http://localhost:3000")
+                    .with("Access-Control-Request-Method", "POST");
+        }
+        if (request.target().startsWith("/actions/")) {
+            return RawRequest.of("POST", "/").with("X-Amz-Target", "AmazonSQS." + action).withBody(SQS_JSON, "{}");
+        }
+        return request.target().startsWith("/resource/actions/")
+                ? RawRequest.of("POST", "/000000000000/x").withBody("application/x-www-form-urlencoded", "Action=" + action)
+                : request;
+    }
+
+    private static RawRequest mns(RawRequest request, HandlerMethod handler) {
+        RootElement root = handler.getMethodAnnotation(RootElement.class);
+        return root == null ? request : request.withBody("text/xml", "<" + root.value() + "/>");
+    }
+}
