@@ -7,25 +7,21 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 
-/** The console in a browser if it has a password or is read-only. */
+/** The console in a browser if it is read-only, or has no test tools. */
 class ConsoleAccessBrowserIT {
 
     @Test
-    void onlyWithTheRightPasswordPeopleCanLookAndChange() {
-        try (TestServer server = TestServer.start("polyqueue.console-password=s3cret", "polyqueue.test-tools=false");
+    void withoutTheTestToolsAnOperatorCanStillChangeQueues() {
+        try (TestServer server = TestServer.start(TestUsers.keysFile("sqs: open"), "polyqueue.test-tools=false");
                 ConsolePages pages = new ConsolePages(server)) {
             ConsoleClient client = new ConsoleClient(server);
             client.send(client.createQueue("guarded"), "Hello");
-            String address = server.url().replace("//", "//anyone:%s@") + "/console/";
 
-            pages.browser.driver().get(address.formatted("wrong"));
-            assertThat(pages.browser.driver().findElements(By.cssSelector("header.top")))
-                    .isEmpty();
-            assertThat(pages.browser.complaints()).singleElement().asString().contains("401");
-
-            pages.browser.driver().get(address.formatted("s3cret"));
-            pages.see(By.linkText("guarded"));
-            pages.open("SQS/" + client.account + "/us-east-1/guarded"); // without the password in the address
+            pages.open("SQS/" + client.account + "/us-east-1/guarded");
+            pages.fill("Name", TestUsers.OPERATOR);
+            pages.fill("Password", TestUsers.PASSWORD);
+            pages.picture("login");
+            pages.press("Log in");
             pages.seeText("Hello");
             pages.press("Purge");
             pages.see(By.cssSelector("dialog input")).sendKeys("guarded", Keys.ENTER);

@@ -15,55 +15,28 @@ class ConsoleAccessIT {
 
     private static final String LIST = "/_polyqueue/queues";
 
+
+
     @Test
-    void theConsoleAsksForItsPasswordEvenIfTheTestToolsAreOff() {
-        try (TestServer server = TestServer.start(
-                "polyqueue.console-password=päss:word",
-                "polyqueue.test-tools=false",
-                "polyqueue.mns.keys[0].id=id",
-                "polyqueue.mns.keys[0].secret=secret")) {
+    void whatIsSwitchedOffHasNoBeansAndSaysHowToSwitchItOn() {
+        try (TestServer server =
+                TestServer.start("polyqueue.console=off", "polyqueue.test-tools=false", TestUsers.keysFile(""))) {
             ConsoleClient client = new ConsoleClient(server);
+            Map<String, String> user = Map.of("Authorization", TestUsers.basic(TestUsers.OPERATOR));
 
-            for (String path : new String[] {LIST, ConsoleAccess.PAGE, ConsoleAccess.PAGE + "app.js"}) {
-                assertThat(client.request("GET", path, Map.of()).statusCode()).isEqualTo(401);
-                assertThat(client.request("GET", path, basic("anyone:wrong")).statusCode())
-                        .isEqualTo(401);
-                assertThat(client.request("GET", path, Map.of("Authorization", "Basic ?"))
-                                .statusCode())
-                        .isEqualTo(401);
-                assertThat(client.request("GET", path, basic("anyone:päss:word"))
-                                .statusCode())
-                        .isEqualTo(200);
-            }
-            client.send(client.createQueue("plain"), "Hello");
-            assertThat(client.request("GET", LIST + "/plain/messages", basic(":päss:word"))
-                            .body())
-                    .contains("Hello");
-            assertThat(client.request("GET", "/_polyqueue/events", Map.of()).body())
-                    .contains("TestToolsOff");
-        }
-    }
-
-    private static Map<String, String> basic(String credentials) {
-        return Map.of(
-                "Authorization",
-                "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.UTF_8)));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"polyqueue.console=off", "polyqueue.mns.keys[0].id=id"})
-    void theConsoleIsOffIfSetOrIfRequestsMustBeSignedAndThereIsNoPassword(String setting) {
-        String[] settings = setting.endsWith("=id")
-                ? new String[] {setting, "polyqueue.mns.keys[0].secret=secret"}
-                : new String[] {setting};
-        try (TestServer server = TestServer.start(settings)) {
-            ConsoleClient client = new ConsoleClient(server);
-
-            assertThat(client.request("GET", LIST, Map.of()).body()).contains("ConsoleOff");
-            assertThat(client.request("GET", ConsoleAccess.PAGE, Map.of()).statusCode())
-                    .isEqualTo(404);
-            assertThat(client.request("GET", "/", Map.of()).headers().firstValue("Location"))
+            assertThat(server.beans(Object.class))
+                    .map(bean -> bean.getClass().getName())
+                    .noneMatch(type -> type.matches(".*\\.admin\\.(console|testtools)\\..*|.*LoginOptionsController"));
+            assertThat(client.request("GET", LIST, user).body()).contains("ConsoleOff");
+            assertThat(client.request("GET", "/_polyqueue/events", user).body()).contains("TestToolsOff");
+            assertThat(client.request("GET", ConsoleSettings.PAGE, user).statusCode()).isEqualTo(404);
+            assertThat(client.request("GET", "/", user).headers().firstValue("Location"))
                     .hasValueSatisfying(page -> assertThat(page).endsWith("/swagger-ui.html"));
+            assertThat(client.request("GET", "/", Map.of("Accept", "text/html", "Accept-Language", "en"))
+                            .headers()
+                            .firstValue("WWW-Authenticate"))
+                    .as("a browser gets its own dialog, since there is no login page")
+                    .isPresent();
         }
     }
 }

@@ -83,7 +83,7 @@ class RightsIT {
     @BeforeAll
     static void start() throws IOException {
         Files.writeString(directory.resolve("oci.pem"), Clients.PUBLIC_KEY);
-        Path file = Files.writeString(directory.resolve("keys.yaml"), KEYS);
+        Path file = Files.writeString(directory.resolve("keys.yaml"), KEYS + TestUsers.YAML);
         server = TestServer.start("polyqueue.keys-file=" + file);
         owner = sqs("OWNER", "one");
         guest = sqs("GUEST", "four");
@@ -388,7 +388,7 @@ class RightsIT {
 
     private static String get(String path) throws IOException, InterruptedException {
         return HttpClient.newHttpClient()
-                .send(HttpRequest.newBuilder(URI.create(server.url() + path)).build(), BodyHandlers.ofString())
+                .send(HttpRequest.newBuilder(URI.create(server.url() + path)).header("Authorization", TestUsers.basic(TestUsers.OPERATOR)).build(), BodyHandlers.ofString())
                 .body();
     }
 }

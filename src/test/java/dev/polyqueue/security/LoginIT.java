@@ -1,0 +1,264 @@
+package dev.polyqueue.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.polyqueue.security.RawRequest.Response;
+import org.openqa.selenium.Dimension;
+
+/** Logins with passwords and with OpenID Connect, over HTTP and in a browser. */
+@ExtendWith(OutputCaptureExtension.class)
+class LoginIT {
+
+    private static final String QUEUES = "/_polyqueue/queues";
+    private static final String SESSION = "POLYQUEUE_SESSION";
+    private static final AtomicInteger ADDRESSES = new AtomicInteger();
+
+    @TempDir
+    private static Path directory;
+
+    private static OpenIdProvider provider;
+    private static TestServer server;
+
+    /** Each test has its own, so that its failures throttle no other. */
+    private final String address = "192.0.2." + ADDRESSES.incrementAndGet();
+
+    @BeforeAll
+    static void start() throws IOException {
+        provider = new OpenIdProvider();
+        server = TestServer.start(Stream.concat(
+                        provider.settings(),
+                        Stream.of("polyqueue.keys-file=" + writeUsers(""), "polyqueue.forwarded-headers=true"))
+                .toArray(String[]::new));
+        provider.allow(server.url());
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+        provider.close();
+    }
+
+    private static Path writeUsers(String more) throws IOException {
+        return Files.writeString(
+                directory.resolve("keys.yaml"), TestUsers.YAML + TestUsers.entry("busy", "viewer") + more);
+    }
+
+    private Response send(RawRequest request) {
+        return request.with("X-Forwarded-For", address).send(server.port());
+    }
+
+    private Response send(String user, RawRequest request) {
+        return send(request.with("Authorization", TestUsers.basic(user)));
+    }
+
+    private static RawRequest get(String path) {
+        return RawRequest.of("GET", path);
+    }
+
+    private static RawRequest createQueue(String name) {
+        return RawRequest.of("POST", QUEUES + "?api=SQS").withBody("application/json", "{\"name\":\"" + name + "\"}");
+    }
+
+    private static RawRequest form(String name, String password) {
+        return RawRequest.of("POST", "/console/login")
+                .withBody(
+                        "application/x-www-form-urlencoded",
+                        "username=" + name + "&password=" + URLEncoder.encode(password, StandardCharsets.UTF_8));
+    }
+
+    /** Adds a token as a page does, which reads it from its cookie. */
+    private static RawRequest withToken(RawRequest request, String session) {
+        return request.with("Cookie", session + "; XSRF-TOKEN=token").with("X-XSRF-TOKEN", "token");
+    }
+
+    /** Returns the cookie of the new session. */
+    private String logIn(String user) {
+        Response response = send(withToken(form(user, TestUsers.PASSWORD), "a=b"));
+        assertThat(response.status()).isEqualTo(204);
+        String cookie = response.text().lines().filter(line -> line.contains(SESSION)).findFirst().orElseThrow();
+        assertThat(cookie).contains("HttpOnly", "SameSite=Lax");
+        return cookie.substring(cookie.indexOf(SESSION), cookie.indexOf(';'));
+    }
+
+    private int statusWith(String session) {
+        return send(get(QUEUES).with("Cookie", session)).status();
+    }
+
+    @Test
+    void programsUseHttpBasicAndGetNoSession() {
+        assertThat(send(get("/actuator/prometheus")).header("WWW-Authenticate")).get().asString().startsWith("Basic ");
+
+        Response metrics = send(TestUsers.VIEWER, get("/actuator/prometheus"));
+        assertThat(metrics.status()).isEqualTo(200);
+        assertThat(metrics.text()).doesNotContain(SESSION);
+        assertThat(send(TestUsers.OPERATOR, RawRequest.of("POST", "/_polyqueue/reset?account=700000000001")).status())
+                .isBetween(200, 204);
+        assertThat(send(get(QUEUES).with("Authorization", "Basic ?")).status()).isEqualTo(401);
+    }
+
+    @Test
+    void anonymousCallersGetNoSessionAndNoDetailsOfTheHealth() {
+        for (String path : List.of(QUEUES, "/console/", "/console/login.html", "/console/login/oauth2/authorization/sso")) {
+            assertThat(send(get(path)).text()).doesNotContain(SESSION);
+        }
+        assertThat(send(withToken(form("nobody", "wrong"), "a=b")).text()).contains("BadCredentials").doesNotContain(SESSION);
+        assertThat(send(get("/console/login/oauth2/authorization/unknown")).status()).isBetween(400, 404);
+        for (String path : List.of("/actuator/health", "/actuator/health/readiness")) {
+            assertThat(send(get(path)).text()).contains("UP").doesNotContain("components");
+            assertThat(send(TestUsers.VIEWER, get(path)).text()).contains("components");
+        }
+    }
+
+    @Test
+    void aSessionChangesNothingWithoutTheTokenOfItsPage() {
+        assertThat(send(form(TestUsers.OPERATOR, TestUsers.PASSWORD)).text()).contains("InvalidCsrfToken");
+        String session = logIn(TestUsers.OPERATOR);
+        RawRequest logout = RawRequest.of("POST", "/console/logout");
+
+        assertThat(send(createQueue("forged").with("Cookie", session)).text()).contains("InvalidCsrfToken");
+        assertThat(send(logout.with("Cookie", session)).text()).contains("InvalidCsrfToken");
+        assertThat(send(withToken(createQueue("forged"), session).with("Origin", "http://localhost:1")).status())
+                .isEqualTo(403);
+        assertThat(send(withToken(createQueue("wanted"), session)).status()).isBetween(200, 201);
+
+        assertThat(send(withToken(logout, session)).status()).isEqualTo(204);
+        assertThat(statusWith(session)).isEqualTo(401);
+    }
+
+    @Test
+    void changingOrRemovingAUserEndsItsSessions() throws IOException {
+        writeUsers(TestUsers.entry("leaver", "operator") + TestUsers.entry("demoted", "operator"));
+        await().until(() -> server.bean(Users.class).find("leaver").isPresent());
+        List<String> sessions = List.of(logIn("leaver"), logIn("demoted"), logIn(TestUsers.VIEWER));
+        assertThat(sessions).map(this::statusWith).containsExactly(200, 200, 200);
+        assertThat(send("leaver", get(QUEUES)).status()).isEqualTo(200);
+
+        writeUsers(TestUsers.entry("demoted", "viewer"));
+        await().until(() -> server.bean(Users.class).find("leaver").isEmpty());
+
+        assertThat(sessions).map(this::statusWith).containsExactly(401, 401, 200);
+        assertThat(send("leaver", get(QUEUES)).status()).isEqualTo(401);
+        assertThat(send("demoted", createQueue("demoted")).status()).isEqualTo(403);
+    }
+
+    @Test
+    void theTwentyFirstSessionOfAUserEndsTheFirst() {
+        List<String> sessions = Stream.generate(() -> logIn("busy")).limit(21).toList();
+
+        assertThat(statusWith(sessions.get(0))).isEqualTo(401);
+        assertThat(sessions.subList(1, 21)).map(this::statusWith).containsOnly(200);
+    }
+
+    @Test
+    void guessingIsThrottledInTheFormAndInHttpBasic() {
+        RawRequest basic = get(QUEUES).with("Authorization", TestUsers.basic("guessed", "wrong"));
+        for (RawRequest guess : List.of(basic, withToken(form("guessed", "wrong"), "a=b"))) {
+            assertThat(Stream.generate(() -> send(guess)).limit(1_000).filter(response -> response.status() != 401).findFirst())
+                    .hasValueSatisfying(throttled -> {
+                        assertThat(throttled.status()).isEqualTo(429);
+                        assertThat(throttled.header("Retry-After")).isPresent();
+                    });
+        }
+    }
+
+    @Test
+    void changesExportsAndLoginsAreLoggedWithoutMessagesAndPasswords(CapturedOutput log) {
+        String queue = QUEUES + "/audited";
+        send(TestUsers.OPERATOR, createQueue("audited"));
+        send(TestUsers.OPERATOR, RawRequest.of("POST", queue + "/messages").withBody("application/json", "{\"body\":\"hush-1\"}"));
+        send(TestUsers.VIEWER, get(queue + "/export?text=hush-1"));
+        send(TestUsers.VIEWER, RawRequest.of("POST", queue + "/purge?account=a%0Achange%20user=x"));
+        send(TestUsers.OPERATOR, RawRequest.of("POST", queue + "/purge"));
+        send(withToken(form("hush-2", "hush-3"), "a=b"));
+        logIn(TestUsers.VIEWER);
+
+        String olivia = "user=olivia address=" + address;
+        String victor = "user=victor address=" + address;
+        await().untilAsserted(() -> assertThat(log.getOut().lines().filter(line -> line.contains(address + " ") || line.endsWith(address)).toList().toString())
+                .contains(
+                        "change " + olivia + " method=POST path=" + QUEUES + " api=SQS name=audited status=20",
+                        "change " + olivia + " method=POST path=" + queue + "/messages status=20",
+                        "export " + victor + " method=GET path=" + queue + "/export status=200",
+                        "change " + victor + " method=POST path=" + queue + "/purge account=a_change_user=x status=403",
+                        "change " + olivia + " method=POST path=" + queue + "/purge status=20",
+                        "login-failed user=- address=" + address,
+                        "login " + victor)
+                .doesNotContain("hush-"));
+    }
+
+    @Test
+    void inABrowserAnOperatorChangesWhatAViewerOnlySees() {
+        try (LoginPages pages = new LoginPages(server.url())) {
+            pages.open("/console/#/server");
+            pages.logIn(TestUsers.OPERATOR, "wrong");
+            pages.seeText("The name or the password is wrong");
+            pages.browser.picture("login");
+            pages.logIn(TestUsers.OPERATOR, TestUsers.PASSWORD);
+            assertThat(pages.user()).containsExactly(TestUsers.OPERATOR, "operator");
+            assertThat(pages.browser.driver().getCurrentUrl()).endsWith("/console/#/server");
+            pages.see(By.linkText("Queues")).click();
+            pages.createQueue("seen");
+            pages.browser.picture("login-operator");
+            pages.logOut();
+
+            pages.logIn(TestUsers.VIEWER, TestUsers.PASSWORD);
+            pages.see(By.linkText("seen")).click();
+            pages.seeText("No messages");
+            assertThat(pages.user()).containsExactly(TestUsers.VIEWER, "viewer");
+            assertThat(pages.browser.driver().findElements(By.tagName("button")))
+                    .map(WebElement::getText)
+                    .filteredOn(text -> !text.isEmpty())
+                    .containsExactly("Log out");
+            pages.browser.driver().executeCdpCommand(
+                    "Emulation.setDeviceMetricsOverride",
+                    Map.of("width", 390, "height", 700, "deviceScaleFactor", 1, "mobile", false));
+            pages.browser.picture("login-viewer-narrow");
+            assertThat(pages.browser.driver().executeScript("return document.documentElement.scrollWidth <= innerWidth"))
+                    .isEqualTo(true);
+
+            pages.browser.driver().manage().deleteCookieNamed(SESSION);
+            pages.see(By.name("password")); // as soon as the console asks for news
+            assertThat(pages.browser.complaints()).allMatch(complaint -> complaint.contains("status of 401"));
+        }
+    }
+
+    @Test
+    void inABrowserTheClaimOfAnOpenIdProviderGivesTheRole() {
+        try (LoginPages pages = new LoginPages(server.url())) {
+            pages.open("/");
+            pages.logInAtProvider("admin");
+            assertThat(pages.user()).containsExactly("admin", "operator");
+            pages.createQueue("from-sso");
+        }
+        try (LoginPages pages = new LoginPages(server.url())) {
+            pages.open("/");
+            pages.logInAtProvider("viewer");
+            assertThat(pages.user()).containsExactly("viewer", "viewer");
+            pages.logOut();
+        }
+        try (LoginPages pages = new LoginPages(server.url())) {
+            pages.open("/");
+            pages.logInAtProvider("operator"); // which is not the name of that role here
+            pages.seeText("Your account has no role for this server");
+            pages.open("/console/");
+            pages.see(By.name("password"));
+        }
+    }
+
+    /** Otherwise an attacker could log a victim in under the attacker's name. */
+    @Test
+    void aCallbackCountsOnlyInTheBrowserThatBeganTheLogin(CapturedOutput log) {
+        Response redirect = send(get("/console/login/oauth2/authorization/sso"));
+        RawRequest callback = get("/console/login/oauth2/code/sso?code=invented&"
+                + redirect.header("Location").orElseThrow().replaceFirst(".*(state=[^&]+).*", "$1"));
+        String cookie = redirect.text().replaceFirst("(?s).*(POLYQUEUE_LOGIN=[^;]+).*", "$1");
+
+        assertThat(send(callback).header("Location")).get().asString().endsWith("login.html?error=provider");
+        assertThat(log.getOut()).as("the provider was not asked").doesNotContain(address + " reason=invalid_grant");
+        assertThat(send(callback.with("Cookie", cookie)).text()).contains("error=provider").doesNotContain(SESSION);
+        assertThat(log.getOut()).contains(address + " reason=invalid_grant");
+    }
+}

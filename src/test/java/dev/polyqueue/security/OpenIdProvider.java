@@ -1,0 +1,112 @@
+package dev.polyqueue.security;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
+import com.nimbusds.jose.jwk.source.ImmutableJWKSet;
+import com.nimbusds.jose.jwk.source.JWKSource;
+import com.nimbusds.jose.proc.SecurityContext;
+import org.springframework.security.config.Customizer;
+import org.springframework.security.core.userdetails.User;
+import org.springframework.security.oauth2.jwt.JwtDecoder;
+
+/**
+ * Spring's authorization server. Its users have the password {@link #PASSWORD}, and their names as their role in the claim {@code
+ * realm_access.roles}. It is at 127.0.0.1, which for a browser is another site than localhost.
+ */
+final class OpenIdProvider implements AutoCloseable {
+
+    static final String PASSWORD = "provider";
+
+    private static final String CLIENT = "polyqueue";
+
+    private final AnnotationConfigServletWebServerApplicationContext context =
+            new AnnotationConfigServletWebServerApplicationContext(Beans.class);
+
+    /** What a server needs to offer this provider. */
+    Stream<String> settings() {
+        String client = "spring.security.oauth2.client.";
+        return Stream.of(
+                client + "provider.sso.issuer-uri=http://127.0.0.1:" + context.getWebServer().getPort(),
+                client + "registration.sso.client-id=" + CLIENT,
+                client + "registration.sso.client-secret=secret",
+                client + "registration.sso.client-name=Example SSO",
+                "polyqueue.oidc.roles-claim=realm_access.roles",
+                "polyqueue.oidc.operator-role=admin");
+    }
+
+    /** Registers the callback of the server at a URL. */
+    void allow(String server) {
+        context.getBean(RegisteredClientRepository.class).save(client(server));
+    }
+
+    private static RegisteredClient client(String server) {
+        return RegisteredClient.withId(CLIENT)
+                .clientId(CLIENT)
+                .clientSecret("{noop}secret")
+                .authorizationGrantType(AuthorizationGrantType.AUTHORIZATION_CODE)
+                .redirectUri(server + "/console/login/oauth2/code/sso")
+                .scope("openid")
+                .scope("profile")
+                .build();
+    }
+
+    @Override
+    public void close() {
+        context.close();
+    }
+
+    /** Not a {@code @Configuration}, which the component scan of every server would find. */
+    @EnableWebSecurity
+    static class Beans {
+
+        @Bean
+        TomcatServletWebServerFactory tomcat() {
+            return new TomcatServletWebServerFactory(0);
+        }
+
+        @Bean
+        DispatcherServlet dispatcherServlet() {
+            return new DispatcherServlet();
+        }
+
+        @Bean
+        SecurityFilterChain chain(HttpSecurity http) {
+            return http.oauth2AuthorizationServer(server -> server.oidc(Customizer.withDefaults()))
+                    .authorizeHttpRequests(requests -> requests.anyRequest().authenticated())
+                    .formLogin(Customizer.withDefaults())
+                    .build();
+        }
+
+        @Bean
+        UserDetailsService users() {
+            return name -> User.withUsername(name).password("{noop}" + PASSWORD).roles("USER").build();
+        }
+
+        @Bean
+        RegisteredClientRepository clients() {
+            return new InMemoryRegisteredClientRepository(client("http://127.0.0.1"));
+        }
+
+        @Bean
+        JWKSource<SecurityContext> keys() throws JOSEException {
+            return new ImmutableJWKSet<>(new JWKSet(new RSAKeyGenerator(2048).keyID("test").generate()));
+        }
+
+        @Bean
+        JwtDecoder decoder(JWKSource<SecurityContext> keys) {
+            return OAuth2AuthorizationServerConfiguration.jwtDecoder(keys);
+        }
+
+        @Bean
+        AuthorizationServerSettings settings() {
+            return AuthorizationServerSettings.builder().build();
+        }
+
+        @Bean
+        OAuth2TokenCustomizer<JwtEncodingContext> roles() {
+            return token -> token.getClaims()
+                    .claim("realm_access", Map.of("roles", List.of("staff", token.getPrincipal().getName())));
+        }
+    }
+}
