@@ -1,6 +1,7 @@
 package dev.polyqueue.admin;
 
-import dev.polyqueue.admin.console.ConsoleAccess;
+import dev.polyqueue.platform.settings.ConsoleSettings;
+import jakarta.servlet.http.HttpServletRequest;
 import dev.polyqueue.platform.openapi.OpenApiConfiguration;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -11,14 +12,14 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class StartPage {
 
-    private final ConsoleAccess console;
+    private final ConsoleSettings console;
 
-    StartPage(ConsoleAccess console) {
+    StartPage(ConsoleSettings console) {
         this.console = console;
     }
 
     @GetMapping("/")
-    void open(HttpServletResponse response) throws IOException {
-        response.sendRedirect(console.isOn() ? ConsoleAccess.PAGE : OpenApiConfiguration.PAGE);
+    void open(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        response.sendRedirect(request.getContextPath() + (console.isOn() ? ConsoleSettings.PAGE : OpenApiConfiguration.PAGE));
     }
 }

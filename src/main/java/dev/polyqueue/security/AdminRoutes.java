@@ -2,6 +2,10 @@ package dev.polyqueue.security;
 
 import static org.springframework.security.web.servlet.util.matcher.PathPatternRequestMatcher.pathPattern;
 
+import java.util.List;
+import org.springframework.security.web.util.matcher.OrRequestMatcher;
+import org.springframework.security.web.util.matcher.RequestMatcher;
+
 /** The kinds of requests outside the queue APIs. They are matched as Spring MVC matches them, so no spelling makes a difference. */
 public final class AdminRoutes {
 

@@ -7,6 +7,7 @@ import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletResponse;
+import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -31,9 +32,11 @@ final class ApiAccess implements AuthorizationManager<RequestAuthorizationContex
     private static final AuthorizationDecision DENIED = new AuthorizationDecision(false);
 
     private final List<ApiAuthenticator<?>> apis;
+    private final PublicRoutes publicRoutes;
     private final ApiResponder responder;
 
-    ApiAccess(List<ApiAuthenticator<?>> apis, ApiResponder responder) {
+    ApiAccess(List<ApiAuthenticator<?>> apis, PublicRoutes publicRoutes, ApiResponder responder) {
+        this.publicRoutes = publicRoutes;
         this.apis = apis;
         this.responder = responder;
     }
@@ -43,7 +46,7 @@ final class ApiAccess implements AuthorizationManager<RequestAuthorizationContex
             throws IOException, ServletException {
         ApiCall call = Objects.requireNonNull(ApiCall.find(request));
         try {
-            Object principal = call.isPreflight() ? ANONYMOUS : authenticate(apiOf(call), call);
+            Object principal = publicRoutes.matches((HttpServletRequest) request) ? ANONYMOUS : authenticate(apiOf(call), call);
             SecurityContext context = SecurityContextHolder.createEmptyContext();
             context.setAuthentication(new PreAuthenticatedAuthenticationToken(principal, null, List.of()));
             SecurityContextHolder.setContext(context);

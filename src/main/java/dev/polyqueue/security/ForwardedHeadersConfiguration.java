@@ -1,11 +1,18 @@
 package dev.polyqueue.security;
 
+import dev.polyqueue.platform.web.ApiCall;
+import jakarta.servlet.DispatcherType;
+import jakarta.servlet.http.HttpServletRequest;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
+import org.springframework.web.filter.ForwardedHeaderFilter;
 
 /** Lets redirects, cookies, Swagger UI, the login throttle and the audit log use what a proxy says about the original request. */
 @Configuration(proxyBeanMethods = false)
-@ConditionalOnBooleanProperty("polyqueue.forwarded-headers")
+@EnableConfigurationProperties(ProxySettings.class)
 class ForwardedHeadersConfiguration {
 
     /**
@@ -13,7 +20,7 @@ class ForwardedHeadersConfiguration {
      * path that was signed, and read these headers themselves.
      */
     @Bean
-    FilterRegistrationBean<ForwardedHeaderFilter> serverForwardedHeaderFilter() {
+    FilterRegistrationBean<ForwardedHeaderFilter> serverForwardedHeaderFilter(ProxySettings proxy) {
         ForwardedHeaderFilter filter = new ForwardedHeaderFilter(false) {
             @Override
             protected boolean shouldNotFilter(HttpServletRequest request) {
@@ -24,6 +31,7 @@ class ForwardedHeadersConfiguration {
         FilterRegistrationBean<ForwardedHeaderFilter> registration = new FilterRegistrationBean<>(filter);
         registration.setDispatcherTypes(DispatcherType.REQUEST, DispatcherType.ASYNC);
         registration.setOrder(Ordered.HIGHEST_PRECEDENCE + 10);
+        registration.setEnabled(proxy.forwardedHeaders());
         return registration;
     }
 }

@@ -1,6 +1,14 @@
 package dev.polyqueue.security;
 
+import dev.polyqueue.platform.web.ApiRequest;
 import dev.polyqueue.platform.web.ErrorFormat.Report;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import org.springframework.web.filter.OncePerRequestFilter;
+
 /** Refuses requests that no login would allow. An authorization rule would ask anonymous callers to log in instead. */
 abstract class RefusalFilter extends OncePerRequestFilter {
 

@@ -1,6 +1,11 @@
 package dev.polyqueue.security;
 
+import dev.polyqueue.security.keys.KeysSettings;
+import java.util.Map;
 import org.springframework.boot.EnvironmentPostProcessor;
+import org.springframework.boot.SpringApplication;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
 
 /** Sets the defaults that differ on a secured server. Every other source of settings overrides them. */
 class SecuredDefaults implements EnvironmentPostProcessor {

@@ -1,26 +1,43 @@
 package dev.polyqueue.security;
 
+import dev.polyqueue.platform.settings.ConsoleSettings;
 import dev.polyqueue.platform.web.ApiCall;
+import dev.polyqueue.platform.web.ErrorFormat.Report;
+import dev.polyqueue.security.keys.Role;
+import dev.polyqueue.security.login.Logins;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import java.util.List;
+import java.io.IOException;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;
-import org.springframework.security.authentication.AuthenticationManager;
+import org.springframework.security.access.AccessDeniedException;
+import org.springframework.security.config.ObjectPostProcessor;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.annotation.web.configurers.AbstractHttpConfigurer;
-import org.springframework.security.core.userdetails.UserDetailsService;
-import org.springframework.security.provisioning.InMemoryUserDetailsManager;
+import org.springframework.security.config.annotation.web.configurers.HeadersConfigurer;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.access.intercept.AuthorizationFilter;
+import org.springframework.security.web.csrf.CsrfException;
 import org.springframework.security.web.firewall.FirewalledRequest;
 import org.springframework.security.web.firewall.HttpFirewall;
 import org.springframework.security.web.firewall.StrictHttpFirewall;
+import org.springframework.security.web.header.HeaderWriterFilter;
+import org.springframework.security.web.header.writers.ContentSecurityPolicyHeaderWriter;
+import org.springframework.security.web.header.writers.DelegatingRequestMatcherHeaderWriter;
+import org.springframework.security.web.header.writers.ReferrerPolicyHeaderWriter.ReferrerPolicy;
+import org.springframework.security.web.savedrequest.NullRequestCache;
 
 /** The filter chains of Spring Security. */
 @Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(ConsoleSettings.class)
 class SecurityConfiguration {
+
+    /** Nothing but the console's own files runs, whatever is in a message. */
+    private static final String CONTENT_SECURITY_POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; "
+        + "connect-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
     /** Stateless, and without what only browsers need: it runs for every message. */
     @Bean
@@ -41,20 +58,65 @@ class SecurityConfiguration {
                 .build();
     }
 
+    /** Everything else: console, test tools, actuator, Swagger UI, and whatever is added later. */
     @Bean
     @Order(2)
-    SecurityFilterChain serverSecurity(HttpSecurity http) {
-        return http.authorizeHttpRequests(requests -> requests.anyRequest().permitAll())
-                .csrf(AbstractHttpConfigurer::disable)
-                .headers(AbstractHttpConfigurer::disable)
-                .logout(AbstractHttpConfigurer::disable)
+    SecurityFilterChain serverSecurity(
+            HttpSecurity http,
+            AccessMode mode,
+            PublicRoutes publicRoutes,
+            ObjectProvider<Logins> logins,
+            ConsoleSettings console,
+            AuditLog audit) {
+        http.headers(SecurityConfiguration::securityHeaders)
+                .requestCache(cache -> cache.requestCache(new NullRequestCache())) // it would create sessions
+                .addFilterAfter(new RefusalFilter.OtherSites(), HeaderWriterFilter.class)
+                .addFilterBefore(audit::doFilter, AuthorizationFilter.class);
+        if (console.isReadOnly()) {
+            http.addFilterAfter(new RefusalFilter.ReadOnlyConsole(), AuthorizationFilter.class);
+        }
+        if (!mode.isSecured() || !console.isOn()) { // there are no sessions
+            http.csrf(AbstractHttpConfigurer::disable).logout(AbstractHttpConfigurer::disable);
+        }
+        if (!mode.isSecured()) {
+            return http.authorizeHttpRequests(requests -> requests.anyRequest().permitAll())
+                    .build();
+        }
+        logins.getObject().configure(http);
+        return http.authorizeHttpRequests(requests -> requests.requestMatchers(publicRoutes)
+                        .permitAll()
+                        .requestMatchers(AdminRoutes.CHANGES)
+                        .hasRole(Role.OPERATOR.name())
+                        .anyRequest()
+                        .hasAnyRole(Role.VIEWER.name(), Role.OPERATOR.name()))
+                .exceptionHandling(failures -> failures.accessDeniedHandler(SecurityConfiguration::deny))
                 .build();
     }
 
-    @Bean
-    UserDetailsService users() {
-        return new InMemoryUserDetailsManager();
+    private static void deny(HttpServletRequest request, HttpServletResponse response, AccessDeniedException reason)
+            throws IOException {
+        Report report = reason instanceof CsrfException
+                ? Report.json(403, "InvalidCsrfToken", "The request lacks the token of its page. Reload the page")
+                : Report.json(403, "OperatorRequired", "Only users with the role operator may change something");
+        report.writeTo(response);
     }
+
+    private static void securityHeaders(HeadersConfigurer<HttpSecurity> headers) {
+        headers.referrerPolicy(referrer -> referrer.policy(ReferrerPolicy.NO_REFERRER))
+                .addHeaderWriter(new DelegatingRequestMatcherHeaderWriter(
+                        AdminRoutes.CONSOLE_PAGES, new ContentSecurityPolicyHeaderWriter(CONTENT_SECURITY_POLICY)))
+                // It would apply to every port of the host, which is often localhost
+                .httpStrictTransportSecurity(hsts -> hsts.disable())
+                .withObjectPostProcessor(new ObjectPostProcessor<HeaderWriterFilter>() {
+                    /** Afterwards, another thread may be writing an asynchronous response. */
+                    @Override
+                    public <F extends HeaderWriterFilter> F postProcess(F filter) {
+                        filter.setShouldWriteHeadersEagerly(true);
+                        return filter;
+                    }
+                });
+    }
+
 
     /** No rule for an API depends on the path, and their paths and headers contain what the strict firewall refuses. */
     @Bean

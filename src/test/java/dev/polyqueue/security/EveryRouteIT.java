@@ -2,7 +2,33 @@ package dev.polyqueue.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.platform.web.ApiCall;
+import dev.polyqueue.platform.web.ApiHandlerMapping;
 import dev.polyqueue.security.RawRequest.Response;
+import dev.polyqueue.testing.PathSpellings;
+import dev.polyqueue.testing.TestPostgres;
+import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.TestUsers;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.web.filter.OncePerRequestFilter;
 
 /** Takes every route of a secured server from Spring, and tries to get past Spring Security with it. */
 class EveryRouteIT {

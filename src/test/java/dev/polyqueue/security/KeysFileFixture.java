@@ -2,6 +2,18 @@ package dev.polyqueue.security;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.security.keys.Keys;
+import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.TestUsers;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** The keys file of a running server. */
 record KeysFileFixture(Path path) {
 

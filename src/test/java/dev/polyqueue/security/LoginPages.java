@@ -1,6 +1,11 @@
 package dev.polyqueue.security;
 
+import dev.polyqueue.testing.Browser;
+import java.util.List;
+import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.support.ui.ExpectedConditions;
 
 /** The login page and the console in a browser, used as a person would. */
 final class LoginPages implements AutoCloseable {

@@ -1,7 +1,6 @@
 package dev.polyqueue.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -10,6 +9,7 @@ import com.aliyun.mns.client.MNSClient;
 import com.aliyun.mns.common.auth.SignVersion;
 import com.aliyun.mns.model.Message;
 import com.aliyun.mns.model.QueueMeta;
+import com.oracle.bmc.auth.SimpleAuthenticationDetailsProvider;
 import com.oracle.bmc.queue.QueueAdminClient;
 import com.oracle.bmc.queue.QueueClient;
 import com.oracle.bmc.queue.model.CreateQueueDetails;
@@ -22,8 +22,40 @@ import com.oracle.bmc.queue.requests.DeleteMessageRequest;
 import com.oracle.bmc.queue.requests.GetMessagesRequest;
 import com.oracle.bmc.queue.requests.ListQueuesRequest;
 import com.oracle.bmc.queue.requests.PutMessagesRequest;
+import dev.polyqueue.api.mns.conformance.Mns;
+import dev.polyqueue.api.oci.conformance.Clients;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.junit.PolyqueueExtension;
+import dev.polyqueue.junit.PolyqueueTest;
+import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.TestUsers;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.openqa.selenium.By;
+import org.openqa.selenium.support.ui.ExpectedConditions;
 import org.openqa.selenium.support.ui.Select;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.sqs.SqsClient;
 
 /** Everything works behind nginx, which removes a prefix from the paths. */
 class ReverseProxyIT {
@@ -165,7 +197,7 @@ class ReverseProxyIT {
     class JUnitClient {
 
         @RegisterExtension
-        final PolyqueueExtension extension = PolyqueueExtension.at(() -> URI.create(urlWithLogin(TestUsers.OPERATOR)));
+        final PolyqueueExtension extension = new PolyqueueExtension(urlWithLogin(TestUsers.OPERATOR));
 
         @Test
         void logsIn(PolyqueueTest polyqueue) {

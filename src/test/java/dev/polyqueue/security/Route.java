@@ -1,7 +1,28 @@
 package dev.polyqueue.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.platform.web.ApiHandlerMapping;
+import dev.polyqueue.testing.TestServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.web.bind.annotation.RequestMethod;
+import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.HandlerMapping;
+import org.springframework.web.servlet.function.support.RouterFunctionMapping;
+import org.springframework.web.servlet.handler.AbstractUrlHandlerMapping;
+import org.springframework.web.servlet.mvc.condition.NameValueExpression;
+import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
+import org.springframework.web.servlet.mvc.method.RequestMappingInfoHandlerMapping;
 
 /**
  * A route that Spring has mapped.
@@ -94,8 +115,12 @@ record Route(@Nullable Dialect api, RawRequest request) {
                 : request;
     }
 
+    /** Some operations are told apart by the root element of their body. */
     private static RawRequest mns(RawRequest request, HandlerMethod handler) {
-        RootElement root = handler.getMethodAnnotation(RootElement.class);
-        return root == null ? request : request.withBody("text/xml", "<" + root.value() + "/>");
+        return MergedAnnotations.from(handler.getMethod()).stream()
+                .filter(annotation -> annotation.getType().getSimpleName().equals("RootElement"))
+                .map(root -> request.withBody("text/xml", "<" + root.getString("value") + "/>"))
+                .findFirst()
+                .orElse(request);
     }
 }

@@ -1,20 +1,22 @@
 package dev.polyqueue.security;
 
-import dev.polyqueue.api.oci.conformance.Clients;
-import com.oracle.bmc.auth.SimpleAuthenticationDetailsProvider;
-import com.oracle.bmc.auth.StringPrivateKeySupplier;
 import com.aliyun.mns.common.HttpMethod;
-import com.aliyun.mns.common.auth.MNSV2Signer;
 import com.aliyun.mns.common.auth.MNSV4Signer;
-import com.aliyun.mns.common.auth.RequestSigner;
 import com.aliyun.mns.common.http.RequestMessage;
 import com.aliyun.mns.common.utils.DateUtil;
+import com.oracle.bmc.auth.SimpleAuthenticationDetailsProvider;
+import com.oracle.bmc.auth.StringPrivateKeySupplier;
 import com.oracle.bmc.http.signing.DefaultRequestSigner;
+import dev.polyqueue.api.oci.conformance.Clients;
+import dev.polyqueue.engine.queue.Dialect;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import software.amazon.awssdk.http.ContentStreamProvider;
 import software.amazon.awssdk.http.SdkHttpFullRequest;
 import software.amazon.awssdk.http.SdkHttpMethod;
-import software.amazon.awssdk.http.SdkHttpRequest;
-import software.amazon.awssdk.http.auth.aws.signer.AwsV4FamilyHttpSigner.AuthLocation;
 import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
 import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
 

@@ -1,5 +1,9 @@
 package dev.polyqueue.testing;
 
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import java.net.URI;
 /** Tries to get past rules about paths. */
 public final class PathSpellings {
 

@@ -2,6 +2,7 @@ package dev.polyqueue.testing;
 
 import dev.polyqueue.PolyqueueApplication;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;

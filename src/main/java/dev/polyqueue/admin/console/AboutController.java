@@ -1,5 +1,11 @@
 package dev.polyqueue.admin.console;
 
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import dev.polyqueue.platform.settings.ConsoleSettings;
+import jakarta.servlet.http.HttpServletRequest;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
+import dev.polyqueue.security.keys.Role;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import dev.polyqueue.platform.web.ApiDescription;
 import dev.polyqueue.platform.web.ApiNames;
@@ -13,25 +19,24 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Tells what there is on this server to choose from. */
 @Tag(name = "Server")
 @RestController
-@Conditional(ConsoleServlets.Enabled.class)
+@ConditionalOnConsole
 @RequestMapping("/_polyqueue")
 class AboutController {
 
     private static final int MAX_ACCOUNTS = 1_000;
 
-    private final ConsoleAccess access;
+    private final ConsoleSettings console;
     private final PolyqueueSettings settings;
     private final ApiNames apis;
     private final QueueCatalog catalog;
 
-    AboutController(ConsoleAccess access, PolyqueueSettings settings, ApiNames apis, QueueCatalog catalog) {
-        this.access = access;
+    AboutController(ConsoleSettings console, PolyqueueSettings settings, ApiNames apis, QueueCatalog catalog) {
+        this.console = console;
         this.settings = settings;
         this.apis = apis;
         this.catalog = catalog;
@@ -42,13 +47,28 @@ class AboutController {
      *
      * @param readOnly whether its requests may change nothing
      * @param testTools whether the test tools are on
+     * @param user who is logged in; absent if the server needs no login
      */
-    record About(boolean readOnly, boolean testTools) {}
+    record About(boolean readOnly, boolean testTools, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UserView user) {}
+
+    /**
+     * Who is logged in.
+     *
+     * @param role {@code viewer} or {@code operator}
+     */
+    record UserView(String name, String role) {}
 
     /** Tells what the console allows. */
     @GetMapping("/console")
-    About aboutConsole() {
-        return new About(access.isReadOnly(), settings.hasTestTools());
+    About aboutConsole(HttpServletRequest request) {
+        if (request.getRemoteUser() == null) {
+            return new About(console.isReadOnly(), settings.hasTestTools(), null);
+        }
+        Role role = request.isUserInRole(Role.OPERATOR.name()) ? Role.OPERATOR : Role.VIEWER;
+        return new About(
+                console.isReadOnly() || role == Role.VIEWER,
+                settings.hasTestTools(),
+                new UserView(request.getRemoteUser(), role.toString()));
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.console;
 
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.polyqueue.admin.console.LastHour.Minutes;
@@ -10,13 +11,12 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Shows what happens in a queue. */
 @Tag(name = "Queues")
 @RestController
-@Conditional(ConsoleServlets.Enabled.class)
+@ConditionalOnConsole
 class ActivityController {
 
     private static final int MAX_WAITING = 100;

@@ -1,6 +1,7 @@
 package dev.polyqueue.admin.console;
 
-import dev.polyqueue.admin.console.ConsoleSettings.Mode;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import dev.polyqueue.platform.settings.ConsoleSettings;
 import dev.polyqueue.engine.bulk.BulkTaskService;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageService;
@@ -18,7 +19,6 @@ import dev.polyqueue.platform.metrics.DepthCache;
 import dev.polyqueue.platform.metrics.DepthCache.Snapshot;
 import dev.polyqueue.platform.metrics.MessageEventCounts;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
-import dev.polyqueue.platform.web.AccessInterceptor;
 import dev.polyqueue.platform.web.ApiNames;
 import dev.polyqueue.admin.testtools.MessageHistory;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -41,7 +41,6 @@ import org.springdoc.core.models.GroupedOpenApi;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.http.CacheControl;
@@ -54,20 +53,17 @@ import org.webjars.WebJarVersionLocator;
 
 /** The controllers of this package, and the files of the console's pages. */
 @Configuration(proxyBeanMethods = false)
-@Conditional(ConsoleServlets.Enabled.class)
+@ConditionalOnConsole
 public class ConsoleServlets {
 
-    /** Nothing but the console's own files runs, whatever is in a message. */
-    private static final String CONTENT_SECURITY_POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; "
-            + "connect-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
     @Bean
-    WebMvcConfigurer consolePages(ConsoleAccess access) {
+    WebMvcConfigurer consolePages() {
         return new WebMvcConfigurer() {
             @Override
             public void addResourceHandlers(ResourceHandlerRegistry registry) {
                 String preact = Objects.requireNonNull(new WebJarVersionLocator().path("preact", "dist/"));
-                registry.addResourceHandler(ConsoleAccess.PAGE + "**")
+                registry.addResourceHandler(ConsoleSettings.PAGE + "**")
                         .addResourceLocations(
                                 "classpath:/static/console/",
                                 "classpath:/openapi/", // for the format of queues
@@ -77,48 +73,20 @@ public class ConsoleServlets {
 
             @Override
             public void addViewControllers(ViewControllerRegistry registry) {
-                registry.addRedirectViewController("/console", ConsoleAccess.PAGE);
-                registry.addViewController(ConsoleAccess.PAGE)
-                        .setViewName("forward:" + ConsoleAccess.PAGE + "index.html");
+                registry.addRedirectViewController("/console", ConsoleSettings.PAGE);
+                registry.addViewController(ConsoleSettings.PAGE)
+                        .setViewName("forward:" + ConsoleSettings.PAGE + "index.html");
             }
 
-            @Override
-            public void addInterceptors(InterceptorRegistry registry) {
-                registry.addInterceptor(AccessInterceptor.forControllersBeside(ConsoleServlets.class, access::refusal));
-                registry.addInterceptor(AccessInterceptor.forAll(access::refusal))
-                        .addPathPatterns(ConsoleAccess.PAGE + "**");
-                registry.addInterceptor(new Protection()).addPathPatterns(ConsoleAccess.PAGE + "**");
-            }
         };
     }
 
-    /** A console that is turned off has no handlers. */
-    static final class Enabled implements Condition {
 
-        @Override
-        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            return Binder.get(context.getEnvironment())
-                            .bindOrCreate("polyqueue", ConsoleSettings.class)
-                            .console()
-                    != Mode.OFF;
-        }
-    }
-
-    private static final class Protection implements HandlerInterceptor {
-
-        @Override
-        public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
-            response.setHeader("Content-Security-Policy", CONTENT_SECURITY_POLICY);
-            response.setHeader("X-Content-Type-Options", "nosniff");
-            response.setHeader("Referrer-Policy", "no-referrer");
-            return true;
-        }
-    }
 
     @Bean
     AboutController aboutController(
-            ConsoleAccess access, PolyqueueSettings settings, ApiNames apis, QueueCatalog catalog) {
-        return new AboutController(access, settings, apis, catalog);
+            ConsoleSettings console, PolyqueueSettings settings, ApiNames apis, QueueCatalog catalog) {
+        return new AboutController(console, settings, apis, catalog);
     }
 
     @Bean
@@ -144,17 +112,14 @@ public class ConsoleServlets {
         return new QueueCounts(depths, events);
     }
 
-    /** Counts only if there is a console to show it. */
     @Bean
-    LastHour lastHour(DepthCache depths, MessageEventCounts events, ConsoleAccess access) {
+    LastHour lastHour(DepthCache depths, MessageEventCounts events) {
         LastHour lastHour = new LastHour(
                 () -> depths.snapshot(Duration.ofSeconds(10)).map(Snapshot::depths),
                 events::count,
                 System::nanoTime,
                 CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES));
-        if (access.isOn()) {
-            lastHour.start();
-        }
+        lastHour.start();
         return lastHour;
     }
 

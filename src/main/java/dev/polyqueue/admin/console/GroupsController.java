@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.console;
 
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.engine.message.AttributeFilter;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Attributes.Attribute;
@@ -28,13 +29,12 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Manages consumer groups by the rules of their API, and tries their filters. */
 @Tag(name = "Consumer groups")
 @RestController
-@Conditional(ConsoleServlets.Enabled.class)
+@ConditionalOnConsole
 @RequestMapping(QueuesController.PATH + "/{queue}")
 class GroupsController {
 

@@ -1,6 +1,7 @@
 package dev.polyqueue.admin.console;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessageGroup;
@@ -25,13 +26,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Shows the message groups of FIFO queues, and which message blocks them. */
 @Tag(name = "Messages")
 @RestController
-@Conditional(ConsoleServlets.Enabled.class)
+@ConditionalOnConsole
 @RequestMapping(QueuesController.PATH + "/{queue}/message-groups")
 class MessageGroupsController {
 

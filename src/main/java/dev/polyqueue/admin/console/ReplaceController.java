@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.console;
 
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.polyqueue.admin.console.MessageSender.Sent;
 import dev.polyqueue.engine.EngineException;
@@ -25,13 +26,12 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Sends a message in place of another one, such as a dead letter with a mistake. */
 @Tag(name = "Messages")
 @RestController
-@Conditional(ConsoleServlets.Enabled.class)
+@ConditionalOnConsole
 @RequestMapping(QueuesController.PATH + "/{queue}/messages/{message}/replace")
 class ReplaceController {
 

@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.console;
 
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.admin.console.ServerProblems.Problem;
 import dev.polyqueue.engine.message.Receivers;
@@ -17,13 +18,12 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Shows how the server and its database are, and warns if something needs attention. */
 @Tag(name = "Server")
 @RestController
-@Conditional(ConsoleServlets.Enabled.class)
+@ConditionalOnConsole
 class ServerController {
 
     private static final String BATCH = "polyqueue.batch.";

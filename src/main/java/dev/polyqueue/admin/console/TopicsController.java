@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.console;
 
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.queue.Dialect;
@@ -36,13 +37,12 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Shows and manages topics. Only MNS has them. */
 @Tag(name = "Topics")
 @RestController
-@Conditional(ConsoleServlets.Enabled.class)
+@ConditionalOnConsole
 @RequestMapping(TopicsController.PATH)
 class TopicsController {
 

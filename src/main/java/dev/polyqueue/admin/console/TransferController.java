@@ -1,6 +1,7 @@
 package dev.polyqueue.admin.console;
 
 import dev.polyqueue.platform.web.StreamedResponse;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.admin.console.MessageSender.Sent;
 import dev.polyqueue.engine.EngineException;
@@ -43,13 +44,12 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Writes messages into files, and sends them from such files to queues of any API. */
 @Tag(name = "Messages")
 @RestController
-@Conditional(ConsoleServlets.Enabled.class)
+@ConditionalOnConsole
 @RequestMapping(QueuesController.PATH + "/{queue}")
 class TransferController {
 

@@ -24,10 +24,6 @@ public class TestToolsConfiguration {
     /** Where all requests of the test tools are. */
     static final String PATH = "/_polyqueue";
 
-    @Bean
-    TestToolsAccess testTools(PolyqueueSettings settings, ObjectProvider<ApiDescription> apis) {
-        return new TestToolsAccess(settings, apis::stream);
-    }
 
     @Bean
     @Conditional(Enabled.class)

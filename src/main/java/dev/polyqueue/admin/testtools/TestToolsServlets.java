@@ -5,7 +5,6 @@ import dev.polyqueue.engine.account.AccountTime;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.Dispatcher;
-import dev.polyqueue.platform.web.AccessInterceptor;
 import dev.polyqueue.platform.web.ApiNames;
 import dev.polyqueue.platform.web.PoolThreadFactory;
 import java.util.List;
@@ -42,13 +41,8 @@ public class TestToolsServlets {
     private static final int ACCOUNT_THREADS = 2;
 
     @Bean
-    WebMvcConfigurer testToolsWebMvc(ApiNames apis, UnusedAccounts unused, TestToolsAccess access) {
+    WebMvcConfigurer testToolsWebMvc(ApiNames apis, UnusedAccounts unused) {
         return new WebMvcConfigurer() {
-            @Override
-            public void addInterceptors(InterceptorRegistry registry) {
-                registry.addInterceptor(
-                        AccessInterceptor.forControllersBeside(TestToolsServlets.class, request -> access.whyOff()));
-            }
 
             @Override
             public void addArgumentResolvers(List<HandlerMethodArgumentResolver> resolvers) {

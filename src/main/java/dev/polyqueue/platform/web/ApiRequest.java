@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.web;
 
+import jakarta.servlet.ServletRequest;
 import dev.polyqueue.engine.message.Caller;
 import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import jakarta.servlet.http.HttpServletRequest;
@@ -70,6 +71,11 @@ public final class ApiRequest implements Caller {
     private static String authority(HttpServletRequest request) {
         boolean isDefaultPort = request.getServerPort() == (request.isSecure() ? 443 : 80);
         return request.getServerName() + (isDefaultPort ? "" : ":" + request.getServerPort());
+    }
+
+    /** Returns the request that {@link ApiRoutingFilter} has read; null on a separate management port, which has no such filter. */
+    public static @Nullable ApiRequest find(ServletRequest request) {
+        return (ApiRequest) request.getAttribute(ApiRequest.class.getName());
     }
 
     Exchange exchange() {

@@ -40,6 +40,7 @@ final class ApiRoutingFilter extends OncePerRequestFilter {
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         ApiRequest wire = new ApiRequest(Exchange.of(request), hosts, slots);
+        request.setAttribute(ApiRequest.class.getName(), wire);
         ApiCall call;
         try {
             call = detect(wire);

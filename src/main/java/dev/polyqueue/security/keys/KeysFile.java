@@ -1,7 +1,5 @@
 package dev.polyqueue.security.keys;
 
-import java.util.ArrayList;
-import java.util.stream.Stream;
 import dev.polyqueue.platform.settings.BadSetting;
 import dev.polyqueue.platform.settings.FileVersions;
 import dev.polyqueue.platform.yaml.Location;
@@ -16,8 +14,10 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,12 +1,12 @@
 package dev.polyqueue.security.keys;
 
-import org.springframework.boot.context.properties.bind.Bindable;
 import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.platform.settings.BadSetting;
 import java.util.Locale;
 import java.util.stream.Stream;
-import dev.polyqueue.platform.settings.BadSetting;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 

@@ -1,8 +1,8 @@
 package dev.polyqueue.security.keys;
 
 import io.github.bucket4j.Bucket;
-import java.time.Duration;
 import io.github.bucket4j.TimeMeter;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** How much the holder of a key may use. Requests are limited by a token bucket that holds the requests of one second. */

@@ -1,5 +1,9 @@
 package dev.polyqueue.security.keys;
 
+import dev.polyqueue.platform.yaml.Location;
+import dev.polyqueue.platform.yaml.Problems;
+import dev.polyqueue.platform.yaml.Section;
+import dev.polyqueue.platform.yaml.Value;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -7,10 +11,6 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import dev.polyqueue.platform.yaml.Location;
-import dev.polyqueue.platform.yaml.Problems;
-import dev.polyqueue.platform.yaml.Section;
-import dev.polyqueue.platform.yaml.Value;
 
 /** The users in the keys file. They can change at any time. */
 public final class Users {

@@ -1,5 +1,10 @@
 package dev.polyqueue.security.login;
 
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
 /** Keeps slow work that anybody can ask for from taking the threads and processors that the APIs need. */
 final class Bulkhead {
 

@@ -1,5 +1,20 @@
 package dev.polyqueue.security.login;
 
+import dev.polyqueue.security.keys.Role;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.security.core.GrantedAuthority;
+import org.springframework.security.core.authority.AuthorityUtils;
+import org.springframework.security.core.authority.mapping.GrantedAuthoritiesMapper;
+import org.springframework.security.oauth2.core.OAuth2AuthenticationException;
+import org.springframework.security.oauth2.core.OAuth2Error;
+import org.springframework.security.oauth2.core.user.OAuth2UserAuthority;
+
 /** Gives a user of an OpenID provider the role that a claim names, and refuses the login if it names none. */
 final class ClaimAuthoritiesMapper implements GrantedAuthoritiesMapper {
 

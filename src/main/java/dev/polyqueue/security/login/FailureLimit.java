@@ -1,5 +1,12 @@
 package dev.polyqueue.security.login;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
+import io.github.bucket4j.Bucket;
+import io.github.bucket4j.TimeMeter;
+import java.time.Duration;
+import java.util.function.Supplier;
+
 /** Limits how often logins may fail for one key, such as an address or a name. */
 final class FailureLimit {
 

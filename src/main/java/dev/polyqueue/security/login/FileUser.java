@@ -1,5 +1,12 @@
 package dev.polyqueue.security.login;
 
+import dev.polyqueue.security.keys.UserEntry;
+import dev.polyqueue.security.keys.Users;
+import java.util.List;
+import org.springframework.security.core.GrantedAuthority;
+import org.springframework.security.core.authority.AuthorityUtils;
+import org.springframework.security.core.userdetails.UserDetails;
+
 /** A user of the keys file, as the entry was when the password was checked. */
 record FileUser(UserEntry entry) implements UserDetails {
 

@@ -1,6 +1,16 @@
 package dev.polyqueue.security.login;
 
 import dev.polyqueue.platform.web.ErrorFormat.Report;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.security.authentication.BadCredentialsException;
+import org.springframework.security.core.AuthenticationException;
+import org.springframework.security.web.AuthenticationEntryPoint;
+import org.springframework.security.web.DefaultRedirectStrategy;
+
 /** Answers a request without a valid caller: leads people to the login page, and asks programs for HTTP Basic. */
 final class LoginEntryPoint implements AuthenticationEntryPoint {
 

@@ -1,5 +1,16 @@
 package dev.polyqueue.security.login;
 
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import dev.polyqueue.security.keys.Users;
+import io.swagger.v3.oas.annotations.Hidden;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.security.oauth2.client.registration.InMemoryClientRegistrationRepository;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
 /** Tells the login page what to offer. */
 @Hidden
 @RestController

@@ -19,7 +19,5 @@ public final class LoginPaths {
 
     public static final String LOGOUT = "/console/logout";
 
-    static final String CONSOLE = "/console/";
-
     private LoginPaths() {}
 }

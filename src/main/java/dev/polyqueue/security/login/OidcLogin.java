@@ -1,5 +1,29 @@
 package dev.polyqueue.security.login;
 
+import dev.polyqueue.platform.settings.ConsoleSettings;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.client.SimpleClientHttpRequestFactory;
+import org.springframework.http.converter.FormHttpMessageConverter;
+import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+import org.springframework.security.config.annotation.web.configurers.oauth2.client.OAuth2LoginConfigurer;
+import org.springframework.security.core.AuthenticationException;
+import org.springframework.security.oauth2.client.endpoint.OAuth2AccessTokenResponseClient;
+import org.springframework.security.oauth2.client.endpoint.OAuth2AuthorizationCodeGrantRequest;
+import org.springframework.security.oauth2.client.endpoint.RestClientAuthorizationCodeTokenResponseClient;
+import org.springframework.security.oauth2.client.http.OAuth2ErrorResponseErrorHandler;
+import org.springframework.security.oauth2.client.registration.ClientRegistration;
+import org.springframework.security.oauth2.client.registration.ClientRegistrationRepository;
+import org.springframework.security.oauth2.client.web.DefaultOAuth2AuthorizationRequestResolver;
+import org.springframework.security.oauth2.client.web.HttpSessionOAuth2AuthorizedClientRepository;
+import org.springframework.security.oauth2.core.OAuth2AuthenticationException;
+import org.springframework.security.oauth2.core.http.converter.OAuth2AccessTokenResponseHttpMessageConverter;
+import org.springframework.security.oauth2.core.oidc.OidcScopes;
+import org.springframework.security.web.DefaultRedirectStrategy;
+import org.springframework.security.web.RedirectStrategy;
+import org.springframework.util.CollectionUtils;
+import org.springframework.web.client.RestClient;
+
 /** The login with the OpenID providers in {@code spring.security.oauth2.client}. */
 final class OidcLogin {
 
@@ -28,7 +52,7 @@ final class OidcLogin {
                 .userInfoEndpoint(endpoint -> endpoint.userAuthoritiesMapper(new ClaimAuthoritiesMapper(settings)))
                 .successHandler((request, response, user) -> {
                     sessions.loggedIn(user.getName(), request.getSession());
-                    redirects.sendRedirect(request, response, LoginPaths.CONSOLE);
+                    redirects.sendRedirect(request, response, ConsoleSettings.PAGE);
                 })
                 .failureHandler((request, response, failure) ->
                         redirects.sendRedirect(request, response, LoginPaths.PAGE + "?error=" + reason(failure)));

@@ -1,5 +1,8 @@
 package dev.polyqueue.security.login;
 
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
 /**
  * The settings {@code polyqueue.oidc.*}. The provider itself is configured with {@code spring.security.oauth2.client.*}.
  *

@@ -1,5 +1,22 @@
 package dev.polyqueue.security.login;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.polyqueue.security.keys.Users;
+import io.github.bucket4j.TimeMeter;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import org.springframework.security.authentication.AuthenticationProvider;
+import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
+import org.springframework.security.authentication.dao.DaoAuthenticationProvider;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.core.token.Sha512DigestUtils;
+import org.springframework.security.core.userdetails.UsernameNotFoundException;
+import org.springframework.security.crypto.keygen.KeyGenerators;
+import org.springframework.security.crypto.password.PasswordEncoder;
+import org.springframework.security.web.authentication.WebAuthenticationDetails;
+
 /**
  * Checks the passwords of the users in the keys file, and throttles guessing. Programs send their password with every request, so a
  * correct one is remembered for some minutes instead of being hashed again.

@@ -1,5 +1,15 @@
 package dev.polyqueue.security.login;
 
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import jakarta.servlet.http.HttpSession;
+import jakarta.servlet.http.HttpSessionEvent;
+import jakarta.servlet.http.HttpSessionListener;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
 /**
  * Bounds the memory that sessions take. Only a login creates one, and ends the oldest if there are too many. Spring's own limit
  * merely marks such a session, which stays in memory until it times out.

@@ -1,5 +1,18 @@
 package dev.polyqueue.security.login;
 
+import dev.polyqueue.security.keys.Users;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.servlet.http.HttpSession;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.web.filter.OncePerRequestFilter;
+
 /** Ends a session before its request is served, if the entry of its user has changed or the login is too long ago. */
 final class StaleSessionFilter extends OncePerRequestFilter {
 

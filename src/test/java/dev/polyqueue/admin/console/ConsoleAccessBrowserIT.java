@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.console;
 
+import dev.polyqueue.testing.TestUsers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.testing.TestServer;

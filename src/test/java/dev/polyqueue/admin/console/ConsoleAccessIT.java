@@ -1,5 +1,7 @@
 package dev.polyqueue.admin.console;
 
+import dev.polyqueue.testing.TestUsers;
+import dev.polyqueue.platform.settings.ConsoleSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.testing.TestServer;

@@ -1,5 +1,7 @@
 package dev.polyqueue.platform.web;
 
+import dev.polyqueue.testing.PathSpellings;
+import dev.polyqueue.testing.TestUsers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.testing.DataDirectory;

@@ -1,17 +1,15 @@
 package dev.polyqueue.security.keys;
 
-import org.springframework.core.env.SystemEnvironmentPropertySource;
-import dev.polyqueue.testing.TestUsers;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.polyqueue.api.aws.sqs.SqsKeys;
 import dev.polyqueue.api.mns.MnsKeys;
 import dev.polyqueue.api.oci.OciKeys;
 import dev.polyqueue.platform.settings.BadSetting;
 import dev.polyqueue.platform.web.ApiDescription;
-import dev.polyqueue.api.aws.sqs.SqsKeys;
 import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.TestUsers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 class KeysFileIT {
 

@@ -1,15 +1,31 @@
 package dev.polyqueue.security.login;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import static dev.polyqueue.security.login.PasswordAuthenticationProvider.FAILURES_PER_ADDRESS;
 import static dev.polyqueue.security.login.PasswordAuthenticationProvider.FAILURES_PER_NAME;
 import static dev.polyqueue.testing.TestUsers.OPERATOR;
 import static dev.polyqueue.testing.TestUsers.PASSWORD;
 import static dev.polyqueue.testing.TestUsers.VIEWER;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.polyqueue.security.keys.KeysFile;
+import dev.polyqueue.security.keys.Users;
+import dev.polyqueue.testing.ManualTimeMeter;
+import dev.polyqueue.testing.TestUsers;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.security.authentication.BadCredentialsException;
+import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.crypto.bcrypt.BCryptPasswordEncoder;
+import org.springframework.security.web.authentication.WebAuthenticationDetails;
 
 class PasswordAuthenticationProviderTest {
 

@@ -12,13 +12,19 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.Map;
 
 /** Sends requests about one account to the test tools of a server. {@code openapi/test-tools.yaml} describes them. */
-record TestTools(URI server, String account) {
+record TestTools(URI url, String account) {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final JsonMapper JSON = new JsonMapper();
+
+    /** The URL without the name and password of a user, which it has for a server with logins. */
+    URI server() {
+        return url.getRawUserInfo() == null ? url : URI.create(url.toString().replace(url.getRawUserInfo() + "@", ""));
+    }
 
     JsonNode get(String path, Map<String, String> parameters) {
         StringBuilder query = new StringBuilder();
@@ -45,7 +51,13 @@ record TestTools(URI server, String account) {
     }
 
     private JsonNode send(String path, String query, HttpRequest.Builder request) {
-        URI uri = server.resolve("/_polyqueue/" + path + "?account=" + account + query);
+        URI server = server();
+        URI uri = URI.create(
+                server.toString().replaceFirst("/$", "") + "/_polyqueue/" + path + "?account=" + account + query);
+        if (url.getUserInfo() != null) {
+            byte[] login = url.getUserInfo().getBytes(StandardCharsets.UTF_8);
+            request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
+        }
         HttpResponse<String> response;
         try {
             response = HTTP.send(request.uri(uri).build(), BodyHandlers.ofString());
