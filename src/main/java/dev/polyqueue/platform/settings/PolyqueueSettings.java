@@ -32,8 +32,8 @@ import org.springframework.util.unit.DataSize;
  * @param idleTimeout how long a connection may be silent between two requests before the server closes it. Keep it
  *     longer than clients and proxies keep idle connections, so that none sends a request while the server closes it
  * @param transferTimeout how long a client may take to send a whole body, or to read a whole response
- * @param testTools whether the test tools below {@code /_polyqueue/} are on. Everyone who can reach the port can use them. By
- *     default, they are on with the bundled PostgreSQL, unless requests must be signed, and off with a database of your own
+ * @param testTools whether the test tools below {@code /_polyqueue/} are on. Without logins, everyone who can reach the port can use them. By
+ *     default, they are on with the bundled PostgreSQL, unless keys or logins are configured, and off with a database of your own
  * @param historySize memory for the history of messages, which the test tools show. The oldest events are dropped first. By
  *     default {@code 64MB}, or a sixteenth of the heap if that is less
  * @param memoryBudget how many bytes of messages the server holds at once, in requests and responses. Beyond that, receives return

@@ -38,6 +38,7 @@ final class ConfigurationPage {
             "polyqueue.oci", "OCI Queue",
             "polyqueue.mns", "Alibaba Cloud MNS",
             "polyqueue.mns.push", "MNS pushes to HTTP endpoints",
+            "polyqueue.oidc", "OpenID Connect",
             "polyqueue.metrics", "Metrics",
             "polyqueue.tracing", "Traces");
 
