@@ -53,8 +53,8 @@ final class LoginPages implements AutoCloseable {
     }
 
     void createQueue(String name) {
-        see(By.linkText("New queue")).click();
-        see(By.name("name")).sendKeys(name, Keys.ENTER);
+        see(By.cssSelector("a[href^='#/new']")).click();
+        see(By.cssSelector(".settings input[required]")).sendKeys(name, Keys.ENTER);
         seeText("No messages");
     }
 

@@ -1,6 +1,7 @@
 package dev.polyqueue.security.login;
 
 import dev.polyqueue.platform.settings.ConsoleSettings;
+import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.client.SimpleClientHttpRequestFactory;
@@ -16,7 +17,9 @@ import org.springframework.security.oauth2.client.registration.ClientRegistratio
 import org.springframework.security.oauth2.client.registration.ClientRegistrationRepository;
 import org.springframework.security.oauth2.client.web.DefaultOAuth2AuthorizationRequestResolver;
 import org.springframework.security.oauth2.client.web.HttpSessionOAuth2AuthorizedClientRepository;
+import org.springframework.security.oauth2.client.web.OAuth2AuthorizationRequestResolver;
 import org.springframework.security.oauth2.core.OAuth2AuthenticationException;
+import org.springframework.security.oauth2.core.endpoint.OAuth2AuthorizationRequest;
 import org.springframework.security.oauth2.core.http.converter.OAuth2AccessTokenResponseHttpMessageConverter;
 import org.springframework.security.oauth2.core.oidc.OidcScopes;
 import org.springframework.security.web.DefaultRedirectStrategy;
@@ -45,8 +48,7 @@ final class OidcLogin {
         login.loginPage(LoginPaths.PAGE)
                 .loginProcessingUrl(LoginPaths.CALLBACK + "/*")
                 .authorizedClientRepository(new HttpSessionOAuth2AuthorizedClientRepository())
-                .authorizationEndpoint(endpoint -> endpoint.authorizationRequestResolver(
-                                new DefaultOAuth2AuthorizationRequestResolver(this::find, LoginPaths.AUTHORIZATION))
+                .authorizationEndpoint(endpoint -> endpoint.authorizationRequestResolver(resolver())
                         .authorizationRequestRepository(new PendingAuthorizationRequests()))
                 .tokenEndpoint(endpoint -> endpoint.accessTokenResponseClient(tokenClient()))
                 .userInfoEndpoint(endpoint -> endpoint.userAuthoritiesMapper(new ClaimAuthoritiesMapper(settings)))
@@ -56,6 +58,27 @@ final class OidcLogin {
                 })
                 .failureHandler((request, response, failure) ->
                         redirects.sendRedirect(request, response, LoginPaths.PAGE + "?error=" + reason(failure)));
+    }
+
+    /** Leaves the path of an unknown provider to Spring MVC, which does not find it. Spring Security would log it as a failure. */
+    private OAuth2AuthorizationRequestResolver resolver() {
+        OAuth2AuthorizationRequestResolver known =
+                new DefaultOAuth2AuthorizationRequestResolver(this::find, LoginPaths.AUTHORIZATION);
+        return new OAuth2AuthorizationRequestResolver() {
+            @Override
+            public @Nullable OAuth2AuthorizationRequest resolve(HttpServletRequest request) {
+                try {
+                    return known.resolve(request);
+                } catch (IllegalArgumentException unknownProvider) {
+                    return null;
+                }
+            }
+
+            @Override
+            public @Nullable OAuth2AuthorizationRequest resolve(HttpServletRequest request, String registrationId) {
+                return known.resolve(request, registrationId);
+            }
+        };
     }
 
     private static String reason(AuthenticationException failure) {
