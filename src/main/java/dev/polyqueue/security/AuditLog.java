@@ -2,6 +2,7 @@ package dev.polyqueue.security;
 
 import dev.polyqueue.platform.web.ApiRequest;
 import dev.polyqueue.security.keys.Users;
+import dev.polyqueue.security.login.OidcLoginFailedEvent;
 import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.AsyncListener;
 import jakarta.servlet.DispatcherType;
@@ -22,11 +23,10 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import org.springframework.context.event.EventListener;
 import org.springframework.security.access.AccessDeniedException;
-import org.springframework.security.authentication.event.AbstractAuthenticationFailureEvent;
+import org.springframework.security.authentication.event.AuthenticationFailureBadCredentialsEvent;
 import org.springframework.security.authentication.event.InteractiveAuthenticationSuccessEvent;
 import org.springframework.security.authentication.event.LogoutSuccessEvent;
 import org.springframework.security.core.Authentication;
-import org.springframework.security.oauth2.core.OAuth2AuthenticationException;
 import org.springframework.security.web.authentication.WebAuthenticationDetails;
 import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;
@@ -69,14 +69,15 @@ class AuditLog {
 
     /** An unknown name is left out, because it may be a password in the wrong field. Throttled attempts cause no event. */
     @EventListener
-    void loginFailed(AbstractAuthenticationFailureEvent event) {
+    void loginFailed(AuthenticationFailureBadCredentialsEvent event) {
         Authentication attempt = event.getAuthentication();
-        log.warn(
-                "login-failed {} reason={}",
-                caller(users.find(attempt.getName()).isPresent() ? attempt.getName() : "-", attempt),
-                event.getException() instanceof OAuth2AuthenticationException refusal
-                        ? safe(refusal.getError().getErrorCode())
-                        : "bad_credentials");
+        String name = users.find(attempt.getName()).isPresent() ? attempt.getName() : "-";
+        log.warn("login-failed {} reason=bad_credentials", caller(name, attempt));
+    }
+
+    @EventListener
+    void loginFailed(OidcLoginFailedEvent event) {
+        log.warn("login-failed user=- address={} reason={}", safe(event.address()), safe(event.reason()));
     }
 
     private static String caller(String name, Authentication login) {

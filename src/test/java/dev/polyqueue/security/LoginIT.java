@@ -185,11 +185,12 @@ class LoginIT {
     @Test
     void changesExportsAndLoginsAreLoggedWithoutMessagesAndPasswords(CapturedOutput log) {
         String queue = QUEUES + "/audited";
+        String account = "account=000000000000";
         send(TestUsers.OPERATOR, createQueue("audited"));
-        send(TestUsers.OPERATOR, RawRequest.of("POST", queue + "/messages").withBody("application/json", "{\"body\":\"hush-1\"}"));
-        send(TestUsers.VIEWER, get(queue + "/export?text=hush-1"));
+        send(TestUsers.OPERATOR, RawRequest.of("POST", queue + "/messages?" + account).withBody("application/json", "{\"body\":\"hush-1\"}"));
+        send(TestUsers.VIEWER, get(queue + "/export?text=hush-1&" + account));
         send(TestUsers.VIEWER, RawRequest.of("POST", queue + "/purge?account=a%0Achange%20user=x"));
-        send(TestUsers.OPERATOR, RawRequest.of("POST", queue + "/purge"));
+        send(TestUsers.OPERATOR, RawRequest.of("POST", queue + "/purge?" + account));
         send(withToken(form("hush-2", "hush-3"), "a=b"));
         logIn(TestUsers.VIEWER);
 
@@ -198,10 +199,10 @@ class LoginIT {
         await().untilAsserted(() -> assertThat(log.getOut().lines().filter(line -> line.contains(address + " ") || line.endsWith(address)).toList().toString())
                 .contains(
                         "change " + olivia + " method=POST path=" + QUEUES + " api=SQS name=audited status=20",
-                        "change " + olivia + " method=POST path=" + queue + "/messages status=20",
-                        "export " + victor + " method=GET path=" + queue + "/export status=200",
+                        "change " + olivia + " method=POST path=" + queue + "/messages " + account + " status=20",
+                        "export " + victor + " method=GET path=" + queue + "/export " + account + " status=200",
                         "change " + victor + " method=POST path=" + queue + "/purge account=a_change_user=x status=403",
-                        "change " + olivia + " method=POST path=" + queue + "/purge status=20",
+                        "change " + olivia + " method=POST path=" + queue + "/purge " + account + " status=20",
                         "login-failed user=- address=" + address,
                         "login " + victor)
                 .doesNotContain("hush-"));

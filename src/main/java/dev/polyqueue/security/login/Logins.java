@@ -9,6 +9,7 @@ import java.time.InstantSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.http.HttpStatus;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.crypto.bcrypt.BCryptPasswordEncoder;
@@ -33,6 +34,7 @@ public class Logins {
     private final ObjectProvider<ClientRegistrationRepository> registrations;
     private final OidcSettings oidc;
     private final InstantSource wallClock;
+    private final ApplicationEventPublisher events;
     private final boolean hasConsole;
 
     /** How many of the web server's threads may be busy with passwords, and how many with OpenID providers. */
@@ -45,12 +47,14 @@ public class Logins {
             OidcSettings oidc,
             ConsoleSettings console,
             InstantSource wallClock,
+            ApplicationEventPublisher events,
             @Value("${server.tomcat.threads.max:200}") int serverThreads) {
         this.users = users;
         this.sessionLimit = sessionLimit;
         this.registrations = registrations;
         this.oidc = oidc;
         this.wallClock = wallClock;
+        this.events = events;
         this.hasConsole = console.isOn();
         this.threads = Math.max(1, serverThreads / 4);
     }
@@ -82,7 +86,7 @@ public class Logins {
                 .csrf(csrf -> csrf.spa().requireCsrfProtectionMatcher(Logins::needsCsrfToken))
                 .addFilterAfter(new StaleSessionFilter(users, wallClock), SecurityContextHolderFilter.class);
         registrations.ifAvailable(providers -> http.oauth2Login(
-                login -> new OidcLogin(providers, oidc, new Bulkhead(threads, threads)).configure(login, sessions)));
+                login -> new OidcLogin(providers, oidc, new Bulkhead(threads, threads), events).configure(login, sessions)));
     }
 
     /** Changes that use a session or begin one. Programs, which send their password every time, need no token. */

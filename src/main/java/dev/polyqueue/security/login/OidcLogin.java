@@ -1,9 +1,11 @@
 package dev.polyqueue.security.login;
 
 import dev.polyqueue.platform.settings.ConsoleSettings;
+import io.github.bucket4j.Bucket;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.http.client.SimpleClientHttpRequestFactory;
 import org.springframework.http.converter.FormHttpMessageConverter;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
@@ -35,9 +37,17 @@ final class OidcLogin {
     private final ClientRegistrationRepository registrations;
     private final OidcSettings settings;
     private final Bulkhead calls;
+    private final ApplicationEventPublisher events;
+
+    /** Anybody can make such a login fail, and must not fill the log that way. */
+    private final Bucket failureEvents = Bucket.builder()
+            .withNanosecondPrecision()
+            .addLimit(limit -> limit.capacity(60).refillGreedy(60, Duration.ofMinutes(1)))
+            .build();
 
     /** @param calls limits the threads that wait for a provider */
-    OidcLogin(ClientRegistrationRepository registrations, OidcSettings settings, Bulkhead calls) {
+    OidcLogin(ClientRegistrationRepository registrations, OidcSettings settings, Bulkhead calls, ApplicationEventPublisher events) {
+        this.events = events;
         this.registrations = registrations;
         this.settings = settings;
         this.calls = calls;
@@ -56,8 +66,14 @@ final class OidcLogin {
                     sessions.loggedIn(user.getName(), request.getSession());
                     redirects.sendRedirect(request, response, ConsoleSettings.PAGE);
                 })
-                .failureHandler((request, response, failure) ->
-                        redirects.sendRedirect(request, response, LoginPaths.PAGE + "?error=" + reason(failure)));
+                .failureHandler((request, response, failure) -> {
+                    String code = errorCode(failure);
+                    if (failureEvents.tryConsume(1)) {
+                        events.publishEvent(new OidcLoginFailedEvent(request.getRemoteAddr(), code));
+                    }
+                    String error = code.equals(ClaimAuthoritiesMapper.NO_ROLE) ? "role" : "provider";
+                    redirects.sendRedirect(request, response, LoginPaths.PAGE + "?error=" + error);
+                });
     }
 
     /** Leaves the path of an unknown provider to Spring MVC, which does not find it. Spring Security would log it as a failure. */
@@ -81,11 +97,10 @@ final class OidcLogin {
         };
     }
 
-    private static String reason(AuthenticationException failure) {
+    private static String errorCode(AuthenticationException failure) {
         return failure instanceof OAuth2AuthenticationException refusal
-                        && refusal.getError().getErrorCode().equals(ClaimAuthoritiesMapper.NO_ROLE)
-                ? "role"
-                : "provider";
+                ? refusal.getError().getErrorCode()
+                : failure.getClass().getSimpleName();
     }
 
     /** Completes a registration with this server's callback, and with the scopes of OpenID Connect if it names none. */
