@@ -165,7 +165,9 @@ class EveryRouteIT {
         assertThat(needingRights()).allSatisfy(route -> {
             Response response = withTooFewRights(route, route.request()).send(server.port());
             assertThat(response.header(PASSED)).as("%s", route).isEmpty();
-            assertThat(response.text()).containsAnyOf("OperatorRequired", "AccessDenied", "NotAuthorizedOrNotFound");
+            if (!route.request().method().equals("HEAD")) {
+                assertThat(response.text()).containsAnyOf("OperatorRequired", "AccessDenied", "NotAuthorizedOrNotFound");
+            }
         });
     }
 
@@ -217,7 +219,7 @@ class EveryRouteIT {
     }
 
     private static boolean isBelowHealth(String passed) {
-        return passed.matches("\\w+ /actuator/health/[^/]*");
+        return passed.matches("\\w+ /actuator/health/[^/]*/?");
     }
 
     @Test
@@ -242,7 +244,9 @@ class EveryRouteIT {
                 passed -> passed.matches("\\w+ (ListQueues?|ListQueueTags|null)") || PUBLIC.contains(passed) || isBelowHealth(passed),
                 Stream.concat(twoActions, guarded.stream().filter(route -> route.api() != null))
                         .flatMap(route -> Stream.concat(Stream.of(UnaryOperator.<RawRequest>identity()), MARKS.stream())
-                                .map(mark -> as(route, "list", mark.apply(route.request())))));
+                                .map(mark -> mark.apply(route.request()))
+                                .filter(request -> Signatures.canSign(route.api(), request))
+                                .map(request -> as(route, "list", request))));
 
         assertThat(as(sqs, "list", sqs.request().withBody(FORM, "Action=ListQueues")).send(server.port()).text())
                 .contains(queue);

@@ -59,15 +59,16 @@ record RawRequest(String method, String target, Map<String, String> headers, Str
         return send(port, false);
     }
 
-    /** Sends the body in a chunk, and only after the server has asked for it, so the server's first read cannot get all of it. */
+    /** Sends the body only after the server has asked for it, and if possible in a chunk, which the server always waits for. */
     Response sendWithLateBody(int port) {
         return send(port, true);
     }
 
     private Response send(int port, boolean late) {
-        RawRequest complete = late
-                ? with("Transfer-Encoding", "chunked").with("Expect", "100-continue")
-                : with("Content-Length", Integer.toString(body.length()));
+        boolean chunked = late && !headers.containsKey("Content-Length"); // which OCI Queue signs
+        RawRequest framed =
+                chunked ? with("Transfer-Encoding", "chunked") : with("Content-Length", Integer.toString(body.length()));
+        RawRequest complete = late ? framed.with("Expect", "100-continue") : framed;
         StringBuilder head = new StringBuilder(method + " " + target + " HTTP/1.1\r\nConnection: close\r\n");
         complete.with("Host", "localhost:" + port).headers.forEach((name, value) -> head.append(name + ": " + value + "\r\n"));
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
@@ -78,7 +79,7 @@ record RawRequest(String method, String target, Map<String, String> headers, Str
             String response = late ? readHead(in) : "";
             if (response.startsWith("HTTP/1.1 100")) {
                 String chunk = body.isEmpty() ? "" : Integer.toHexString(body.length()) + "\r\n" + body + "\r\n";
-                socket.getOutputStream().write((chunk + "0" + END_OF_HEAD).getBytes(StandardCharsets.UTF_8));
+                socket.getOutputStream().write((chunked ? chunk + "0" + END_OF_HEAD : body).getBytes(StandardCharsets.UTF_8));
                 response = "";
             }
             response += new String(in.readAllBytes(), StandardCharsets.UTF_8);

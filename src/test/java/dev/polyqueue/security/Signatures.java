@@ -43,6 +43,11 @@ final class Signatures {
         return signed;
     }
 
+    /** Oracle's signer refuses a body unless the method usually has one. */
+    static boolean canSign(Dialect api, RawRequest request) {
+        return api != Dialect.OCI || request.body().isEmpty() || request.method().startsWith("P");
+    }
+
     private static Map<String, String> sqs(String key, RawRequest request, URI uri) {
         SdkHttpFullRequest.Builder unsigned = SdkHttpFullRequest.builder()
                 .method(SdkHttpMethod.fromValue(request.method()))

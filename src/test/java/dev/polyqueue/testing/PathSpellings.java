@@ -46,6 +46,6 @@ public final class PathSpellings {
                 "\\" + rest,
                 rest);
         Stream<String> absolute = Stream.of(target, "/" + encoded, "?" + target).map(path -> server + path);
-        return Stream.concat(paths.stream(), absolute).toList();
+        return Stream.concat(paths.stream(), absolute).filter(spelling -> !spelling.isEmpty()).toList();
     }
 }

@@ -8,6 +8,17 @@ public final class CallerAddress {
     private CallerAddress() {}
 
     /**
+     * Returns path and query as the caller wrote and signed them, with the prefix that a proxy says it has removed.
+     *
+     * @param trustProxies whether to trust forwarding headers of proxies
+     */
+    public static String target(ApiRequest request, boolean trustProxies) {
+        String prefix = trustProxies ? Forwarded.in(request).prefix() : null;
+        String path = prefix == null ? request.path() : Forwarded.normalizedPrefix(prefix) + request.path();
+        return request.query() == null ? path : path + "?" + request.query();
+    }
+
+    /**
      * Returns scheme, host and port as the caller wrote them, without a slash at the end.
      *
      * @param trustProxies whether to trust forwarding headers of proxies, including a path prefix

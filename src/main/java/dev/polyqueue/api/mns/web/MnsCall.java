@@ -98,7 +98,7 @@ final class MnsCall extends ApiCall {
         ApiRequest request = request();
         return new SignedRequest(
                 request.method(),
-                request.query() == null ? request.path() : request.path() + "?" + request.query(),
+                CallerAddress.target(request, settings.forwardedHeaders()),
                 path.resource(),
                 query,
                 request.headerNames(),
