@@ -1,5 +1,6 @@
 package dev.polyqueue.security;
 
+import dev.polyqueue.platform.settings.BadSetting;
 import dev.polyqueue.platform.settings.ConsoleSettings;
 import dev.polyqueue.platform.web.ApiCall;
 import dev.polyqueue.platform.web.ErrorFormat.Report;
@@ -8,8 +9,11 @@ import dev.polyqueue.security.login.Logins;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.security.autoconfigure.web.servlet.SecurityFilterProperties;
+import org.springframework.boot.web.servlet.DispatcherType;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;
@@ -38,6 +42,13 @@ class SecurityConfiguration {
     /** Nothing but the console's own files runs, whatever is in a message. */
     private static final String CONTENT_SECURITY_POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; "
         + "connect-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
+
+    /** A request whose body is late reaches the filters in an asynchronous dispatch, and would otherwise pass unchecked. */
+    SecurityConfiguration(SecurityFilterProperties filter) {
+        if (!filter.getDispatcherTypes().containsAll(List.of(DispatcherType.REQUEST, DispatcherType.ASYNC))) {
+            throw new BadSetting("spring.security.filter.dispatcher-types must contain REQUEST and ASYNC");
+        }
+    }
 
     /** Stateless, and without what only browsers need: it runs for every message. */
     @Bean
