@@ -28,6 +28,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /** Takes every route of a secured server from Spring, and tries to get past Spring Security with it. */
@@ -171,18 +173,16 @@ class EveryRouteIT {
         });
     }
 
-    @Test
-    void noSpellingOfAPathMakesADifference() {
-        URI url = URI.create(server.url());
-        for (Route route : guarded) {
-            assertOnlyPasses(
-                    PUBLIC::contains,
-                    PathSpellings.of(route.request().target(), url).stream().map(route.request()::to));
-        }
-        for (Route route : needingRights()) {
+    @ParameterizedTest
+    @FieldSource("guarded")
+    void noSpellingOfAPathMakesADifference(Route route) {
+        List<String> spellings = PathSpellings.of(route.request().target(), URI.create(server.url()));
+
+        assertOnlyPasses(PUBLIC::contains, spellings.stream().map(route.request()::to));
+        if (needingRights().contains(route)) {
             assertOnlyPasses(
                     passed -> passed.endsWith(" null"), // a caller is told that there is no such action
-                    PathSpellings.of(route.request().target(), url).stream()
+                    spellings.stream()
                             .filter(target -> route.api() == null || target.matches("/[^\\\\#]*")) // else no URI to sign
                             .map(target -> withTooFewRights(route, route.request().to(target))));
         }

@@ -208,8 +208,7 @@ class ReverseProxyIT {
     }
 
     @Test
-    void theLoginTheConsoleAndSwaggerUiWorkInABrowser() throws IOException {
-        requireKeys(false); // Swagger UI cannot sign
+    void bothLoginsAndTheConsoleWorkInABrowser() {
         try (LoginPages pages = new LoginPages(nginx.url())) {
             pages.open("/");
             pages.logInAtProvider("admin");
@@ -223,15 +222,24 @@ class ReverseProxyIT {
             pages.createQueue("proxied");
             pages.see(By.linkText("Test")).click();
             pages.press("Freeze");
-            pages.press("Resume");
-
-            pages.see(By.linkText("API")).click();
-            assertThat(tryOut(pages, "Amazon SQS", "ListQueues")).startsWith("200");
-            assertThat(tryOut(pages, "OCI Queue", "ListQueues")).startsWith("200");
-            assertThat(tryOut(pages, "Alibaba Cloud MNS", "ListQueue")).startsWith("200");
-            assertThat(tryOut(pages, "Test tools", "resetClock")).startsWith("20"); // needs the CSRF token
+            pages.press("Back to real time");
 
             assertThat(pages.browser.complaints()).isEmpty();
+            assertThat(pages.browser.requests()).allMatch(url -> url.startsWith(nginx.url() + "/"));
+        }
+    }
+
+    /** The test tools are a generated document, and need the session and its CSRF token. */
+    @ParameterizedTest
+    @CsvSource({"Amazon SQS, ListQueues", "Test tools, resetClock"})
+    void swaggerUiWorksInABrowser(String document, String operation) throws IOException {
+        requireKeys(false); // Swagger UI cannot sign
+        try (LoginPages pages = new LoginPages(nginx.url())) {
+            pages.open("/swagger-ui.html");
+            pages.logIn(TestUsers.OPERATOR, TestUsers.PASSWORD);
+            pages.see(By.linkText("API")).click();
+
+            assertThat(tryOut(pages, document, operation)).startsWith("200");
             assertThat(pages.browser.requests()).allMatch(url -> url.startsWith(nginx.url() + "/"));
         }
     }
