@@ -188,7 +188,7 @@ class LoginIT {
         String account = "account=000000000000";
         send(TestUsers.OPERATOR, createQueue("audited"));
         send(TestUsers.OPERATOR, RawRequest.of("POST", queue + "/messages?" + account).withBody("application/json", "{\"body\":\"hush-1\"}"));
-        send(TestUsers.VIEWER, get(queue + "/export?body=hush-1&" + account));
+        send(TestUsers.VIEWER, get(queue + "/export?bodyContains=hush-1&" + account));
         send(TestUsers.VIEWER, RawRequest.of("POST", queue + "/purge?account=a%0Achange%20user=x"));
         send(TestUsers.OPERATOR, RawRequest.of("POST", queue + "/purge?" + account));
         send(withToken(form("hush-2", "hush-3"), "a=b"));
