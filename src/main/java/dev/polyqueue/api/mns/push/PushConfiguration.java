@@ -1,8 +1,7 @@
 package dev.polyqueue.api.mns.push;
 
-import dev.polyqueue.api.mns.MnsKeys;
 import dev.polyqueue.engine.topic.PushLimits;
-import dev.polyqueue.security.keys.Keys;
+import dev.polyqueue.security.AccessMode;
 import java.util.concurrent.Executor;
 import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -43,8 +42,8 @@ class PushConfiguration {
     }
 
     @Bean
-    PushPolicy pushPolicy(PushSettings settings, @Qualifier(MnsKeys.BEAN) Keys<String> keys, @Qualifier(EXECUTOR) Executor executor) {
-        Destinations destinations = Destinations.of(settings.hosts(), !keys.areRequired());
+    PushPolicy pushPolicy(PushSettings settings, AccessMode mode, @Qualifier(EXECUTOR) Executor executor) {
+        Destinations destinations = Destinations.of(settings.hosts(), !mode.isSecured());
         return new PushPolicy(destinations, SystemDefaultDnsResolver.INSTANCE, executor, settings.timeout());
     }
 }
