@@ -2098,6 +2098,9 @@ components:
         testTools:
           type: boolean
           description: Whether the test tools are on
+        user:
+          $ref: "#/components/schemas/UserView"
+          description: Who is logged in; absent if the server needs no login
       required:
       - readOnly
       - testTools
@@ -3289,6 +3292,18 @@ components:
       - body
       - id
       - selected
+    UserView:
+      type: object
+      description: Who is logged in.
+      properties:
+        name:
+          type: string
+        role:
+          type: string
+          description: '`viewer` or `operator`'
+      required:
+      - name
+      - role
     WaitingClient:
       type: object
       description: A client that waits for messages.
