@@ -91,6 +91,7 @@ class ArchitectureTest {
                                 "dev.polyqueue.security.keys..",
                                 "dev.polyqueue.provisioning..",
                                 "dev.polyqueue.platform.openapi",
+                                "dev.polyqueue.platform.yaml..",
                                 "dev.polyqueue.platform.web..",
                                 "dev.polyqueue.platform.settings..")));
     }
@@ -141,7 +142,7 @@ class ArchitectureTest {
             .and(
                     not(
                             nameMatching(
-                                    ".*\\.(Actions|ApiDocument|FilterVisitor|LingeringSocketFactory|FilterExpressionValidator|OciResource|CapabilityDetails|MessageMaintenanceService|QueueLoader)")))
+                                    ".*\\.(Actions|ApiDocument|FilterVisitor|LingeringSocketFactory|LoginPaths|FilterExpressionValidator|OciResource|CapabilityDetails|MessageMaintenanceService|QueueLoader)")))
             .should(new ArchCondition<JavaClass>("be used by another package") {
                 @Override
                 public void check(JavaClass type, ConditionEvents events) {

@@ -25,7 +25,7 @@ import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
 /** What {@code SECURITY.md} says about attacks. */
 class SecurityPageIT {
 
-    private static final Pattern NAME = Pattern.compile("`(\\w+Test)\\.(\\w+)`");
+    private static final Pattern NAME = Pattern.compile("`(\\w+(?:Test|IT))\\.(\\w+)`");
 
     @Test
     void everyAttackHasTestsThatExist() throws IOException {

@@ -5,7 +5,9 @@ import dev.polyqueue.api.oci.OciKeys;
 import dev.polyqueue.api.oci.auth.NotAuthenticatedException;
 import dev.polyqueue.api.oci.auth.SignatureVerifier;
 import dev.polyqueue.api.oci.auth.SignatureVerifier.SignedRequest;
+import dev.polyqueue.api.oci.OciSettings;
 import dev.polyqueue.platform.web.ApiRequest;
+import dev.polyqueue.platform.web.CallerAddress;
 import dev.polyqueue.security.ApiAuthenticator;
 import dev.polyqueue.security.keys.Key;
 import dev.polyqueue.security.keys.Keys;
@@ -26,8 +28,10 @@ class OciAuthenticator implements ApiAuthenticator<OciCall> {
 
     private final Keys<PublicKey> keys;
     private final SignatureVerifier verifier;
+    private final OciSettings settings;
 
-    OciAuthenticator(@Qualifier(OciKeys.BEAN) Keys<PublicKey> keys, InstantSource wallClock) {
+    OciAuthenticator(@Qualifier(OciKeys.BEAN) Keys<PublicKey> keys, InstantSource wallClock, OciSettings settings) {
+        this.settings = settings;
         this.keys = keys;
         this.verifier = new SignatureVerifier(keys, wallClock);
     }
@@ -45,7 +49,7 @@ class OciAuthenticator implements ApiAuthenticator<OciCall> {
     @Override
     public Key<?> authenticate(OciCall call) {
         ApiRequest request = call.request();
-        String target = request.query() == null ? request.path() : request.path() + "?" + request.query();
+        String target = CallerAddress.target(request, settings.forwardedHeaders());
         try {
             return verifier.verify(new SignedRequest(request.method(), target, request::header, request.body()));
         } catch (NotAuthenticatedException refused) {
