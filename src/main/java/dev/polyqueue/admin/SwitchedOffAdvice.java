@@ -9,7 +9,7 @@ import dev.polyqueue.platform.settings.PolyqueueSettings;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 import dev.polyqueue.security.AdminRoutes;
 import dev.polyqueue.platform.settings.ConsoleSettings;
-import dev.polyqueue.platform.web.ErrorFormat.Report;
+import dev.polyqueue.platform.web.Problem;
 
 /** What is switched off has no handlers. This tells its callers how to switch it on. */
 @RestControllerAdvice
@@ -26,10 +26,10 @@ class SwitchedOffAdvice {
     @ExceptionHandler(NoHandlerFoundException.class)
     void notFound(HttpServletRequest request, HttpServletResponse response) throws IOException {
         if (!console.isOn() && AdminRoutes.CONSOLE.matches(request)) {
-            Report.json(404, "ConsoleOff", "The console is off. To turn it on, set POLYQUEUE_CONSOLE=on")
+            Problem.of(404, "ConsoleOff", "The console is off. To turn it on, set POLYQUEUE_CONSOLE=on")
                     .writeTo(response);
         } else if (!settings.hasTestTools() && AdminRoutes.TEST_TOOLS.matches(request)) {
-            Report.json(404, "TestToolsOff", "The test tools are off. To turn them on, set POLYQUEUE_TEST_TOOLS=true")
+            Problem.of(404, "TestToolsOff", "The test tools are off. To turn them on, set POLYQUEUE_TEST_TOOLS=true")
                     .writeTo(response);
         } else {
             response.sendError(HttpServletResponse.SC_NOT_FOUND);

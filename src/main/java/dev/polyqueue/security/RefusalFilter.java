@@ -1,7 +1,7 @@
 package dev.polyqueue.security;
 
 import dev.polyqueue.platform.web.ApiRequest;
-import dev.polyqueue.platform.web.ErrorFormat.Report;
+import dev.polyqueue.platform.web.Problem;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -12,10 +12,10 @@ import org.springframework.web.filter.OncePerRequestFilter;
 /** Refuses requests that no login would allow. An authorization rule would ask anonymous callers to log in instead. */
 abstract class RefusalFilter extends OncePerRequestFilter {
 
-    private final Report refusal;
+    private final Problem refusal;
 
     private RefusalFilter(String code, String message) {
-        this.refusal = Report.json(HttpServletResponse.SC_FORBIDDEN, code, message);
+        this.refusal = Problem.of(HttpServletResponse.SC_FORBIDDEN, code, message);
     }
 
     abstract boolean refuses(HttpServletRequest request);

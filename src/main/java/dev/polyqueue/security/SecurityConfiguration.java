@@ -3,7 +3,7 @@ package dev.polyqueue.security;
 import dev.polyqueue.platform.settings.BadSetting;
 import dev.polyqueue.platform.settings.ConsoleSettings;
 import dev.polyqueue.platform.web.ApiCall;
-import dev.polyqueue.platform.web.ErrorFormat.Report;
+import dev.polyqueue.platform.web.Problem;
 import dev.polyqueue.security.keys.Role;
 import dev.polyqueue.security.login.Logins;
 import jakarta.servlet.http.HttpServletRequest;
@@ -106,9 +106,9 @@ class SecurityConfiguration {
 
     private static void deny(HttpServletRequest request, HttpServletResponse response, AccessDeniedException reason)
             throws IOException {
-        Report report = reason instanceof CsrfException
-                ? Report.json(403, "InvalidCsrfToken", "The request lacks the token of its page. Reload the page")
-                : Report.json(403, "OperatorRequired", "Only users with the role operator may change something");
+        Problem report = reason instanceof CsrfException
+                ? Problem.of(403, "InvalidCsrfToken", "The request lacks the token of its page. Reload the page")
+                : Problem.of(403, "OperatorRequired", "Only users with the role operator may change something");
         report.writeTo(response);
     }
 

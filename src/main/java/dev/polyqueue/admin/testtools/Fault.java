@@ -1,9 +1,9 @@
 package dev.polyqueue.admin.testtools;
 
+import dev.polyqueue.platform.web.ApiCall;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.web.ApiDescription;
-import dev.polyqueue.platform.web.FaultInjector.ApiCall;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -134,7 +134,7 @@ final class Fault {
                 && apis.containsKey(call.dialect())
                 && matchesAction(call)
                 && (request.queue() == null
-                        || request.queue().equals(call.queue().get()));
+                        || request.queue().equals(call.queueName()));
     }
 
     /** A fault without an action spares what is no action of the API, such as a CORS preflight. */

@@ -1,5 +1,7 @@
 package dev.polyqueue.admin.testtools;
 
+import dev.polyqueue.platform.web.ApiCall;
+import dev.polyqueue.platform.web.ConnectionDropped;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.web.FaultInjector;
@@ -48,15 +50,14 @@ final class Faults implements FaultInjector, AccountState {
 
     @Override
     public <R> CompletableFuture<? extends R> run(
-            Supplier<ApiCall> call, Executor worker, Supplier<CompletableFuture<? extends R>> action) {
+            ApiCall call, Executor worker, Supplier<CompletableFuture<? extends R>> action) {
         List<Fault> faults = all;
         if (faults.isEmpty()) {
             return action.get();
         }
-        ApiCall described = call.get();
         for (Fault fault : faults) {
-            if (!fault.effect().isForMessages() && fault.matches(described) && fault.hit()) {
-                return run(fault, described.dialect(), worker, action);
+            if (!fault.effect().isForMessages() && fault.matches(call) && fault.hit()) {
+                return run(fault, call.dialect(), worker, action);
             }
         }
         return action.get();

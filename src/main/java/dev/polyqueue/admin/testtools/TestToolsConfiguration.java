@@ -37,13 +37,6 @@ public class TestToolsConfiguration {
         return new Faults();
     }
 
-    /** What runs the actions of the APIs. */
-    @Bean
-    @Primary
-    FaultInjector faultInjector(ObjectProvider<Faults> faults) {
-        FaultInjector injector = faults.getIfAvailable();
-        return injector == null ? FaultInjector.NONE : injector;
-    }
 
     /** What the engine keeps messages in. */
     @Bean

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.mns;
 
+import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.api.mns.xml.RequestReader;
 import dev.polyqueue.platform.web.RequestObserver;
 import jakarta.validation.Validator;
@@ -19,6 +20,6 @@ class MnsConfiguration {
 
     @Bean
     RequestObserver mnsObserver() {
-        return new RequestObserver("mns");
+        return new RequestObserver(Dialect.MNS);
     }
 }

@@ -21,12 +21,12 @@ final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
 
     private final List<ApiArgumentResolver> resolvers;
     private final ApiResponder responder;
-    private final FaultInjector faults;
+    private final @Nullable FaultInjector faults;
     private final Executor executor;
 
     /** @param executor runs the calls that a fault has delayed */
     ApiHandlerAdapter(
-            List<ApiArgumentResolver> resolvers, ApiResponder responder, FaultInjector faults, Executor executor) {
+            List<ApiArgumentResolver> resolvers, ApiResponder responder, @Nullable FaultInjector faults, Executor executor) {
         this.resolvers = resolvers;
         this.responder = responder;
         this.faults = faults;
@@ -73,12 +73,9 @@ final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
         /** Called with arguments that are resolved and valid, so a delayed call no longer needs the servlet request. */
         @Override
         protected Object doInvoke(@Nullable Object... arguments) {
-            ApiCall current = Objects.requireNonNull(call);
-            return faults.run(
-                    () -> new FaultInjector.ApiCall(
-                            current.dialect(), current.account(), Objects.requireNonNull(current.action()), current::queueName),
-                    executor,
-                    () -> invokeMethod(arguments));
+            return faults == null
+                    ? invokeMethod(arguments)
+                    : faults.run(Objects.requireNonNull(call), executor, () -> invokeMethod(arguments));
         }
 
         private CompletableFuture<?> invokeMethod(@Nullable Object[] arguments) {

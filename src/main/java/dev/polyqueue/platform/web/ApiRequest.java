@@ -230,9 +230,4 @@ public final class ApiRequest implements Caller {
     public String remoteHost() {
         return remoteHost;
     }
-
-    // BRIDGE
-    public void runOnWorker(Runnable task) {
-        task.run();
-    }
 }

@@ -3,7 +3,6 @@ package dev.polyqueue.platform.web;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.platform.web.ClaimedMessages.Outcome;
-import dev.polyqueue.platform.web.FaultInjector.ConnectionDropped;
 import dev.polyqueue.platform.web.RequestObserver.ObservedRequest;
 import java.lang.reflect.Method;
 import java.util.EnumMap;

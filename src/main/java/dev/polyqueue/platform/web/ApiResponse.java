@@ -64,24 +64,4 @@ public final class ApiResponse {
             to.setContentLength(body.length);
         }
     }
-
-    // BRIDGE
-    final java.util.concurrent.CompletableFuture<Runnable> sent = new java.util.concurrent.CompletableFuture<>();
-
-    public void sendError(int code) {
-        ErrorFormat.Report report = ErrorFormat.Report.json(code);
-        status(code).contentType(report.contentType()).body(report.body()).send();
-    }
-
-    public void send() {
-        send(() -> {});
-    }
-
-    void send(Runnable undelivered) {
-        sent.complete(undelivered);
-    }
-
-    void abandon() {
-        sent.cancel(false);
-    }
 }

@@ -1,7 +1,6 @@
 package dev.polyqueue.platform.web;
 
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.platform.web.ErrorFormat.Report;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -19,19 +18,14 @@ import org.springframework.web.util.WebUtils;
 /** Determines the API and the action of a request: once, after its body has been read and before Spring Security. */
 final class ApiRoutingFilter extends OncePerRequestFilter {
 
-    /**
-     * @param anyPath the detectors that are asked for every request, in their order
-     * @param otherPaths those that are then asked unless the path is one of {@link ServerPaths}
-     */
-    record Apis(List<ApiDetector> anyPath, List<ApiDetector> otherPaths, Map<Dialect, ApiHandlerMapping> mappings, ApiResponder responder) {}
 
-    private final Supplier<Apis> apis;
+    private final Supplier<ApiRouter> router;
     private final AllowedHosts hosts;
     private final RequestSlots slots;
 
-    /** @param apis called at the first request, because Tomcat creates its filters before the database is ready */
-    ApiRoutingFilter(Supplier<Apis> apis, AllowedHosts hosts, RequestSlots slots) {
-        this.apis = apis;
+    /** @param router called at the first request, because Tomcat creates its filters before the database is ready */
+    ApiRoutingFilter(Supplier<ApiRouter> router, AllowedHosts hosts, RequestSlots slots) {
+        this.router = router;
         this.hosts = hosts;
         this.slots = slots;
     }
@@ -41,54 +35,19 @@ final class ApiRoutingFilter extends OncePerRequestFilter {
             throws IOException, ServletException {
         ApiRequest wire = new ApiRequest(Exchange.of(request), hosts, slots);
         request.setAttribute(ApiRequest.class.getName(), wire);
-        ApiCall call;
-        try {
-            call = detect(wire);
-        } catch (Bridge.Served served) {
-            return;
-        }
-        if (call == null ? admit(wire, response) : route(call, request)) {
+        ApiCall call = router.get().detect(wire);
+        if (call == null ? admit(wire, response) : router.get().route(call, request)) {
             chain.doFilter(request, response);
         }
     }
 
-    private @Nullable ApiCall detect(ApiRequest request) {
-        ApiCall call = firstOf(apis.get().anyPath, request);
-        return call != null || ServerPaths.contain(request.pathWithinApplication())
-                ? call
-                : firstOf(apis.get().otherPaths, request);
-    }
 
-    private static @Nullable ApiCall firstOf(List<ApiDetector> detectors, ApiRequest request) {
-        for (ApiDetector detector : detectors) {
-            ApiCall call = detector.detect(request);
-            if (call != null) {
-                return call;
-            }
-        }
-        return null;
-    }
 
-    /** Returns false if the API has refused the call. */
-    private boolean route(ApiCall call, HttpServletRequest request) {
-        call.attachTo(request);
-        try {
-            BufferedRequest buffered = Objects.requireNonNull(WebUtils.getNativeRequest(request, BufferedRequest.class));
-            buffered.normalize("/", Map.of()); // for the advice, if the API cannot read the request
-            buffered.normalize(call.route(), call.parameters());
-            Objects.requireNonNull(apis.get().mappings.get(call.dialect())).select(call, request);
-            call.routed();
-            return true;
-        } catch (Exception refused) {
-            apis.get().responder.fail(call, refused);
-            return false;
-        }
-    }
 
     /** Makes the checks for requests to the server's own pages that the APIs make in their own formats. */
     private boolean admit(ApiRequest request, HttpServletResponse response) throws IOException {
         if (request.hasForeignHost()) {
-            Report.json(
+            Problem.of(
                             403,
                             "HostNotAllowed",
                             "Browsers may not use this server by this host name. To allow it, add it to POLYQUEUE_ALLOWED_HOSTS")

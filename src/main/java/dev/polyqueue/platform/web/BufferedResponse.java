@@ -1,6 +1,5 @@
 package dev.polyqueue.platform.web;
 
-import dev.polyqueue.platform.web.ErrorFormat.Report;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -22,11 +21,8 @@ final class BufferedResponse extends ContentCachingResponseWrapper {
     /** @param message not sent, because Spring's messages name Java types */
     @Override
     public void sendError(int status, @Nullable String message) throws IOException {
-        Report report = Report.json(status);
         resetBuffer();
-        setStatus(status);
-        setContentType(report.contentType());
-        getOutputStream().write(report.body());
+        Problem.of(status).writeTo(this);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.polyqueue.platform.web;
 
-import dev.polyqueue.platform.web.ErrorFormat.Report;
 import java.io.IOException;
 import org.apache.catalina.connector.Request;
 import org.apache.catalina.connector.Response;
@@ -18,7 +17,7 @@ final class JsonErrorValve extends ErrorReportValve {
             return;
         }
         try {
-            Report.json(status).writeTo(response);
+            Problem.of(status).writeTo(response);
             response.finishResponse();
         } catch (IOException | IllegalStateException e) {
             // the client has disconnected, or a response has already been started

@@ -1,5 +1,7 @@
 package dev.polyqueue.platform.web;
 
+import dev.polyqueue.engine.queue.Dialect;
+import java.util.Locale;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -21,15 +23,16 @@ public final class RequestObserver implements MeterBinder {
             .toArray(Duration[]::new);
     private static final String[] OUTCOMES = {"success", "client_error", "server_error", "denied"};
 
+    private final Dialect api;
     private final String dialect;
     private final RefusalLog refusals;
     private final Map<String, @Nullable Timer[]> timers = new ConcurrentHashMap<>();
     private volatile @Nullable MeterRegistry registry;
     private volatile @Nullable Tracer tracer;
 
-    /** @param dialect the name in lower case, such as {@code sqs} */
-    public RequestObserver(String dialect) {
-        this.dialect = dialect;
+    public RequestObserver(Dialect api) {
+        this.api = api;
+        this.dialect = api.name().toLowerCase(Locale.ROOT);
         this.refusals = new RefusalLog(dialect, System::nanoTime);
     }
 
@@ -38,8 +41,8 @@ public final class RequestObserver implements MeterBinder {
         registry = meters;
     }
 
-    dev.polyqueue.engine.queue.Dialect dialect() {
-        return dev.polyqueue.engine.queue.Dialect.valueOf(dialect.toUpperCase(java.util.Locale.ROOT));
+    Dialect dialect() {
+        return api;
     }
 
     /** Traces requests from now on. */

@@ -9,6 +9,9 @@ final class ServerPaths {
     private static final List<String> FOLDERS =
             List.of("/console/", "/_polyqueue/", "/swagger-ui/", "/openapi/", "/v3/api-docs/");
 
+    /** Claims nothing. It marks the position among the detectors at which {@link ApiRouter} checks for these paths. */
+    static final ApiDetector DETECTOR = request -> null;
+
     private ServerPaths() {}
 
     /** Decides only who serves a request. Spring Security protects these paths in every spelling. */

@@ -1,8 +1,9 @@
 package dev.polyqueue.platform.web;
 
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.autoconfigure.task.TaskExecutionAutoConfiguration;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
-import dev.polyqueue.platform.web.ApiRoutingFilter.Apis;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
 import java.util.ArrayList;
@@ -61,8 +62,14 @@ class WebConfiguration {
 
     @Bean
     FilterRegistrationBean<Filter> apiRoutingFilter(
-            ListableBeanFactory beans, PolyqueueSettings settings, ConnectionLimits limits, Environment environment) {
-        return filter(1, new ApiRoutingFilter(SingletonSupplier.of(() -> apis(beans)), allowedHosts(settings, environment), new RequestSlots(limits)));
+            ObjectProvider<ApiRouter> router, PolyqueueSettings settings, ConnectionLimits limits, Environment environment) {
+        return filter(1, new ApiRoutingFilter(SingletonSupplier.of(router::getObject), allowedHosts(settings, environment), new RequestSlots(limits)));
+    }
+
+    @Bean
+    @Order(ApiDetector.SERVER_PATHS)
+    ApiDetector serverPaths() {
+        return ServerPaths.DETECTOR;
     }
 
     @Bean
@@ -78,22 +85,6 @@ class WebConfiguration {
         return registration;
     }
 
-    private static Apis apis(ListableBeanFactory beans) {
-        List<Map.Entry<Integer, ApiDetector>> detectors = Stream.concat(
-                        Bridge.detectors(beans),
-                        beans.getBeansOfType(ApiDetector.class).entrySet().stream()
-                                .map(bean -> Map.entry(
-                                        Objects.requireNonNull(beans.findAnnotationOnBean(bean.getKey(), Order.class)).value(),
-                                        bean.getValue())))
-                .sorted(Map.Entry.comparingByKey())
-                .toList();
-        return new Apis(
-                detectors.stream().filter(each -> each.getKey() < ApiDetector.SERVER_PATHS).map(Map.Entry::getValue).toList(),
-                detectors.stream().filter(each -> each.getKey() > ApiDetector.SERVER_PATHS).map(Map.Entry::getValue).toList(),
-                beans.getBeanProvider(ApiHandlerMapping.class).stream()
-                        .collect(Collectors.toMap(ApiHandlerMapping::dialect, Function.identity())),
-                beans.getBean(ApiResponder.class));
-    }
 
     /** The names in the settings, and those in the public URLs of the APIs. */
     private static AllowedHosts allowedHosts(PolyqueueSettings settings, Environment environment) {
@@ -120,7 +111,7 @@ class WebConfiguration {
             ObjectProvider<ApiArgumentResolver> resolvers,
             ObjectProvider<ApiResponder> responder,
             ObjectProvider<FaultInjector> faults,
-            @org.springframework.beans.factory.annotation.Qualifier("applicationTaskExecutor") ObjectProvider<Executor> executor) {
+            @Qualifier(TaskExecutionAutoConfiguration.APPLICATION_TASK_EXECUTOR_BEAN_NAME) ObjectProvider<Executor> executor) {
         return new WebMvcRegistrations() {
             @Override
             public RequestMappingHandlerMapping getRequestMappingHandlerMapping() {
@@ -137,7 +128,7 @@ class WebConfiguration {
                 return new ApiHandlerAdapter(
                         resolvers.orderedStream().toList(),
                         responder.getObject(),
-                        faults.getIfAvailable(() -> FaultInjector.NONE),
+                        faults.getIfAvailable(),
                         task -> executor.getObject().execute(task));
             }
         };

@@ -1,6 +1,6 @@
 package dev.polyqueue.security.login;
 
-import dev.polyqueue.platform.web.ErrorFormat.Report;
+import dev.polyqueue.platform.web.Problem;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -25,7 +25,7 @@ final class LoginEntryPoint implements AuthenticationEntryPoint {
             throws IOException {
         if (failure instanceof TooManyLoginsException) {
             response.setHeader(HttpHeaders.RETRY_AFTER, "60");
-            Report.json(429, "TooManyLogins", String.valueOf(failure.getMessage())).writeTo(response);
+            Problem.of(429, "TooManyLogins", String.valueOf(failure.getMessage())).writeTo(response);
             return;
         }
         if (hasLoginPage && opensPage(request)) {
@@ -35,9 +35,9 @@ final class LoginEntryPoint implements AuthenticationEntryPoint {
         if (!hasLoginPage || !isFromScript(request)) { // for which a browser would open a dialog of its own
             response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Basic realm=\"Polyqueue\", charset=\"UTF-8\"");
         }
-        Report report = failure instanceof BadCredentialsException
-                ? Report.json(401, "BadCredentials", "The name or the password is wrong")
-                : Report.json(401, "LoginRequired", "Log in, or send the name and password of a user with HTTP Basic");
+        Problem report = failure instanceof BadCredentialsException
+                ? Problem.of(401, "BadCredentials", "The name or the password is wrong")
+                : Problem.of(401, "LoginRequired", "Log in, or send the name and password of a user with HTTP Basic");
         report.writeTo(response);
     }
 

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.oci.web;
 
+import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.api.oci.OciSettings;
 import dev.polyqueue.api.oci.filter.FilterLanguage;
 import dev.polyqueue.api.oci.resource.LifecycleState;
@@ -33,7 +34,7 @@ class OciConfiguration implements WebMvcConfigurer {
 
     @Bean
     RequestObserver ociObserver() {
-        return new RequestObserver("oci");
+        return new RequestObserver(Dialect.OCI);
     }
 
 

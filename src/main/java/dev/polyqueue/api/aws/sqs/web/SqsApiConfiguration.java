@@ -40,6 +40,6 @@ class SqsApiConfiguration {
 
     @Bean
     RequestObserver sqsObserver() {
-        return new RequestObserver("sqs");
+        return new RequestObserver(Dialect.SQS);
     }
 }
