@@ -38,7 +38,7 @@ paths:
       tags:
       - Queues
       summary: Lists queues
-      description: "Without parameters, returns all queues, newest first. Contract section 2.8."
+      description: "Without parameters, returns all queues, newest first."
       operationId: ListQueues
       parameters:
       - name: compartmentId
@@ -163,7 +163,7 @@ paths:
       tags:
       - Queues
       summary: Creates a queue
-      description: The queue's OCID is in the work request that the response refers to. Contract section 2.2.
+      description: The queue's OCID is in the work request that the response refers to.
       operationId: CreateQueue
       parameters:
       - name: opc-retry-token
@@ -231,7 +231,6 @@ paths:
       tags:
       - Queues
       summary: Gets a queue
-      description: Contract section 2.2.
       operationId: GetQueue
       parameters:
       - name: queueId
@@ -288,7 +287,7 @@ paths:
       tags:
       - Queues
       summary: Configures a queue
-      description: Fields that are absent or null stay unchanged. Contract section 2.2.
+      description: Fields that are absent or null stay unchanged.
       operationId: UpdateQueue
       parameters:
       - name: queueId
@@ -345,7 +344,6 @@ paths:
       tags:
       - Queues
       summary: "Deletes a queue, its consumer groups and its messages"
-      description: Contract section 2.5.
       operationId: DeleteQueue
       parameters:
       - name: queueId
@@ -386,7 +384,7 @@ paths:
       tags:
       - Queues
       summary: Moves a queue to another compartment
-      description: Compartments are not checked. Contract section 2.1.
+      description: Compartments are not checked.
       operationId: ChangeQueueCompartment
       parameters:
       - name: queueId
@@ -443,7 +441,7 @@ paths:
       tags:
       - Work requests
       summary: Lists work requests
-      description: Newest first. Contract section 2.6.
+      description: Newest first.
       operationId: ListWorkRequests
       parameters:
       - name: compartmentId
@@ -526,7 +524,7 @@ paths:
       tags:
       - Work requests
       summary: Gets a work request
-      description: The OCID of a new resource is in `resources`. Contract section 2.6.
+      description: The OCID of a new resource is in `resources`.
       operationId: GetWorkRequest
       parameters:
       - name: workRequestId
@@ -580,7 +578,7 @@ paths:
       tags:
       - Work requests
       summary: Lists the errors of a work request
-      description: "Always empty, because invalid requests are rejected immediately. Contract section 2.6."
+      description: "Always empty, because invalid requests are rejected immediately."
       operationId: ListWorkRequestErrors
       parameters:
       - name: workRequestId
@@ -639,7 +637,6 @@ paths:
       tags:
       - Work requests
       summary: Lists the log entries of a work request
-      description: Contract section 2.6.
       operationId: ListWorkRequestLogs
       parameters:
       - name: workRequestId
@@ -700,7 +697,7 @@ paths:
       tags:
       - Consumer groups
       summary: Lists consumer groups
-      description: "Includes the primary consumer group, whose OCID is the queue's. Contract section 2.8."
+      description: "Includes the primary consumer group, whose OCID is the queue's."
       operationId: ListConsumerGroups
       parameters:
       - name: queueId
@@ -823,7 +820,7 @@ paths:
       tags:
       - Consumer groups
       summary: Creates a consumer group
-      description: "Its OCID is in the work request. The filter is applied once to each message, when it is put. Contract section 2.4."
+      description: "Its OCID is in the work request. The filter is applied once to each message, when it is put."
       operationId: CreateConsumerGroup
       parameters:
       - name: opc-retry-token
@@ -878,7 +875,6 @@ paths:
       tags:
       - Consumer groups
       summary: Gets a consumer group
-      description: Contract section 2.4.
       operationId: GetConsumerGroup
       parameters:
       - name: consumerGroupId
@@ -928,7 +924,7 @@ paths:
       tags:
       - Consumer groups
       summary: Configures a consumer group
-      description: Fields that are absent or null stay unchanged. A new filter applies only to later messages. Contract section 2.4.
+      description: Fields that are absent or null stay unchanged. A new filter applies only to later messages.
       operationId: UpdateConsumerGroup
       parameters:
       - name: consumerGroupId
@@ -986,7 +982,7 @@ paths:
       tags:
       - Consumer groups
       summary: Deletes a consumer group and its messages
-      description: The primary consumer group cannot be deleted. Contract section 2.5.
+      description: The primary consumer group cannot be deleted.
       operationId: DeleteConsumerGroup
       parameters:
       - name: consumerGroupId
@@ -1027,7 +1023,7 @@ paths:
       tags:
       - Messages
       summary: Gets messages
-      description: "Waits until there is a message, and hides the returned messages. All messages in a response come from the same channel, or all come from none. Contract section 3.3."
+      description: "Waits until there is a message, and hides the returned messages. All messages in a response come from the same channel, or all come from none."
       operationId: GetMessages
       parameters:
       - name: queueId
@@ -1123,7 +1119,7 @@ paths:
       tags:
       - Messages
       summary: Puts up to twenty messages into a queue
-      description: Puts all messages or none. They are on disk before the response is sent. Each goes to every enabled consumer group whose filter it matches. Contract section 3.2.
+      description: Puts all messages or none. They are on disk before the response is sent. Each goes to every enabled consumer group whose filter it matches.
       operationId: PutMessages
       parameters:
       - name: queueId
@@ -1189,7 +1185,7 @@ paths:
       tags:
       - Messages
       summary: Changes a message's visibility timeout
-      description: The new timeout starts now. 0 makes the message visible immediately. Contract section 3.5.
+      description: The new timeout starts now. 0 makes the message visible immediately.
       operationId: UpdateMessage
       parameters:
       - name: queueId
@@ -1259,7 +1255,6 @@ paths:
       tags:
       - Messages
       summary: Deletes a message
-      description: Contract section 3.5.
       operationId: DeleteMessage
       parameters:
       - name: queueId
@@ -1303,7 +1298,7 @@ paths:
       tags:
       - Messages
       summary: Changes the visibility timeout of up to twenty messages
-      description: "Each entry has its own result, in the order of the request. Contract section 3.5."
+      description: "Each entry has its own result, in the order of the request."
       operationId: UpdateMessages
       parameters:
       - name: queueId
@@ -1376,7 +1371,7 @@ paths:
       tags:
       - Messages
       summary: Deletes up to twenty messages
-      description: "Each entry has its own result, in the order of the request. An empty object means success. Contract section 3.5."
+      description: "Each entry has its own result, in the order of the request. An empty object means success."
       operationId: DeleteMessages
       parameters:
       - name: queueId
@@ -1446,7 +1441,6 @@ paths:
       tags:
       - Messages
       summary: Gets the number and size of the messages of a consumer group
-      description: Contract section 3.6.
       operationId: GetStats
       parameters:
       - name: queueId
@@ -1508,7 +1502,7 @@ paths:
       tags:
       - Messages
       summary: Lists the channels that have messages
-      description: Sorted by ID. Contract section 3.4.
+      description: Sorted by ID.
       operationId: ListChannels
       parameters:
       - name: queueId
@@ -1583,7 +1577,6 @@ paths:
       tags:
       - Queues
       summary: Deletes all or some messages of a queue
-      description: Contract section 2.2.
       operationId: PurgeQueue
       parameters:
       - name: queueId
@@ -1658,7 +1651,7 @@ components:
       - type
     CapabilityDetails:
       type: object
-      description: "A capability that a request asks for (contract section 2.3). The SDKs have fields for a filter and a delivery count, but a primary consumer group supports neither (D9)."
+      description: "A capability that a request asks for. The SDKs have fields for a filter and a delivery count, but a primary consumer group supports neither."
       properties:
         type:
           type: string
@@ -1808,7 +1801,7 @@ components:
       - timeUpdated
     CreateConsumerGroupDetails:
       type: object
-      description: The body of CreateConsumerGroup (contract section 2.4).
+      description: The body of CreateConsumerGroup.
       properties:
         displayName:
           type: string
@@ -1847,7 +1840,7 @@ components:
       - queueId
     CreateQueueDetails:
       type: object
-      description: The body of CreateQueue (contract section 2.2).
+      description: The body of CreateQueue.
       properties:
         displayName:
           type: string
@@ -1951,7 +1944,7 @@ components:
       - serverFailures
     DeleteMessagesResultEntry:
       type: object
-      description: Empty if the message was deleted. Otherwise the code is an HTTP status (D24).
+      description: Empty if the message was deleted. Otherwise the code is an HTTP status.
       properties:
         errorCode:
           type: integer
@@ -1972,7 +1965,7 @@ components:
       - message
     GetMessage:
       type: object
-      description: A message as a consumer gets it (contract section 3.3).
+      description: A message as a consumer gets it.
       properties:
         id:
           type: integer
@@ -2030,7 +2023,7 @@ components:
           description: "Message attributes, which filters can use. Numbers are accepted and become strings"
     PurgeQueueDetails:
       type: object
-      description: The body of PurgeQueue (contract section 2.2).
+      description: The body of PurgeQueue.
       properties:
         purgeType:
           type: string
@@ -2091,7 +2084,7 @@ components:
       - messages
     PutMessagesDetailsEntry:
       type: object
-      description: A message as a producer sends it (contract section 3.2).
+      description: A message as a producer sends it.
       properties:
         content:
           type: string
@@ -2277,7 +2270,7 @@ components:
       - visibleMessages
     UpdateConsumerGroupDetails:
       type: object
-      description: The body of UpdateConsumerGroup (contract section 2.4). What is null stays unchanged.
+      description: The body of UpdateConsumerGroup. What is null stays unchanged.
       properties:
         displayName:
           type: string
@@ -2330,7 +2323,7 @@ components:
       - entries
     UpdateMessagesDetailsEntry:
       type: object
-      description: "A new visibility timeout. One that is out of range fails only this entry, not the request (contract section 3.5)."
+      description: "A new visibility timeout. One that is out of range fails only this entry, not the request."
       properties:
         receipt:
           type: string
@@ -2361,7 +2354,7 @@ components:
       - serverFailures
     UpdateMessagesResultEntry:
       type: object
-      description: "Either the message with its new timeout, or an error whose code is an HTTP status (D24)."
+      description: "Either the message with its new timeout, or an error whose code is an HTTP status."
       properties:
         id:
           type: integer
@@ -2377,7 +2370,7 @@ components:
           type: string
     UpdateQueueDetails:
       type: object
-      description: The body of UpdateQueue (contract section 2.2). What is null stays unchanged.
+      description: The body of UpdateQueue. What is null stays unchanged.
       properties:
         displayName:
           type: string
@@ -2491,7 +2484,7 @@ components:
       - timeStarted
     WorkRequestError:
       type: object
-      description: "Why a work request has failed. Only its shape matters, because none fails (D15)."
+      description: "Why a work request has failed. Only its shape matters, because none fails."
       properties:
         code:
           type: string

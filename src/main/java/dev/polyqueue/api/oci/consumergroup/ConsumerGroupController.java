@@ -46,9 +46,9 @@ class ConsumerGroupController {
 
     /**
      * Creates a consumer group. Its OCID is in the work request. The filter is applied once to each message, when it is
-     * put. Contract section 2.4.
+     * put.
      */
-    @PostMapping
+    @PostMapping // contract section 2.4
     ResponseEntity<Void> createConsumerGroup(
             @Valid @RequestBody CreateConsumerGroupDetails details,
             @RequestHeader(name = OciHttp.RETRY_TOKEN, required = false) @CodePointLength(max = RetryToken.MAX_LENGTH) @Nullable String retryToken,
@@ -56,8 +56,8 @@ class ConsumerGroupController {
         return accepted(consumerGroups.create(details, retryToken, caller));
     }
 
-    /** Lists consumer groups. Includes the primary consumer group, whose OCID is the queue's. Contract section 2.8. */
-    @GetMapping
+    /** Lists consumer groups. Includes the primary consumer group, whose OCID is the queue's. */
+    @GetMapping // contract section 2.8
     ResponseEntity<ConsumerGroupCollection> listConsumerGroups(
             @RequestParam(required = false) @Identifier @Nullable String queueId,
             @RequestParam(required = false) @Nullable LifecycleState lifecycleState,
@@ -73,17 +73,17 @@ class ConsumerGroupController {
         return consumerGroups.list(queueId, filter, listing, caller).toResponse(ConsumerGroupCollection::new);
     }
 
-    /** Gets a consumer group. Contract section 2.4. */
-    @GetMapping("/{consumerGroupId}")
+    /** Gets a consumer group. */
+    @GetMapping("/{consumerGroupId}") // contract section 2.4
     ResponseEntity<ConsumerGroup> getConsumerGroup(@PathVariable String consumerGroupId, OciCaller caller) {
         return consumerGroups.get(consumerGroupId, caller).toResponse();
     }
 
     /**
      * Configures a consumer group. Fields that are absent or null stay unchanged. A new filter applies only to later
-     * messages. Contract section 2.4.
+     * messages.
      */
-    @PutMapping("/{consumerGroupId}")
+    @PutMapping("/{consumerGroupId}") // contract section 2.4
     ResponseEntity<Void> updateConsumerGroup(
             @PathVariable String consumerGroupId,
             @Valid @RequestBody UpdateConsumerGroupDetails details,
@@ -92,10 +92,8 @@ class ConsumerGroupController {
         return accepted(consumerGroups.update(consumerGroupId, details, Precondition.ifMatch(ifMatch), caller));
     }
 
-    /**
-     * Deletes a consumer group and its messages. The primary consumer group cannot be deleted. Contract section 2.5.
-     */
-    @DeleteMapping("/{consumerGroupId}")
+    /** Deletes a consumer group and its messages. The primary consumer group cannot be deleted. */
+    @DeleteMapping("/{consumerGroupId}") // contract section 2.5
     ResponseEntity<Void> deleteConsumerGroup(
             @PathVariable String consumerGroupId,
             @RequestHeader(name = OciHttp.IF_MATCH, required = false) @Nullable String ifMatch,

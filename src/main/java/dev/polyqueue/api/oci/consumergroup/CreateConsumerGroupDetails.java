@@ -17,7 +17,7 @@ import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of CreateConsumerGroup (contract section 2.4).
+ * The body of CreateConsumerGroup.
  *
  * @param displayName unique within the queue, ignoring case
  * @param filter a condition on message attributes: {@code :key}, {@code =}, {@code !=}, {@code <}, {@code <=},

@@ -14,7 +14,7 @@ import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of UpdateConsumerGroup (contract section 2.4). What is null stays unchanged.
+ * The body of UpdateConsumerGroup. What is null stays unchanged.
  *
  * @param filter as in CreateConsumerGroup. An empty one matches all messages
  * @param deadLetterQueueDeliveryCount 0 means no dead letters, -1 the queue's value

@@ -37,9 +37,9 @@ class OciMessageController {
 
     /**
      * Puts up to twenty messages into a queue. Puts all messages or none. They are on disk before the response is sent.
-     * Each goes to every enabled consumer group whose filter it matches. Contract section 3.2.
+     * Each goes to every enabled consumer group whose filter it matches.
      */
-    @PostMapping("/messages")
+    @PostMapping("/messages") // contract section 3.2
     CompletableFuture<PutMessages> putMessages(
             @PathVariable String queueId,
             @Valid @RequestBody PutMessagesDetails details,
@@ -49,9 +49,9 @@ class OciMessageController {
 
     /**
      * Gets messages. Waits until there is a message, and hides the returned messages. All messages in a response come
-     * from the same channel, or all come from none. Contract section 3.3.
+     * from the same channel, or all come from none.
      */
-    @GetMapping("/messages")
+    @GetMapping("/messages") // contract section 3.3
     CompletableFuture<GetMessages> getMessages(
             @PathVariable String queueId,
             @RequestParam(required = false) @Range(min = 0, max = OciMessageService.MAX_VISIBILITY_SECONDS) @Nullable Integer visibilityInSeconds,
@@ -64,11 +64,8 @@ class OciMessageController {
         return messages.get(queueId, consumerGroupId, options, caller);
     }
 
-    /**
-     * Changes a message's visibility timeout. The new timeout starts now. 0 makes the message visible immediately.
-     * Contract section 3.5.
-     */
-    @PutMapping("/messages/{messageReceipt}")
+    /** Changes a message's visibility timeout. The new timeout starts now. 0 makes the message visible immediately. */
+    @PutMapping("/messages/{messageReceipt}") // contract section 3.5
     CompletableFuture<UpdatedMessage> updateMessage(
             @PathVariable String queueId,
             @PathVariable String messageReceipt,
@@ -78,8 +75,8 @@ class OciMessageController {
         return messages.update(queueId, consumerGroupId, messageReceipt, details.visibilityInSeconds(), caller);
     }
 
-    /** Deletes a message. Contract section 3.5. */
-    @DeleteMapping("/messages/{messageReceipt}")
+    /** Deletes a message. */
+    @DeleteMapping("/messages/{messageReceipt}") // contract section 3.5
     CompletableFuture<ResponseEntity<Void>> deleteMessage(
             @PathVariable String queueId,
             @PathVariable String messageReceipt,
@@ -91,9 +88,9 @@ class OciMessageController {
 
     /**
      * Changes the visibility timeout of up to twenty messages. Each entry has its own result, in the order of the
-     * request. Contract section 3.5.
+     * request.
      */
-    @PostMapping("/messages/actions/updateMessages")
+    @PostMapping("/messages/actions/updateMessages") // contract section 3.5
     CompletableFuture<UpdateMessagesResult> updateMessages(
             @PathVariable String queueId,
             @RequestParam(required = false) @Nullable String consumerGroupId,
@@ -104,9 +101,9 @@ class OciMessageController {
 
     /**
      * Deletes up to twenty messages. Each entry has its own result, in the order of the request. An empty object means
-     * success. Contract section 3.5.
+     * success.
      */
-    @PostMapping("/messages/actions/deleteMessages")
+    @PostMapping("/messages/actions/deleteMessages") // contract section 3.5
     CompletableFuture<DeleteMessagesResult> deleteMessages(
             @PathVariable String queueId,
             @RequestParam(required = false) @Nullable String consumerGroupId,
@@ -115,8 +112,8 @@ class OciMessageController {
         return messages.deleteBatch(queueId, consumerGroupId, details, caller);
     }
 
-    /** Gets the number and size of the messages of a consumer group. Contract section 3.6. */
-    @GetMapping("/stats")
+    /** Gets the number and size of the messages of a consumer group. */
+    @GetMapping("/stats") // contract section 3.6
     CompletableFuture<QueueStats> getStats(
             @PathVariable String queueId,
             @RequestParam(required = false) @ChannelId @Nullable String channelId,
@@ -125,8 +122,8 @@ class OciMessageController {
         return stats.stats(queueId, consumerGroupId, channelId, caller);
     }
 
-    /** Lists the channels that have messages. Sorted by ID. Contract section 3.4. */
-    @GetMapping("/channels")
+    /** Lists the channels that have messages. Sorted by ID. */
+    @GetMapping("/channels") // contract section 3.4
     CompletableFuture<ResponseEntity<ChannelCollection>> listChannels(
             @PathVariable String queueId,
             @RequestParam(defaultValue = Page.DEFAULT_LIMIT) @Range(min = 1, max = Page.MAX_LIMIT) int limit,

@@ -15,7 +15,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message as a producer sends it (contract section 3.2).
+ * A message as a producer sends it.
  *
  * @param content at most 262144 bytes in UTF-8, including attributes
  */

@@ -3,7 +3,7 @@ package dev.polyqueue.api.oci.message;
 import jakarta.validation.constraints.NotNull;
 
 /**
- * A new visibility timeout. One that is out of range fails only this entry, not the request (contract section 3.5).
+ * A new visibility timeout. One that is out of range fails only this entry, not the request.
  *
  * @param visibilityInSeconds from now; 0 to 43200
  */

@@ -5,7 +5,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Either the message with its new timeout, or an error whose code is an HTTP status (D24).
+ * Either the message with its new timeout, or an error whose code is an HTTP status.
  *
  * @param errorCode 404 for an invalid or expired receipt, 400 for a time out of range
  */

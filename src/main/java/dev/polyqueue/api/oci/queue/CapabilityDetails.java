@@ -9,8 +9,8 @@ import jakarta.validation.constraints.Size;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A capability that a request asks for (contract section 2.3). The SDKs have fields for a filter and a delivery count,
- * but a primary consumer group supports neither (D9).
+ * A capability that a request asks for. The SDKs have fields for a filter and a delivery count,
+ * but a primary consumer group supports neither.
  *
  * @param isPrimaryConsumerGroupEnabled for {@code CONSUMER_GROUPS}. Default: true
  * @param primaryConsumerGroupDisplayName for {@code CONSUMER_GROUPS}. Default: {@code Primary Consumer Group}

@@ -26,7 +26,7 @@ import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of CreateQueue (contract section 2.2).
+ * The body of CreateQueue.
  *
  * @param displayName need not be unique
  * @param compartmentId any text

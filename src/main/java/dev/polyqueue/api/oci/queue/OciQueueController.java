@@ -46,8 +46,8 @@ class OciQueueController {
         this.purges = purges;
     }
 
-    /** Creates a queue. The queue's OCID is in the work request that the response refers to. Contract section 2.2. */
-    @PostMapping
+    /** Creates a queue. The queue's OCID is in the work request that the response refers to. */
+    @PostMapping // contract section 2.2
     ResponseEntity<Void> createQueue(
             @Valid @RequestBody CreateQueueDetails details,
             @RequestHeader(name = OciHttp.RETRY_TOKEN, required = false) @CodePointLength(max = RetryToken.MAX_LENGTH) @Nullable String retryToken,
@@ -55,8 +55,8 @@ class OciQueueController {
         return accepted(queues.create(details, retryToken, caller));
     }
 
-    /** Lists queues. Without parameters, returns all queues, newest first. Contract section 2.8. */
-    @GetMapping
+    /** Lists queues. Without parameters, returns all queues, newest first. */
+    @GetMapping // contract section 2.8
     ResponseEntity<QueueCollection> listQueues(
             @RequestParam(required = false) @Identifier @Nullable String compartmentId,
             @RequestParam(required = false) @Nullable LifecycleState lifecycleState,
@@ -72,14 +72,14 @@ class OciQueueController {
         return queues.list(compartmentId, filter, listing, caller).toResponse(QueueCollection::new);
     }
 
-    /** Gets a queue. Contract section 2.2. */
-    @GetMapping("/{queueId}")
+    /** Gets a queue. */
+    @GetMapping("/{queueId}") // contract section 2.2
     ResponseEntity<Queue> getQueue(@PathVariable String queueId, OciCaller caller) {
         return queues.get(queueId, caller).toResponse();
     }
 
-    /** Configures a queue. Fields that are absent or null stay unchanged. Contract section 2.2. */
-    @PutMapping("/{queueId}")
+    /** Configures a queue. Fields that are absent or null stay unchanged. */
+    @PutMapping("/{queueId}") // contract section 2.2
     ResponseEntity<Void> updateQueue(
             @PathVariable String queueId,
             @Valid @RequestBody UpdateQueueDetails details,
@@ -88,8 +88,8 @@ class OciQueueController {
         return accepted(queues.update(queueId, details, Precondition.ifMatch(ifMatch), caller));
     }
 
-    /** Deletes a queue, its consumer groups and its messages. Contract section 2.5. */
-    @DeleteMapping("/{queueId}")
+    /** Deletes a queue, its consumer groups and its messages. */
+    @DeleteMapping("/{queueId}") // contract section 2.5
     ResponseEntity<Void> deleteQueue(
             @PathVariable String queueId,
             @RequestHeader(name = OciHttp.IF_MATCH, required = false) @Nullable String ifMatch,
@@ -97,8 +97,8 @@ class OciQueueController {
         return accepted(queues.delete(queueId, Precondition.ifMatch(ifMatch), caller));
     }
 
-    /** Moves a queue to another compartment. Compartments are not checked. Contract section 2.1. */
-    @PostMapping("/{queueId}/actions/changeCompartment")
+    /** Moves a queue to another compartment. Compartments are not checked. */
+    @PostMapping("/{queueId}/actions/changeCompartment") // contract section 2.1
     ResponseEntity<Void> changeQueueCompartment(
             @PathVariable String queueId,
             @Valid @RequestBody ChangeQueueCompartmentDetails details,
@@ -107,8 +107,8 @@ class OciQueueController {
         return accepted(queues.changeCompartment(queueId, details.compartmentId(), Precondition.ifMatch(ifMatch), caller));
     }
 
-    /** Deletes all or some messages of a queue. Contract section 2.2. */
-    @PostMapping("/{queueId}/actions/purge")
+    /** Deletes all or some messages of a queue. */
+    @PostMapping("/{queueId}/actions/purge") // contract section 2.2
     ResponseEntity<Void> purgeQueue(
             @PathVariable String queueId,
             @Valid @RequestBody PurgeQueueDetails details,

@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of PurgeQueue (contract section 2.2).
+ * The body of PurgeQueue.
  *
  * @param channelIds default: all messages
  * @param consumerGroupId a consumer group's OCID, or {@code all}. Default: the primary consumer group

@@ -25,7 +25,7 @@ import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of UpdateQueue (contract section 2.2). What is null stays unchanged.
+ * The body of UpdateQueue. What is null stays unchanged.
  *
  * @param visibilityInSeconds how long a delivered message stays hidden
  * @param timeoutInSeconds how long GetMessages waits

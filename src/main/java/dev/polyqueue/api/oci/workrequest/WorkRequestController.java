@@ -26,8 +26,8 @@ class WorkRequestController {
         this.workRequests = workRequests;
     }
 
-    /** Lists work requests. Newest first. Contract section 2.6. */
-    @GetMapping
+    /** Lists work requests. Newest first. */
+    @GetMapping // contract section 2.6
     ResponseEntity<WorkRequestSummaryCollection> listWorkRequests(
             @RequestParam(required = false) @Identifier @Nullable String compartmentId,
             @RequestParam(required = false) @Identifier @Nullable String workRequestId,
@@ -39,17 +39,14 @@ class WorkRequestController {
                 .toResponse(WorkRequestSummaryCollection::new);
     }
 
-    /** Gets a work request. The OCID of a new resource is in {@code resources}. Contract section 2.6. */
-    @GetMapping("/{workRequestId}")
+    /** Gets a work request. The OCID of a new resource is in {@code resources}. */
+    @GetMapping("/{workRequestId}") // contract section 2.6
     ResponseEntity<WorkRequest> getWorkRequest(@PathVariable String workRequestId) {
         return workRequests.get(workRequestId).toResponse();
     }
 
-    /**
-     * Lists the errors of a work request. Always empty, because invalid requests are rejected immediately. Contract
-     * section 2.6.
-     */
-    @GetMapping("/{workRequestId}/errors")
+    /** Lists the errors of a work request. Always empty, because invalid requests are rejected immediately. */
+    @GetMapping("/{workRequestId}/errors") // contract section 2.6
     ResponseEntity<WorkRequestErrorCollection> listWorkRequestErrors(
             @PathVariable String workRequestId,
             @RequestParam(defaultValue = Page.DEFAULT_LIMIT) @Range(min = 1, max = Page.MAX_LIMIT) int limit,
@@ -57,8 +54,8 @@ class WorkRequestController {
         return workRequests.listErrors(workRequestId, page).toResponse(WorkRequestErrorCollection::new);
     }
 
-    /** Lists the log entries of a work request. Contract section 2.6. */
-    @GetMapping("/{workRequestId}/logs")
+    /** Lists the log entries of a work request. */
+    @GetMapping("/{workRequestId}/logs") // contract section 2.6
     ResponseEntity<WorkRequestLogEntryCollection> listWorkRequestLogs(
             @PathVariable String workRequestId,
             @RequestParam(defaultValue = Page.DEFAULT_LIMIT) @Range(min = 1, max = Page.MAX_LIMIT) int limit,

@@ -7,11 +7,12 @@ import static org.assertj.core.api.Assertions.entry;
 import dev.polyqueue.api.oci.OciException;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How query strings are parsed. */
+/** How paths and query strings are parsed. */
 @Contract(value = "5.2", evidence = Evidence.DOCUMENTED)
 class OciPathTest {
 
@@ -30,5 +31,12 @@ class OciPathTest {
     void theFirstValueOfARepeatedQueryParameterCounts() {
         assertThat(OciPath.parameters("a=1&b=x%2By&a=2&c"))
                 .containsOnly(entry("a", "1"), entry("b", "x+y"), entry("c", ""));
+    }
+
+    @Test
+    void aPathHasOneSpellingInWhichSemicolonsAreEncoded() {
+        OciPath path = Objects.requireNonNull(OciPath.of("/oci//20210201/%71ueues/a%2fb;c+d"));
+        assertThat(path.prefix()).isEqualTo("/oci");
+        assertThat(path.normalized()).isEqualTo("/20210201/queues/a%2Fb%3Bc%2Bd");
     }
 }
