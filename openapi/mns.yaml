@@ -1,13 +1,7 @@
-# The MNS dialect of Polyqueue. Several operations share a path and method, and differ only in a parameter or in the root
-# element of the body. OpenAPI does not allow that, so all but the simplest of them have this difference appended to the name
-# of a path variable, where it changes only the name, or to a path without variables. Parameters are also listed with the
-# operation. The examples can be tried in this order, leaving the deletions for the end; `x-status` is the status that an
-# example then returns.
+# Generated from the controllers. To update: mvn test -Dtest=GeneratedDocumentsIT -Dopenapi.write=true
 openapi: 3.1.0
 info:
   title: Polyqueue as Alibaba Cloud MNS
-  version: "2015-06-06"
-  summary: All 28 operations of MNS, now called Simple Message Queue, and related endpoints.
   description: |
     You can run the examples as they are, in this order but with the deletions at the end, after replacing the receipt
     handles: `1-receipt-handle-of-a-message` with the `ReceiptHandle` from *ReceiveMessage*, `1-its-next-receipt-handle` with
@@ -26,98 +20,54 @@ info:
   license:
     name: Apache 2.0
     identifier: Apache-2.0
+  version: 2015-06-06
+  summary: "All 28 operations of MNS, now called Simple Message Queue, and related endpoints."
 servers:
-  - url: ..
-    description: The server that served this page
+- url: ..
+  description: This server
 security:
-  - {}
-  - signature: []
+- {}
+- signature: []
 tags:
-  - name: Queues
-    description: Create, find, configure and delete queues
-  - name: Messages
-    description: Send, peek at, receive and delete messages
-  - name: Topics
-    description: Create, find, configure and delete topics, and publish to them
-  - name: Subscriptions
-    description: Define who gets the published messages
-  - name: Account
-    description: The caller's account settings, which have no effect
-
+- name: Queues
+  description: "Create, find, configure and delete queues"
+- name: Messages
+  description: "Send, peek at, receive and delete messages"
+- name: Topics
+  description: "Create, find, configure and delete topics, and publish to them"
+- name: Subscriptions
+  description: Define who gets the published messages
+- name: Account
+  description: "The caller's account settings, which have no effect"
 paths:
-  '/queues/{queueName}':
-    parameters:
-      - $ref: '#/components/parameters/QueueName'
-      - $ref: '#/components/parameters/Version'
-      - $ref: '#/components/parameters/Date'
-    put:
-      operationId: CreateQueue
-      tags: [Queues]
-      summary: Create a queue
-      description: >-
-        If the queue exists with the same attributes (defaults for absent ones), it stays unchanged and the response is
-        204.
-      parameters:
-        - $ref: '#/components/parameters/ContentMd5'
-      requestBody:
-        required: false
-        content:
-          text/xml:
-            schema: {$ref: '#/components/schemas/NewQueue'}
-            examples:
-              plain:
-                summary: With defaults
-                x-status: 201
-                value: |
-                  <Queue xmlns="http://mns.aliyuncs.com/doc/v1"/>
-              defaults:
-                summary: The same again, with every attribute
-                x-status: 204
-                value: |
-                  <Queue xmlns="http://mns.aliyuncs.com/doc/v1">
-                    <DelaySeconds>0</DelaySeconds>
-                    <MaximumMessageSize>65536</MaximumMessageSize>
-                    <MessageRetentionPeriod>345600</MessageRetentionPeriod>
-                    <VisibilityTimeout>30</VisibilityTimeout>
-                    <PollingWaitSeconds>0</PollingWaitSeconds>
-                    <LoggingEnabled>False</LoggingEnabled>
-                  </Queue>
-              refused-difference:
-                summary: 'Refused: exists with a different delay'
-                x-status: 409
-                value: |
-                  <Queue xmlns="http://mns.aliyuncs.com/doc/v1">
-                    <DelaySeconds>60</DelaySeconds>
-                  </Queue>
-              refused-value:
-                summary: 'Refused: more than twelve hours'
-                x-status: 400
-                value: |
-                  <Queue xmlns="http://mns.aliyuncs.com/doc/v1">
-                    <VisibilityTimeout>43201</VisibilityTimeout>
-                  </Queue>
-      responses:
-        '201': {$ref: '#/components/responses/Created'}
-        '204': {$ref: '#/components/responses/Unchanged'}
-        '400': {$ref: '#/components/responses/BadQueueDocument'}
-        '403': {$ref: '#/components/responses/Denied'}
-        '408': {$ref: '#/components/responses/Expired'}
-        '409': {$ref: '#/components/responses/QueueExists'}
-        '500': {$ref: '#/components/responses/ServerError'}
+  /queues/{queueName}:
     get:
-      operationId: GetQueueAttributes
-      tags: [Queues]
+      tags:
+      - Queues
       summary: Get a queue
       description: The three message counts are exact.
+      operationId: GetQueueAttributes
+      parameters:
+      - name: queueName
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/Name"
+        example: orders
+      - $ref: "#/components/parameters/Version"
+      - $ref: "#/components/parameters/Date"
       responses:
-        '200':
+        "200":
           description: Success
           headers:
-            x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-            x-mns-version: {$ref: '#/components/headers/Version'}
+            x-mns-request-id:
+              $ref: "#/components/headers/RequestId"
+            x-mns-version:
+              $ref: "#/components/headers/Version"
           content:
             text/xml:
-              schema: {$ref: '#/components/schemas/Queue'}
+              schema:
+                $ref: "#/components/schemas/QueueMeta"
               example: |
                 <Queue xmlns="http://mns.aliyuncs.com/doc/v1">
                   <QueueName>orders</QueueName>
@@ -133,92 +83,226 @@ paths:
                   <DelayMessages>0</DelayMessages>
                   <LoggingEnabled>False</LoggingEnabled>
                 </Queue>
-        '400': {$ref: '#/components/responses/BadQueueRequest'}
-        '403': {$ref: '#/components/responses/Denied'}
-        '404': {$ref: '#/components/responses/NoQueue'}
-        '408': {$ref: '#/components/responses/Expired'}
-        '500': {$ref: '#/components/responses/ServerError'}
-    delete:
-      operationId: DeleteQueue
-      tags: [Queues]
-      summary: Delete a queue and its messages
-      description: Succeeds even if it does not exist.
-      responses:
-        '204': {$ref: '#/components/responses/NoContent'}
-        '400': {$ref: '#/components/responses/BadQueueRequest'}
-        '403': {$ref: '#/components/responses/Denied'}
-        '408': {$ref: '#/components/responses/Expired'}
-        '500': {$ref: '#/components/responses/ServerError'}
-
-  '/queues/{queueName?metaoverride=true}':
-    parameters:
-      - name: 'queueName?metaoverride=true'
+        "403":
+          $ref: "#/components/responses/Denied"
+        "408":
+          $ref: "#/components/responses/Expired"
+        "500":
+          $ref: "#/components/responses/ServerError"
+        "400":
+          $ref: "#/components/responses/BadQueueRequest"
+        "404":
+          $ref: "#/components/responses/NoQueue"
+    put:
+      tags:
+      - Queues
+      summary: Create a queue
+      description: "If it exists with the same attributes (defaults for absent ones), it stays unchanged and the response is 204."
+      operationId: CreateQueue
+      parameters:
+      - name: queueName
         in: path
         required: true
-        schema: {$ref: '#/components/schemas/Name'}
+        schema:
+          $ref: "#/components/schemas/Name"
         example: orders
-      - $ref: '#/components/parameters/Version'
-      - $ref: '#/components/parameters/Date'
-    put:
-      operationId: SetQueueAttributes
-      tags: [Queues]
-      summary: Configure a queue
-      description: Changes only the attributes in the request.
-      parameters:
-        - $ref: '#/components/parameters/MetaOverride'
-        - $ref: '#/components/parameters/ContentMd5'
+      - $ref: "#/components/parameters/Version"
+      - $ref: "#/components/parameters/Date"
+      - $ref: "#/components/parameters/ContentMd5"
       requestBody:
-        required: true
         content:
           text/xml:
-            schema: {$ref: '#/components/schemas/NewQueue'}
+            schema:
+              $ref: "#/components/schemas/QueueAttributes"
+            examples:
+              plain:
+                summary: With defaults
+                value: |
+                  <Queue xmlns="http://mns.aliyuncs.com/doc/v1"/>
+                x-status: 201
+              defaults:
+                summary: "The same again, with every attribute"
+                value: |
+                  <Queue xmlns="http://mns.aliyuncs.com/doc/v1">
+                    <DelaySeconds>0</DelaySeconds>
+                    <MaximumMessageSize>65536</MaximumMessageSize>
+                    <MessageRetentionPeriod>345600</MessageRetentionPeriod>
+                    <VisibilityTimeout>30</VisibilityTimeout>
+                    <PollingWaitSeconds>0</PollingWaitSeconds>
+                    <LoggingEnabled>False</LoggingEnabled>
+                  </Queue>
+                x-status: 204
+              refused-difference:
+                summary: "Refused: exists with a different delay"
+                value: |
+                  <Queue xmlns="http://mns.aliyuncs.com/doc/v1">
+                    <DelaySeconds>60</DelaySeconds>
+                  </Queue>
+                x-status: 409
+              refused-value:
+                summary: "Refused: more than twelve hours"
+                value: |
+                  <Queue xmlns="http://mns.aliyuncs.com/doc/v1">
+                    <VisibilityTimeout>43201</VisibilityTimeout>
+                  </Queue>
+                x-status: 400
+      responses:
+        "403":
+          $ref: "#/components/responses/Denied"
+        "408":
+          $ref: "#/components/responses/Expired"
+        "500":
+          $ref: "#/components/responses/ServerError"
+        "201":
+          $ref: "#/components/responses/Created"
+        "204":
+          $ref: "#/components/responses/Unchanged"
+        "400":
+          $ref: "#/components/responses/BadQueueDocument"
+        "409":
+          $ref: "#/components/responses/QueueExists"
+    delete:
+      tags:
+      - Queues
+      summary: Delete a queue and its messages
+      description: Succeeds even if it does not exist.
+      operationId: DeleteQueue
+      parameters:
+      - name: queueName
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/Name"
+        example: orders
+      - $ref: "#/components/parameters/Version"
+      - $ref: "#/components/parameters/Date"
+      responses:
+        "204":
+          $ref: "#/components/responses/NoContent"
+        "403":
+          $ref: "#/components/responses/Denied"
+        "408":
+          $ref: "#/components/responses/Expired"
+        "500":
+          $ref: "#/components/responses/ServerError"
+        "400":
+          $ref: "#/components/responses/BadQueueRequest"
+  /queues/{queueName?metaoverride=true}:
+    put:
+      tags:
+      - Queues
+      summary: Configure a queue
+      description: Changes only the attributes in the request.
+      operationId: SetQueueAttributes
+      parameters:
+      - $ref: "#/components/parameters/Version"
+      - $ref: "#/components/parameters/Date"
+      - name: queueName?metaoverride=true
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/Name"
+        example: orders
+      - name: metaoverride
+        in: query
+        description: Distinguishes this request from a creation
+        required: true
+        schema:
+          type: string
+          enum:
+          - "true"
+      - $ref: "#/components/parameters/ContentMd5"
+      requestBody:
+        content:
+          text/xml:
+            schema:
+              $ref: "#/components/schemas/QueueAttributes"
             examples:
               visibility:
-                summary: A visibility timeout of 45 seconds, and long polling
-                x-status: 204
+                summary: "A visibility timeout of 45 seconds, and long polling"
                 value: |
                   <Queue xmlns="http://mns.aliyuncs.com/doc/v1">
                     <VisibilityTimeout>45</VisibilityTimeout>
                     <PollingWaitSeconds>1</PollingWaitSeconds>
                   </Queue>
+                x-status: 204
               refused-size:
-                summary: 'Refused: less than 1 KiB'
-                x-status: 400
+                summary: "Refused: less than 1 KiB"
                 value: |
                   <Queue xmlns="http://mns.aliyuncs.com/doc/v1">
                     <MaximumMessageSize>1023</MaximumMessageSize>
                   </Queue>
+                x-status: 400
+        required: true
       responses:
-        '204': {$ref: '#/components/responses/NoContent'}
-        '400': {$ref: '#/components/responses/BadQueueDocument'}
-        '403': {$ref: '#/components/responses/Denied'}
-        '404': {$ref: '#/components/responses/NoQueue'}
-        '408': {$ref: '#/components/responses/Expired'}
-        '500': {$ref: '#/components/responses/ServerError'}
-
-  '/queues':
-    parameters:
-      - $ref: '#/components/parameters/Version'
-      - $ref: '#/components/parameters/Date'
+        "204":
+          $ref: "#/components/responses/NoContent"
+        "403":
+          $ref: "#/components/responses/Denied"
+        "408":
+          $ref: "#/components/responses/Expired"
+        "500":
+          $ref: "#/components/responses/ServerError"
+        "400":
+          $ref: "#/components/responses/BadQueueDocument"
+        "404":
+          $ref: "#/components/responses/NoQueue"
+  /queues:
     get:
-      operationId: ListQueue
-      tags: [Queues]
+      tags:
+      - Queues
       summary: List queues
-      description: Returns those of the addressed account and region, sorted by name.
+      description: "Returns those of the addressed account and region, sorted by name."
+      operationId: ListQueue
       parameters:
-        - $ref: '#/components/parameters/Prefix'
-        - $ref: '#/components/parameters/Marker'
-        - $ref: '#/components/parameters/ReturnNumber'
-        - $ref: '#/components/parameters/WithMeta'
+      - name: x-mns-prefix
+        in: header
+        description: Return only names that start with this prefix
+        required: false
+        schema:
+          type: string
+          default: ""
+        example: order
+      - name: x-mns-marker
+        in: header
+        description: The `NextMarker` of the previous response
+        required: false
+        schema:
+          type: string
+          default: ""
+      - name: x-mns-ret-number
+        in: header
+        description: The maximum number of results
+        required: false
+        schema:
+          type: integer
+          format: int32
+          default: 1000
+          maximum: 1000
+          minimum: 1
+        example: 10
+      - name: x-mns-with-meta
+        in: header
+        description: '`true` to return the attributes in addition to the URL and the name'
+        required: false
+        schema:
+          type: string
+          default: "false"
+        example: "true"
+      - $ref: "#/components/parameters/Version"
+      - $ref: "#/components/parameters/Date"
       responses:
-        '200':
+        "200":
           description: Success
           headers:
-            x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-            x-mns-version: {$ref: '#/components/headers/Version'}
+            x-mns-request-id:
+              $ref: "#/components/headers/RequestId"
+            x-mns-version:
+              $ref: "#/components/headers/Version"
           content:
             text/xml:
-              schema: {$ref: '#/components/schemas/Queues'}
+              schema:
+                $ref: "#/components/schemas/ListQueueResponse"
               example: |
                 <Queues xmlns="http://mns.aliyuncs.com/doc/v1">
                   <Queue>
@@ -237,41 +321,166 @@ paths:
                     <LoggingEnabled>False</LoggingEnabled>
                   </Queue>
                 </Queues>
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '403': {$ref: '#/components/responses/Denied'}
-        '408': {$ref: '#/components/responses/Expired'}
-        '500': {$ref: '#/components/responses/ServerError'}
-
-  '/queues/{queueName}/messages':
-    parameters:
-      - $ref: '#/components/parameters/QueueName'
-      - $ref: '#/components/parameters/Version'
-      - $ref: '#/components/parameters/Date'
-    post:
-      operationId: SendMessage
-      tags: [Messages]
-      summary: Send a message
-      description: >-
-        For a delayed message, the response has a `ReceiptHandle`. You can use it to delete the message or change its
-        visibility until the delay ends.
+        "403":
+          $ref: "#/components/responses/Denied"
+        "408":
+          $ref: "#/components/responses/Expired"
+        "500":
+          $ref: "#/components/responses/ServerError"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+  /queues/{queueName}/messages:
+    get:
+      tags:
+      - Messages
+      summary: Receive a message
+      description: "Returns the first message with the lowest priority number, and hides it for the queue's `VisibilityTimeout`. Delete it before that ends. If there is no message, the response is 404."
+      operationId: ReceiveMessage
       parameters:
-        - $ref: '#/components/parameters/ContentMd5'
-      requestBody:
+      - name: queueName
+        in: path
         required: true
+        schema:
+          $ref: "#/components/schemas/Name"
+        example: orders
+      - name: waitseconds
+        in: query
+        description: "How long to wait for a message. Default: the queue's `PollingWaitSeconds`"
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+          maximum: 30
+          minimum: 0
+        example: 2
+      - $ref: "#/components/parameters/Version"
+      - $ref: "#/components/parameters/Date"
+      responses:
+        "200":
+          description: Success
+          headers:
+            x-mns-request-id:
+              $ref: "#/components/headers/RequestId"
+            x-mns-version:
+              $ref: "#/components/headers/Version"
+          content:
+            text/xml:
+              schema:
+                $ref: "#/components/schemas/ReceivedMessage"
+              example: |
+                <Message xmlns="http://mns.aliyuncs.com/doc/v1">
+                  <MessageId>0123456789ABCDEF0123456789ABCDEF</MessageId>
+                  <MessageBodyMD5>8B1A9953C4611296A827ABF8C47804D7</MessageBodyMD5>
+                  <MessageBody>Hello</MessageBody>
+                  <ReceiptHandle>1-receipt-handle-of-a-message</ReceiptHandle>
+                  <EnqueueTime>1767323045678</EnqueueTime>
+                  <FirstDequeueTime>1767323046678</FirstDequeueTime>
+                  <NextVisibleTime>1767323091678</NextVisibleTime>
+                  <DequeueCount>1</DequeueCount>
+                  <Priority>8</Priority>
+                </Message>
+        "403":
+          $ref: "#/components/responses/Denied"
+        "408":
+          $ref: "#/components/responses/Expired"
+        "500":
+          $ref: "#/components/responses/ServerError"
+        "400":
+          $ref: "#/components/responses/BadQueueRequest"
+        "404":
+          $ref: "#/components/responses/NoMessage"
+    put:
+      tags:
+      - Messages
+      summary: Change a message's visibility timeout
+      description: "The response has a new receipt handle. The old one remains valid until its own expiry, unless the server is set to `polyqueue.mns.strict-handles`. A delayed message stays delayed for the new time."
+      operationId: ChangeMessageVisibility
+      parameters:
+      - name: queueName
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/Name"
+        example: orders
+      - name: ReceiptHandle
+        in: query
+        description: The message's latest receipt handle
+        required: true
+        schema:
+          type: string
+        example: 1-receipt-handle-of-a-message
+      - name: VisibilityTimeout
+        in: query
+        description: "In seconds, from now"
+        required: true
+        schema:
+          type: integer
+          format: int32
+          maximum: 43200
+          minimum: 1
+        example: 60
+      - $ref: "#/components/parameters/Version"
+      - $ref: "#/components/parameters/Date"
+      responses:
+        "200":
+          description: Success
+          headers:
+            x-mns-request-id:
+              $ref: "#/components/headers/RequestId"
+            x-mns-version:
+              $ref: "#/components/headers/Version"
+          content:
+            text/xml:
+              schema:
+                $ref: "#/components/schemas/ChangeMessageVisibilityResponse"
+              example: |
+                <ChangeVisibility xmlns="http://mns.aliyuncs.com/doc/v1">
+                  <ReceiptHandle>1-its-next-receipt-handle</ReceiptHandle>
+                  <NextVisibleTime>1767323105678</NextVisibleTime>
+                </ChangeVisibility>
+        "403":
+          $ref: "#/components/responses/Denied"
+        "408":
+          $ref: "#/components/responses/Expired"
+        "500":
+          $ref: "#/components/responses/ServerError"
+        "400":
+          $ref: "#/components/responses/BadVisibilityRequest"
+        "404":
+          $ref: "#/components/responses/NoMessage"
+    post:
+      tags:
+      - Messages
+      summary: Send a message
+      description: "For a delayed message, the response has a `ReceiptHandle`. You can use it to delete the message or change its visibility until the delay ends."
+      operationId: SendMessage
+      parameters:
+      - name: queueName
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/Name"
+        example: orders
+      - $ref: "#/components/parameters/Version"
+      - $ref: "#/components/parameters/Date"
+      - $ref: "#/components/parameters/ContentMd5"
+      requestBody:
         content:
           text/xml:
-            schema: {$ref: '#/components/schemas/NewMessage'}
+            schema:
+              $ref: "#/components/schemas/SendMessageRequest"
             examples:
               plain:
                 summary: A text message
-                x-status: 201
                 value: |
                   <Message xmlns="http://mns.aliyuncs.com/doc/v1">
                     <MessageBody>Hello</MessageBody>
                   </Message>
+                x-status: 201
               everything:
                 summary: A message with all fields
-                x-status: 201
                 value: |
                   <Message xmlns="http://mns.aliyuncs.com/doc/v1">
                     <MessageBody>Hello again</MessageBody>
@@ -290,153 +499,117 @@ paths:
                     </SystemProperties>
                     <MessageGroupId>customer-7</MessageGroupId>
                   </Message>
+                x-status: 201
               delayed:
                 summary: Hidden for an hour
-                x-status: 201
                 value: |
                   <Message xmlns="http://mns.aliyuncs.com/doc/v1">
                     <MessageBody>Later</MessageBody>
                     <DelaySeconds>3600</DelaySeconds>
                   </Message>
+                x-status: 201
               refused-priority:
-                summary: 'Refused: the highest priority number is 16'
-                x-status: 400
+                summary: "Refused: the highest priority number is 16"
                 value: |
                   <Message xmlns="http://mns.aliyuncs.com/doc/v1">
                     <MessageBody>Hello</MessageBody>
                     <Priority>17</Priority>
                   </Message>
-              refused-empty:
-                summary: 'Refused: empty message'
                 x-status: 400
+              refused-empty:
+                summary: "Refused: empty message"
                 value: |
                   <Message xmlns="http://mns.aliyuncs.com/doc/v1">
                     <MessageBody/>
                   </Message>
+                x-status: 400
+        required: true
       responses:
-        '201':
+        "201":
           description: Success
           headers:
-            x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-            x-mns-version: {$ref: '#/components/headers/Version'}
+            x-mns-request-id:
+              $ref: "#/components/headers/RequestId"
+            x-mns-version:
+              $ref: "#/components/headers/Version"
           content:
             text/xml:
-              schema: {$ref: '#/components/schemas/SentMessage'}
+              schema:
+                $ref: "#/components/schemas/SendMessageResponse"
               example: |
                 <Message xmlns="http://mns.aliyuncs.com/doc/v1">
                   <MessageId>0123456789ABCDEF0123456789ABCDEF</MessageId>
                   <MessageBodyMD5>8B1A9953C4611296A827ABF8C47804D7</MessageBodyMD5>
                 </Message>
-        '400': {$ref: '#/components/responses/BadQueueDocument'}
-        '403': {$ref: '#/components/responses/Denied'}
-        '404': {$ref: '#/components/responses/NoQueue'}
-        '408': {$ref: '#/components/responses/Expired'}
-        '500': {$ref: '#/components/responses/ServerError'}
-    get:
-      operationId: ReceiveMessage
-      tags: [Messages]
-      summary: Receive a message
-      description: >-
-        Returns the first message with the lowest priority number, and hides it for the queue's `VisibilityTimeout`.
-        Delete it before that ends. If there is no message, the response is 404.
-      parameters:
-        - $ref: '#/components/parameters/WaitSeconds'
-      responses:
-        '200':
-          description: Success
-          headers:
-            x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-            x-mns-version: {$ref: '#/components/headers/Version'}
-          content:
-            text/xml:
-              schema: {$ref: '#/components/schemas/ReceivedMessage'}
-              example: |
-                <Message xmlns="http://mns.aliyuncs.com/doc/v1">
-                  <MessageId>0123456789ABCDEF0123456789ABCDEF</MessageId>
-                  <MessageBodyMD5>8B1A9953C4611296A827ABF8C47804D7</MessageBodyMD5>
-                  <MessageBody>Hello</MessageBody>
-                  <ReceiptHandle>1-receipt-handle-of-a-message</ReceiptHandle>
-                  <EnqueueTime>1767323045678</EnqueueTime>
-                  <FirstDequeueTime>1767323046678</FirstDequeueTime>
-                  <NextVisibleTime>1767323091678</NextVisibleTime>
-                  <DequeueCount>1</DequeueCount>
-                  <Priority>8</Priority>
-                </Message>
-        '400': {$ref: '#/components/responses/BadQueueRequest'}
-        '403': {$ref: '#/components/responses/Denied'}
-        '404': {$ref: '#/components/responses/NoMessage'}
-        '408': {$ref: '#/components/responses/Expired'}
-        '500': {$ref: '#/components/responses/ServerError'}
-    put:
-      operationId: ChangeMessageVisibility
-      tags: [Messages]
-      summary: Change a message's visibility timeout
-      description: >-
-        The new timeout starts now. The response has a new receipt handle. The old one remains valid until its own expiry,
-        unless the server is set to `polyqueue.mns.strict-handles`.
-      parameters:
-        - $ref: '#/components/parameters/ReceiptHandle'
-        - $ref: '#/components/parameters/VisibilityTimeout'
-      responses:
-        '200':
-          description: Success
-          headers:
-            x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-            x-mns-version: {$ref: '#/components/headers/Version'}
-          content:
-            text/xml:
-              schema: {$ref: '#/components/schemas/ChangeVisibility'}
-              example: |
-                <ChangeVisibility xmlns="http://mns.aliyuncs.com/doc/v1">
-                  <ReceiptHandle>1-its-next-receipt-handle</ReceiptHandle>
-                  <NextVisibleTime>1767323105678</NextVisibleTime>
-                </ChangeVisibility>
-        '400': {$ref: '#/components/responses/BadVisibilityRequest'}
-        '403': {$ref: '#/components/responses/Denied'}
-        '404': {$ref: '#/components/responses/NoMessage'}
-        '408': {$ref: '#/components/responses/Expired'}
-        '500': {$ref: '#/components/responses/ServerError'}
+        "403":
+          $ref: "#/components/responses/Denied"
+        "408":
+          $ref: "#/components/responses/Expired"
+        "500":
+          $ref: "#/components/responses/ServerError"
+        "400":
+          $ref: "#/components/responses/BadQueueDocument"
+        "404":
+          $ref: "#/components/responses/NoQueue"
     delete:
-      operationId: DeleteMessage
-      tags: [Messages]
+      tags:
+      - Messages
       summary: Delete a message
+      operationId: DeleteMessage
       parameters:
-        - $ref: '#/components/parameters/NextReceiptHandle'
-      responses:
-        '204': {$ref: '#/components/responses/NoContent'}
-        '400': {$ref: '#/components/responses/BadHandleRequest'}
-        '403': {$ref: '#/components/responses/Denied'}
-        '404': {$ref: '#/components/responses/NoMessage'}
-        '408': {$ref: '#/components/responses/Expired'}
-        '500': {$ref: '#/components/responses/ServerError'}
-
-  '/queues/{queueName#Messages}/messages':
-    parameters:
-      - name: 'queueName#Messages'
+      - name: queueName
         in: path
         required: true
-        schema: {$ref: '#/components/schemas/Name'}
+        schema:
+          $ref: "#/components/schemas/Name"
         example: orders
-      - $ref: '#/components/parameters/Version'
-      - $ref: '#/components/parameters/Date'
-    post:
-      operationId: BatchSendMessage
-      tags: [Messages]
-      summary: Send up to 16 messages
-      description: >-
-        All messages together can have at most 65536 bytes. If some are refused, the others are still sent, but the
-        response is a 500 with an entry for each message.
-      parameters:
-        - $ref: '#/components/parameters/ContentMd5'
-      requestBody:
+      - name: ReceiptHandle
+        in: query
+        description: The message's latest receipt handle
         required: true
+        schema:
+          type: string
+        example: 1-its-next-receipt-handle
+      - $ref: "#/components/parameters/Version"
+      - $ref: "#/components/parameters/Date"
+      responses:
+        "204":
+          $ref: "#/components/responses/NoContent"
+        "403":
+          $ref: "#/components/responses/Denied"
+        "408":
+          $ref: "#/components/responses/Expired"
+        "500":
+          $ref: "#/components/responses/ServerError"
+        "400":
+          $ref: "#/components/responses/BadHandleRequest"
+        "404":
+          $ref: "#/components/responses/NoMessage"
+  /queues/{queueName#Messages}/messages:
+    post:
+      tags:
+      - Messages
+      summary: Send up to 16 messages
+      description: "All of them together can have at most 65536 bytes. If some are refused, the others are still sent, but the response is a 500 with an entry for each message."
+      operationId: BatchSendMessage
+      parameters:
+      - $ref: "#/components/parameters/Version"
+      - $ref: "#/components/parameters/Date"
+      - name: queueName#Messages
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/Name"
+        example: orders
+      - $ref: "#/components/parameters/ContentMd5"
+      requestBody:
         content:
           text/xml:
-            schema: {$ref: '#/components/schemas/NewMessages'}
+            schema:
+              $ref: "#/components/schemas/BatchSendMessageRequest"
             examples:
               two:
                 summary: Two messages
-                x-status: 201
                 value: |
                   <Messages xmlns="http://mns.aliyuncs.com/doc/v1">
                     <Message>
@@ -447,9 +620,9 @@ paths:
                       <Priority>16</Priority>
                     </Message>
                   </Messages>
+                x-status: 201
               refused-in-part:
-                summary: 'Refused: the second message'
-                x-status: 500
+                summary: "Refused: the second message"
                 value: |
                   <Messages xmlns="http://mns.aliyuncs.com/doc/v1">
                     <Message>
@@ -460,20 +633,31 @@ paths:
                       <Priority>99</Priority>
                     </Message>
                   </Messages>
+                x-status: 500
               refused-empty:
-                summary: 'Refused: empty list'
-                x-status: 400
+                summary: "Refused: empty list"
                 value: |
                   <Messages xmlns="http://mns.aliyuncs.com/doc/v1"/>
+                x-status: 400
+        required: true
       responses:
-        '201':
+        "403":
+          $ref: "#/components/responses/Denied"
+        "408":
+          $ref: "#/components/responses/Expired"
+        "500":
+          $ref: "#/components/responses/SomeNotSent"
+        "201":
           description: Success
           headers:
-            x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-            x-mns-version: {$ref: '#/components/headers/Version'}
+            x-mns-request-id:
+              $ref: "#/components/headers/RequestId"
+            x-mns-version:
+              $ref: "#/components/headers/Version"
           content:
             text/xml:
-              schema: {$ref: '#/components/schemas/SentMessages'}
+              schema:
+                $ref: "#/components/schemas/BatchSendMessageResponse"
               example: |
                 <Messages xmlns="http://mns.aliyuncs.com/doc/v1">
                   <Message>
@@ -481,37 +665,45 @@ paths:
                     <MessageBodyMD5>8B1A9953C4611296A827ABF8C47804D7</MessageBodyMD5>
                   </Message>
                 </Messages>
-        '400': {$ref: '#/components/responses/BadQueueDocument'}
-        '403': {$ref: '#/components/responses/Denied'}
-        '404': {$ref: '#/components/responses/NoQueue'}
-        '408': {$ref: '#/components/responses/Expired'}
-        '500': {$ref: '#/components/responses/SomeNotSent'}
-
-  '/queues/{queueName?peekonly=true}/messages':
-    parameters:
-      - name: 'queueName?peekonly=true'
+        "400":
+          $ref: "#/components/responses/BadQueueDocument"
+        "404":
+          $ref: "#/components/responses/NoQueue"
+  /queues/{queueName?peekonly=true}/messages:
+    get:
+      tags:
+      - Messages
+      summary: Peek at a message
+      description: "Returns what a receive would get now, without changing it. If there is no message, the response is 404."
+      operationId: PeekMessage
+      parameters:
+      - $ref: "#/components/parameters/Version"
+      - $ref: "#/components/parameters/Date"
+      - name: queueName?peekonly=true
         in: path
         required: true
-        schema: {$ref: '#/components/schemas/Name'}
+        schema:
+          $ref: "#/components/schemas/Name"
         example: orders
-      - $ref: '#/components/parameters/Version'
-      - $ref: '#/components/parameters/Date'
-    get:
-      operationId: PeekMessage
-      tags: [Messages]
-      summary: Peek at a message
-      description: Returns what a receive would get now, without changing it. If there is no message, the response is 404.
-      parameters:
-        - $ref: '#/components/parameters/PeekOnly'
+      - name: peekonly
+        in: query
+        required: true
+        schema:
+          type: string
+          enum:
+          - "true"
       responses:
-        '200':
+        "200":
           description: Success
           headers:
-            x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-            x-mns-version: {$ref: '#/components/headers/Version'}
+            x-mns-request-id:
+              $ref: "#/components/headers/RequestId"
+            x-mns-version:
+              $ref: "#/components/headers/Version"
           content:
             text/xml:
-              schema: {$ref: '#/components/schemas/PeekedMessage'}
+              schema:
+                $ref: "#/components/schemas/PeekedMessage"
               example: |
                 <Message xmlns="http://mns.aliyuncs.com/doc/v1">
                   <MessageId>0123456789ABCDEF0123456789ABCDEF</MessageId>
@@ -522,38 +714,61 @@ paths:
                   <DequeueCount>0</DequeueCount>
                   <Priority>8</Priority>
                 </Message>
-        '400': {$ref: '#/components/responses/BadQueueRequest'}
-        '403': {$ref: '#/components/responses/Denied'}
-        '404': {$ref: '#/components/responses/NoMessage'}
-        '408': {$ref: '#/components/responses/Expired'}
-        '500': {$ref: '#/components/responses/ServerError'}
-
-  '/queues/{queueName?peekonly=true&numOfMessages=16}/messages':
-    parameters:
-      - name: 'queueName?peekonly=true&numOfMessages=16'
+        "403":
+          $ref: "#/components/responses/Denied"
+        "408":
+          $ref: "#/components/responses/Expired"
+        "500":
+          $ref: "#/components/responses/ServerError"
+        "400":
+          $ref: "#/components/responses/BadQueueRequest"
+        "404":
+          $ref: "#/components/responses/NoMessage"
+  /queues/{queueName?peekonly=true&numOfMessages=16}/messages:
+    get:
+      tags:
+      - Messages
+      summary: Peek at up to 16 messages
+      description: "The response is always a list, even for 1."
+      operationId: BatchPeekMessage
+      parameters:
+      - name: numOfMessages
+        in: query
+        description: The maximum number of messages
+        required: true
+        schema:
+          type: integer
+          format: int32
+          maximum: 16
+          minimum: 1
+        example: 16
+      - $ref: "#/components/parameters/Version"
+      - $ref: "#/components/parameters/Date"
+      - name: queueName?peekonly=true&numOfMessages=16
         in: path
         required: true
-        schema: {$ref: '#/components/schemas/Name'}
+        schema:
+          $ref: "#/components/schemas/Name"
         example: orders
-      - $ref: '#/components/parameters/Version'
-      - $ref: '#/components/parameters/Date'
-    get:
-      operationId: BatchPeekMessage
-      tags: [Messages]
-      summary: Peek at up to 16 messages
-      description: With `numOfMessages`, the response is always a list, even for 1.
-      parameters:
-        - $ref: '#/components/parameters/PeekOnly'
-        - $ref: '#/components/parameters/NumOfMessages'
+      - name: peekonly
+        in: query
+        required: true
+        schema:
+          type: string
+          enum:
+          - "true"
       responses:
-        '200':
+        "200":
           description: Success
           headers:
-            x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-            x-mns-version: {$ref: '#/components/headers/Version'}
+            x-mns-request-id:
+              $ref: "#/components/headers/RequestId"
+            x-mns-version:
+              $ref: "#/components/headers/Version"
           content:
             text/xml:
-              schema: {$ref: '#/components/schemas/PeekedMessages'}
+              schema:
+                $ref: "#/components/schemas/BatchPeekMessageResponse"
               example: |
                 <Messages xmlns="http://mns.aliyuncs.com/doc/v1">
                   <Message>
@@ -566,40 +781,66 @@ paths:
                     <Priority>8</Priority>
                   </Message>
                 </Messages>
-        '400': {$ref: '#/components/responses/BadQueueRequest'}
-        '403': {$ref: '#/components/responses/Denied'}
-        '404': {$ref: '#/components/responses/NoMessage'}
-        '408': {$ref: '#/components/responses/Expired'}
-        '500': {$ref: '#/components/responses/ServerError'}
-
-  '/queues/{queueName?numOfMessages=16}/messages':
-    parameters:
-      - name: 'queueName?numOfMessages=16'
+        "403":
+          $ref: "#/components/responses/Denied"
+        "408":
+          $ref: "#/components/responses/Expired"
+        "500":
+          $ref: "#/components/responses/ServerError"
+        "400":
+          $ref: "#/components/responses/BadQueueRequest"
+        "404":
+          $ref: "#/components/responses/NoMessage"
+  /queues/{queueName?numOfMessages=16}/messages:
+    get:
+      tags:
+      - Messages
+      summary: Receive up to 16 messages
+      description: "Returns as soon as there is at least one. The response is always a list, even for 1."
+      operationId: BatchReceiveMessage
+      parameters:
+      - name: numOfMessages
+        in: query
+        description: The maximum number of messages
+        required: true
+        schema:
+          type: integer
+          format: int32
+          maximum: 16
+          minimum: 1
+        example: 16
+      - name: waitseconds
+        in: query
+        description: "How long to wait for a message. Default: the queue's `PollingWaitSeconds`"
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+          maximum: 30
+          minimum: 0
+        example: 2
+      - $ref: "#/components/parameters/Version"
+      - $ref: "#/components/parameters/Date"
+      - name: queueName?numOfMessages=16
         in: path
         required: true
-        schema: {$ref: '#/components/schemas/Name'}
+        schema:
+          $ref: "#/components/schemas/Name"
         example: orders
-      - $ref: '#/components/parameters/Version'
-      - $ref: '#/components/parameters/Date'
-    get:
-      operationId: BatchReceiveMessage
-      tags: [Messages]
-      summary: Receive up to 16 messages
-      description: >-
-        Returns as soon as there is at least one message. With `numOfMessages`, the response is always a list, even for
-        1.
-      parameters:
-        - $ref: '#/components/parameters/NumOfMessages'
-        - $ref: '#/components/parameters/WaitSeconds'
       responses:
-        '200':
+        "200":
           description: Success
           headers:
-            x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-            x-mns-version: {$ref: '#/components/headers/Version'}
+            x-mns-request-id:
+              $ref: "#/components/headers/RequestId"
+            x-mns-version:
+              $ref: "#/components/headers/Version"
           content:
             text/xml:
-              schema: {$ref: '#/components/schemas/ReceivedMessages'}
+              schema:
+                $ref: "#/components/schemas/BatchReceiveMessageResponse"
               example: |
                 <Messages xmlns="http://mns.aliyuncs.com/doc/v1">
                   <Message>
@@ -614,130 +855,100 @@ paths:
                     <Priority>8</Priority>
                   </Message>
                 </Messages>
-        '400': {$ref: '#/components/responses/BadQueueRequest'}
-        '403': {$ref: '#/components/responses/Denied'}
-        '404': {$ref: '#/components/responses/NoMessage'}
-        '408': {$ref: '#/components/responses/Expired'}
-        '500': {$ref: '#/components/responses/ServerError'}
-
-  '/queues/{queueName#ReceiptHandles}/messages':
-    parameters:
-      - name: 'queueName#ReceiptHandles'
+        "403":
+          $ref: "#/components/responses/Denied"
+        "408":
+          $ref: "#/components/responses/Expired"
+        "500":
+          $ref: "#/components/responses/ServerError"
+        "400":
+          $ref: "#/components/responses/BadQueueRequest"
+        "404":
+          $ref: "#/components/responses/NoMessage"
+  /queues/{queueName#ReceiptHandles}/messages:
+    delete:
+      tags:
+      - Messages
+      summary: Delete up to 16 messages
+      description: "If some cannot be deleted, the response is a 404 that lists them. The others are still deleted."
+      operationId: BatchDeleteMessage
+      parameters:
+      - $ref: "#/components/parameters/Version"
+      - $ref: "#/components/parameters/Date"
+      - name: queueName#ReceiptHandles
         in: path
         required: true
-        schema: {$ref: '#/components/schemas/Name'}
+        schema:
+          $ref: "#/components/schemas/Name"
         example: orders
-      - $ref: '#/components/parameters/Version'
-      - $ref: '#/components/parameters/Date'
-    delete:
-      operationId: BatchDeleteMessage
-      tags: [Messages]
-      summary: Delete up to 16 messages
-      description: If some messages cannot be deleted, the response is a 404 that lists them. The others are still deleted.
-      parameters:
-        - $ref: '#/components/parameters/ContentMd5'
+      - $ref: "#/components/parameters/ContentMd5"
       requestBody:
-        required: true
         content:
           text/xml:
-            schema: {$ref: '#/components/schemas/ReceiptHandles'}
+            schema:
+              $ref: "#/components/schemas/BatchDeleteMessageRequest"
             examples:
               two:
                 summary: Two messages
-                x-status: 204
                 value: |
                   <ReceiptHandles xmlns="http://mns.aliyuncs.com/doc/v1">
                     <ReceiptHandle>1-receipt-handle-of-another-message</ReceiptHandle>
                     <ReceiptHandle>1-receipt-handle-of-a-third-message</ReceiptHandle>
                   </ReceiptHandles>
+                x-status: 204
               refused-handle:
-                summary: 'Refused: invalid handle'
-                x-status: 404
+                summary: "Refused: invalid handle"
                 value: |
                   <ReceiptHandles xmlns="http://mns.aliyuncs.com/doc/v1">
                     <ReceiptHandle>garbage</ReceiptHandle>
                   </ReceiptHandles>
+                x-status: 404
               refused-empty:
-                summary: 'Refused: empty list'
-                x-status: 400
+                summary: "Refused: empty list"
                 value: |
                   <ReceiptHandles xmlns="http://mns.aliyuncs.com/doc/v1"/>
-      responses:
-        '204': {$ref: '#/components/responses/NoContent'}
-        '400': {$ref: '#/components/responses/BadHandlesDocument'}
-        '403': {$ref: '#/components/responses/Denied'}
-        '404': {$ref: '#/components/responses/SomeNotDeleted'}
-        '408': {$ref: '#/components/responses/Expired'}
-        '500': {$ref: '#/components/responses/ServerError'}
-
-  '/topics/{topicName}':
-    parameters:
-      - $ref: '#/components/parameters/TopicName'
-      - $ref: '#/components/parameters/Version'
-      - $ref: '#/components/parameters/Date'
-    put:
-      operationId: CreateTopic
-      tags: [Topics]
-      summary: Create a topic
-      description: >-
-        If the topic exists with the same attributes (defaults for absent ones), it stays unchanged and the response is
-        204.
-      parameters:
-        - $ref: '#/components/parameters/ContentMd5'
-      requestBody:
-        required: false
-        content:
-          text/xml:
-            schema: {$ref: '#/components/schemas/NewTopic'}
-            examples:
-              plain:
-                summary: With defaults
-                x-status: 201
-                value: |
-                  <Topic xmlns="http://mns.aliyuncs.com/doc/v1"/>
-              defaults:
-                summary: The same again, with every attribute
-                x-status: 204
-                value: |
-                  <Topic xmlns="http://mns.aliyuncs.com/doc/v1">
-                    <MaximumMessageSize>65536</MaximumMessageSize>
-                    <LoggingEnabled>False</LoggingEnabled>
-                  </Topic>
-              refused-difference:
-                summary: 'Refused: exists with a different message size'
-                x-status: 409
-                value: |
-                  <Topic xmlns="http://mns.aliyuncs.com/doc/v1">
-                    <MaximumMessageSize>1024</MaximumMessageSize>
-                  </Topic>
-              refused-size:
-                summary: 'Refused: too large'
                 x-status: 400
-                value: |
-                  <Topic xmlns="http://mns.aliyuncs.com/doc/v1">
-                    <MaximumMessageSize>65537</MaximumMessageSize>
-                  </Topic>
+        required: true
       responses:
-        '201': {$ref: '#/components/responses/Created'}
-        '204': {$ref: '#/components/responses/Unchanged'}
-        '400': {$ref: '#/components/responses/BadTopicDocument'}
-        '403': {$ref: '#/components/responses/Denied'}
-        '408': {$ref: '#/components/responses/Expired'}
-        '409': {$ref: '#/components/responses/TopicExists'}
-        '500': {$ref: '#/components/responses/ServerError'}
+        "403":
+          $ref: "#/components/responses/Denied"
+        "408":
+          $ref: "#/components/responses/Expired"
+        "500":
+          $ref: "#/components/responses/ServerError"
+        "204":
+          $ref: "#/components/responses/NoContent"
+        "400":
+          $ref: "#/components/responses/BadHandlesDocument"
+        "404":
+          $ref: "#/components/responses/SomeNotDeleted"
+  /topics/{topicName}:
     get:
-      operationId: GetTopicAttributes
-      tags: [Topics]
+      tags:
+      - Topics
       summary: Get a topic
+      operationId: GetTopicAttributes
+      parameters:
+      - name: topicName
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/Name"
+        example: events
+      - $ref: "#/components/parameters/Version"
+      - $ref: "#/components/parameters/Date"
       responses:
-        '200':
+        "200":
           description: Success
           headers:
-            x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-            x-mns-version: {$ref: '#/components/headers/Version'}
+            x-mns-request-id:
+              $ref: "#/components/headers/RequestId"
+            x-mns-version:
+              $ref: "#/components/headers/Version"
           content:
             text/xml:
-              schema: {$ref: '#/components/schemas/Topic'}
+              schema:
+                $ref: "#/components/schemas/TopicMeta"
               example: |
                 <Topic xmlns="http://mns.aliyuncs.com/doc/v1">
                   <TopicName>events</TopicName>
@@ -748,91 +959,221 @@ paths:
                   <MessageCount>0</MessageCount>
                   <LoggingEnabled>True</LoggingEnabled>
                 </Topic>
-        '400': {$ref: '#/components/responses/BadTopicRequest'}
-        '403': {$ref: '#/components/responses/Denied'}
-        '404': {$ref: '#/components/responses/NoTopic'}
-        '408': {$ref: '#/components/responses/Expired'}
-        '500': {$ref: '#/components/responses/ServerError'}
-    delete:
-      operationId: DeleteTopic
-      tags: [Topics]
-      summary: Delete a topic and its subscriptions
-      description: Succeeds even if it does not exist.
-      responses:
-        '204': {$ref: '#/components/responses/NoContent'}
-        '400': {$ref: '#/components/responses/BadTopicRequest'}
-        '403': {$ref: '#/components/responses/Denied'}
-        '408': {$ref: '#/components/responses/Expired'}
-        '500': {$ref: '#/components/responses/ServerError'}
-
-  '/topics/{topicName?metaoverride=true}':
-    parameters:
-      - name: 'topicName?metaoverride=true'
+        "403":
+          $ref: "#/components/responses/Denied"
+        "408":
+          $ref: "#/components/responses/Expired"
+        "500":
+          $ref: "#/components/responses/ServerError"
+        "400":
+          $ref: "#/components/responses/BadTopicRequest"
+        "404":
+          $ref: "#/components/responses/NoTopic"
+    put:
+      tags:
+      - Topics
+      summary: Create a topic
+      description: "If it exists with the same attributes (defaults for absent ones), it stays unchanged and the response is 204."
+      operationId: CreateTopic
+      parameters:
+      - name: topicName
         in: path
         required: true
-        schema: {$ref: '#/components/schemas/Name'}
+        schema:
+          $ref: "#/components/schemas/Name"
         example: events
-      - $ref: '#/components/parameters/Version'
-      - $ref: '#/components/parameters/Date'
-    put:
-      operationId: SetTopicAttributes
-      tags: [Topics]
-      summary: Configure a topic
-      description: Changes only the attributes in the request.
-      parameters:
-        - $ref: '#/components/parameters/MetaOverride'
-        - $ref: '#/components/parameters/ContentMd5'
+      - $ref: "#/components/parameters/Version"
+      - $ref: "#/components/parameters/Date"
+      - $ref: "#/components/parameters/ContentMd5"
       requestBody:
-        required: true
         content:
           text/xml:
-            schema: {$ref: '#/components/schemas/NewTopic'}
+            schema:
+              $ref: "#/components/schemas/TopicAttributes"
+            examples:
+              plain:
+                summary: With defaults
+                value: |
+                  <Topic xmlns="http://mns.aliyuncs.com/doc/v1"/>
+                x-status: 201
+              defaults:
+                summary: "The same again, with every attribute"
+                value: |
+                  <Topic xmlns="http://mns.aliyuncs.com/doc/v1">
+                    <MaximumMessageSize>65536</MaximumMessageSize>
+                    <LoggingEnabled>False</LoggingEnabled>
+                  </Topic>
+                x-status: 204
+              refused-difference:
+                summary: "Refused: exists with a different message size"
+                value: |
+                  <Topic xmlns="http://mns.aliyuncs.com/doc/v1">
+                    <MaximumMessageSize>1024</MaximumMessageSize>
+                  </Topic>
+                x-status: 409
+              refused-size:
+                summary: "Refused: too large"
+                value: |
+                  <Topic xmlns="http://mns.aliyuncs.com/doc/v1">
+                    <MaximumMessageSize>65537</MaximumMessageSize>
+                  </Topic>
+                x-status: 400
+      responses:
+        "403":
+          $ref: "#/components/responses/Denied"
+        "408":
+          $ref: "#/components/responses/Expired"
+        "500":
+          $ref: "#/components/responses/ServerError"
+        "201":
+          $ref: "#/components/responses/Created"
+        "204":
+          $ref: "#/components/responses/Unchanged"
+        "400":
+          $ref: "#/components/responses/BadTopicDocument"
+        "409":
+          $ref: "#/components/responses/TopicExists"
+    delete:
+      tags:
+      - Topics
+      summary: Delete a topic and its subscriptions
+      description: Succeeds even if it does not exist.
+      operationId: DeleteTopic
+      parameters:
+      - name: topicName
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/Name"
+        example: events
+      - $ref: "#/components/parameters/Version"
+      - $ref: "#/components/parameters/Date"
+      responses:
+        "204":
+          $ref: "#/components/responses/NoContent"
+        "403":
+          $ref: "#/components/responses/Denied"
+        "408":
+          $ref: "#/components/responses/Expired"
+        "500":
+          $ref: "#/components/responses/ServerError"
+        "400":
+          $ref: "#/components/responses/BadTopicRequest"
+  /topics/{topicName?metaoverride=true}:
+    put:
+      tags:
+      - Topics
+      summary: Configure a topic
+      description: Changes only the attributes in the request.
+      operationId: SetTopicAttributes
+      parameters:
+      - $ref: "#/components/parameters/Version"
+      - $ref: "#/components/parameters/Date"
+      - name: topicName?metaoverride=true
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/Name"
+        example: events
+      - name: metaoverride
+        in: query
+        description: Distinguishes this request from a creation
+        required: true
+        schema:
+          type: string
+          enum:
+          - "true"
+      - $ref: "#/components/parameters/ContentMd5"
+      requestBody:
+        content:
+          text/xml:
+            schema:
+              $ref: "#/components/schemas/TopicAttributes"
             examples:
               logging:
-                summary: With logging, which has no effect
-                x-status: 204
+                summary: "With logging, which has no effect"
                 value: |
                   <Topic xmlns="http://mns.aliyuncs.com/doc/v1">
                     <LoggingEnabled>True</LoggingEnabled>
                   </Topic>
+                x-status: 204
               refused-logging:
-                summary: 'Refused: neither true nor false'
-                x-status: 400
+                summary: "Refused: neither true nor false"
                 value: |
                   <Topic xmlns="http://mns.aliyuncs.com/doc/v1">
                     <LoggingEnabled>perhaps</LoggingEnabled>
                   </Topic>
+                x-status: 400
+        required: true
       responses:
-        '204': {$ref: '#/components/responses/NoContent'}
-        '400': {$ref: '#/components/responses/BadTopicDocument'}
-        '403': {$ref: '#/components/responses/Denied'}
-        '404': {$ref: '#/components/responses/NoTopic'}
-        '408': {$ref: '#/components/responses/Expired'}
-        '500': {$ref: '#/components/responses/ServerError'}
-
-  '/topics':
-    parameters:
-      - $ref: '#/components/parameters/Version'
-      - $ref: '#/components/parameters/Date'
+        "204":
+          $ref: "#/components/responses/NoContent"
+        "403":
+          $ref: "#/components/responses/Denied"
+        "408":
+          $ref: "#/components/responses/Expired"
+        "500":
+          $ref: "#/components/responses/ServerError"
+        "400":
+          $ref: "#/components/responses/BadTopicDocument"
+        "404":
+          $ref: "#/components/responses/NoTopic"
+  /topics:
     get:
-      operationId: ListTopic
-      tags: [Topics]
+      tags:
+      - Topics
       summary: List topics
-      description: Returns those of the addressed account and region, sorted by name.
+      description: "Returns those of the addressed account and region, sorted by name."
+      operationId: ListTopic
       parameters:
-        - $ref: '#/components/parameters/TopicPrefix'
-        - $ref: '#/components/parameters/Marker'
-        - $ref: '#/components/parameters/ReturnNumber'
-        - $ref: '#/components/parameters/WithMeta'
+      - name: x-mns-prefix
+        in: header
+        description: Return only names that start with this prefix
+        required: false
+        schema:
+          type: string
+          default: ""
+        example: event
+      - name: x-mns-marker
+        in: header
+        description: The `NextMarker` of the previous response
+        required: false
+        schema:
+          type: string
+          default: ""
+      - name: x-mns-ret-number
+        in: header
+        description: The maximum number of results
+        required: false
+        schema:
+          type: integer
+          format: int32
+          default: 1000
+          maximum: 1000
+          minimum: 1
+        example: 10
+      - name: x-mns-with-meta
+        in: header
+        description: '`true` to return the attributes in addition to the URL and the name'
+        required: false
+        schema:
+          type: string
+          default: "false"
+        example: "true"
+      - $ref: "#/components/parameters/Version"
+      - $ref: "#/components/parameters/Date"
       responses:
-        '200':
+        "200":
           description: Success
           headers:
-            x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-            x-mns-version: {$ref: '#/components/headers/Version'}
+            x-mns-request-id:
+              $ref: "#/components/headers/RequestId"
+            x-mns-version:
+              $ref: "#/components/headers/Version"
           content:
             text/xml:
-              schema: {$ref: '#/components/schemas/Topics'}
+              schema:
+                $ref: "#/components/schemas/ListTopicResponse"
               example: |
                 <Topics xmlns="http://mns.aliyuncs.com/doc/v1">
                   <Topic>
@@ -846,89 +1187,47 @@ paths:
                     <LoggingEnabled>True</LoggingEnabled>
                   </Topic>
                 </Topics>
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '403': {$ref: '#/components/responses/Denied'}
-        '408': {$ref: '#/components/responses/Expired'}
-        '500': {$ref: '#/components/responses/ServerError'}
-
-  '/topics/{topicName}/subscriptions/{subscriptionName}':
-    parameters:
-      - $ref: '#/components/parameters/TopicName'
-      - $ref: '#/components/parameters/SubscriptionName'
-      - $ref: '#/components/parameters/Version'
-      - $ref: '#/components/parameters/Date'
-    put:
-      operationId: Subscribe
-      tags: [Subscriptions]
-      summary: Subscribe an endpoint to a topic
-      description: >-
-        The endpoint gets all messages published from then on. If the subscription exists with the same attributes, it
-        stays unchanged and the response is 204.
-      parameters:
-        - $ref: '#/components/parameters/ContentMd5'
-      requestBody:
-        required: true
-        content:
-          text/xml:
-            schema: {$ref: '#/components/schemas/NewSubscription'}
-            examples:
-              queue:
-                summary: A queue that gets messages with one tag, in their original form
-                x-status: 201
-                value: |
-                  <Subscription xmlns="http://mns.aliyuncs.com/doc/v1">
-                    <Endpoint>acs:mns:cn-local:1234567890123456:queues/orders</Endpoint>
-                    <NotifyContentFormat>SIMPLIFIED</NotifyContentFormat>
-                    <FilterTag>red</FilterTag>
-                  </Subscription>
-              defaults:
-                summary: The same again, with every attribute
-                x-status: 204
-                value: |
-                  <Subscription xmlns="http://mns.aliyuncs.com/doc/v1">
-                    <Endpoint>acs:mns:cn-local:1234567890123456:queues/orders</Endpoint>
-                    <NotifyStrategy>BACKOFF_RETRY</NotifyStrategy>
-                    <NotifyContentFormat>SIMPLIFIED</NotifyContentFormat>
-                    <FilterTag>red</FilterTag>
-                  </Subscription>
-              refused-difference:
-                summary: 'Refused: exists for a queue. Under another name, this subscribes an HTTP endpoint'
-                x-status: 409
-                value: |
-                  <Subscription xmlns="http://mns.aliyuncs.com/doc/v1">
-                    <Endpoint>http://localhost:8080/notifications</Endpoint>
-                    <NotifyStrategy>EXPONENTIAL_DECAY_RETRY</NotifyStrategy>
-                    <NotifyContentFormat>JSON</NotifyContentFormat>
-                  </Subscription>
-              refused-endpoint:
-                summary: 'Refused: invalid endpoint'
-                x-status: 400
-                value: |
-                  <Subscription xmlns="http://mns.aliyuncs.com/doc/v1">
-                    <Endpoint>somewhere</Endpoint>
-                  </Subscription>
-      responses:
-        '201': {$ref: '#/components/responses/Created'}
-        '204': {$ref: '#/components/responses/Unchanged'}
-        '400': {$ref: '#/components/responses/BadEndpointDocument'}
-        '403': {$ref: '#/components/responses/Denied'}
-        '404': {$ref: '#/components/responses/NoTopic'}
-        '408': {$ref: '#/components/responses/Expired'}
-        '409': {$ref: '#/components/responses/SubscriptionExists'}
-        '500': {$ref: '#/components/responses/ServerError'}
+        "403":
+          $ref: "#/components/responses/Denied"
+        "408":
+          $ref: "#/components/responses/Expired"
+        "500":
+          $ref: "#/components/responses/ServerError"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+  /topics/{topicName}/subscriptions/{subscriptionName}:
     get:
-      operationId: GetSubscriptionAttributes
-      tags: [Subscriptions]
+      tags:
+      - Subscriptions
       summary: Get a subscription
+      operationId: GetSubscriptionAttributes
+      parameters:
+      - name: topicName
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/Name"
+        example: events
+      - name: subscriptionName
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/SubscriptionName"
+        example: to-orders
+      - $ref: "#/components/parameters/Version"
+      - $ref: "#/components/parameters/Date"
       responses:
-        '200':
+        "200":
           description: Success
           headers:
-            x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-            x-mns-version: {$ref: '#/components/headers/Version'}
+            x-mns-request-id:
+              $ref: "#/components/headers/RequestId"
+            x-mns-version:
+              $ref: "#/components/headers/Version"
           content:
             text/xml:
-              schema: {$ref: '#/components/schemas/Subscription'}
+              schema:
+                $ref: "#/components/schemas/SubscriptionMeta"
               example: |
                 <Subscription xmlns="http://mns.aliyuncs.com/doc/v1">
                   <SubscriptionName>to-orders</SubscriptionName>
@@ -942,94 +1241,259 @@ paths:
                   <CreateTime>1767323045</CreateTime>
                   <LastModifyTime>1767323045</LastModifyTime>
                 </Subscription>
-        '400': {$ref: '#/components/responses/BadSubscriptionRequest'}
-        '403': {$ref: '#/components/responses/Denied'}
-        '404': {$ref: '#/components/responses/NoSubscription'}
-        '408': {$ref: '#/components/responses/Expired'}
-        '500': {$ref: '#/components/responses/ServerError'}
-    delete:
-      operationId: Unsubscribe
-      tags: [Subscriptions]
-      summary: Delete a subscription
-      description: Also drops its undelivered messages. Succeeds even if the subscription or the topic does not exist.
-      responses:
-        '204': {$ref: '#/components/responses/NoContent'}
-        '400': {$ref: '#/components/responses/BadSubscriptionRequest'}
-        '403': {$ref: '#/components/responses/Denied'}
-        '408': {$ref: '#/components/responses/Expired'}
-        '500': {$ref: '#/components/responses/ServerError'}
+        "403":
+          $ref: "#/components/responses/Denied"
+        "408":
+          $ref: "#/components/responses/Expired"
+        "500":
+          $ref: "#/components/responses/ServerError"
+        "400":
+          $ref: "#/components/responses/BadSubscriptionRequest"
+        "404":
+          $ref: "#/components/responses/NoSubscription"
+    put:
+      tags:
+      - Subscriptions
+      summary: Subscribe an endpoint to a topic
+      description: |-
+        The endpoint gets all messages published from then on. If the subscription exists with the same attributes, it stays unchanged and the response is 204.
 
-  '/topics/{topicName}/subscriptions/{subscriptionName?metaoverride=true}':
-    parameters:
-      - $ref: '#/components/parameters/TopicName'
-      - name: 'subscriptionName?metaoverride=true'
+        If the server requires keys, a queue can be subscribed only with the right to send to it, and an HTTP endpoint only if its host is in `polyqueue.mns.push.hosts`.
+      operationId: Subscribe
+      parameters:
+      - name: topicName
         in: path
         required: true
-        schema: {$ref: '#/components/schemas/SubscriptionName'}
-        example: to-orders
-      - $ref: '#/components/parameters/Version'
-      - $ref: '#/components/parameters/Date'
-    put:
-      operationId: SetSubscriptionAttributes
-      tags: [Subscriptions]
-      summary: Configure a subscription
-      description: >-
-        Changes the strategy and the tag, if they are in the request. The endpoint and its format cannot be changed.
-      parameters:
-        - $ref: '#/components/parameters/MetaOverride'
-        - $ref: '#/components/parameters/ContentMd5'
-      requestBody:
+        schema:
+          $ref: "#/components/schemas/Name"
+        example: events
+      - name: subscriptionName
+        in: path
         required: true
+        schema:
+          $ref: "#/components/schemas/SubscriptionName"
+        example: to-orders
+      - $ref: "#/components/parameters/Version"
+      - $ref: "#/components/parameters/Date"
+      - $ref: "#/components/parameters/ContentMd5"
+      requestBody:
         content:
           text/xml:
-            schema: {$ref: '#/components/schemas/ChangedSubscription'}
+            schema:
+              $ref: "#/components/schemas/SubscribeRequest"
+            examples:
+              queue:
+                summary: "A queue that gets messages with one tag, in their original form"
+                value: |
+                  <Subscription xmlns="http://mns.aliyuncs.com/doc/v1">
+                    <Endpoint>acs:mns:cn-local:1234567890123456:queues/orders</Endpoint>
+                    <NotifyContentFormat>SIMPLIFIED</NotifyContentFormat>
+                    <FilterTag>red</FilterTag>
+                  </Subscription>
+                x-status: 201
+              defaults:
+                summary: "The same again, with every attribute"
+                value: |
+                  <Subscription xmlns="http://mns.aliyuncs.com/doc/v1">
+                    <Endpoint>acs:mns:cn-local:1234567890123456:queues/orders</Endpoint>
+                    <NotifyStrategy>BACKOFF_RETRY</NotifyStrategy>
+                    <NotifyContentFormat>SIMPLIFIED</NotifyContentFormat>
+                    <FilterTag>red</FilterTag>
+                  </Subscription>
+                x-status: 204
+              refused-difference:
+                summary: "Refused: exists for a queue. Under another name, this subscribes an HTTP endpoint"
+                value: |
+                  <Subscription xmlns="http://mns.aliyuncs.com/doc/v1">
+                    <Endpoint>http://localhost:8080/notifications</Endpoint>
+                    <NotifyStrategy>EXPONENTIAL_DECAY_RETRY</NotifyStrategy>
+                    <NotifyContentFormat>JSON</NotifyContentFormat>
+                  </Subscription>
+                x-status: 409
+              refused-endpoint:
+                summary: "Refused: invalid endpoint"
+                value: |
+                  <Subscription xmlns="http://mns.aliyuncs.com/doc/v1">
+                    <Endpoint>somewhere</Endpoint>
+                  </Subscription>
+                x-status: 400
+        required: true
+      responses:
+        "403":
+          $ref: "#/components/responses/Denied"
+        "408":
+          $ref: "#/components/responses/Expired"
+        "500":
+          $ref: "#/components/responses/ServerError"
+        "201":
+          $ref: "#/components/responses/Created"
+        "204":
+          $ref: "#/components/responses/Unchanged"
+        "400":
+          $ref: "#/components/responses/BadEndpointDocument"
+        "404":
+          $ref: "#/components/responses/NoTopic"
+        "409":
+          $ref: "#/components/responses/SubscriptionExists"
+    delete:
+      tags:
+      - Subscriptions
+      summary: Delete a subscription
+      description: Also drops its undelivered messages. Succeeds even if the subscription or the topic does not exist.
+      operationId: Unsubscribe
+      parameters:
+      - name: topicName
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/Name"
+        example: events
+      - name: subscriptionName
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/SubscriptionName"
+        example: to-orders
+      - $ref: "#/components/parameters/Version"
+      - $ref: "#/components/parameters/Date"
+      responses:
+        "204":
+          $ref: "#/components/responses/NoContent"
+        "403":
+          $ref: "#/components/responses/Denied"
+        "408":
+          $ref: "#/components/responses/Expired"
+        "500":
+          $ref: "#/components/responses/ServerError"
+        "400":
+          $ref: "#/components/responses/BadSubscriptionRequest"
+  /topics/{topicName}/subscriptions/{subscriptionName?metaoverride=true}:
+    put:
+      tags:
+      - Subscriptions
+      summary: Configure a subscription
+      description: "Changes the strategy and the tag, if they are in the request. The endpoint and its format cannot be changed."
+      operationId: SetSubscriptionAttributes
+      parameters:
+      - name: topicName
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/Name"
+        example: events
+      - $ref: "#/components/parameters/Version"
+      - $ref: "#/components/parameters/Date"
+      - name: subscriptionName?metaoverride=true
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/SubscriptionName"
+        example: to-orders
+      - name: metaoverride
+        in: query
+        description: Distinguishes this request from a creation
+        required: true
+        schema:
+          type: string
+          enum:
+          - "true"
+      - $ref: "#/components/parameters/ContentMd5"
+      requestBody:
+        content:
+          text/xml:
+            schema:
+              $ref: "#/components/schemas/SubscriptionAttributes"
             examples:
               patient:
                 summary: Retry for a day
-                x-status: 204
                 value: |
                   <Subscription xmlns="http://mns.aliyuncs.com/doc/v1">
                     <NotifyStrategy>EXPONENTIAL_DECAY_RETRY</NotifyStrategy>
                   </Subscription>
+                x-status: 204
               refused-tag:
-                summary: 'Refused: more than 16 characters'
-                x-status: 400
+                summary: "Refused: more than 16 characters"
                 value: |
                   <Subscription xmlns="http://mns.aliyuncs.com/doc/v1">
                     <FilterTag>somewhat-too-long</FilterTag>
                   </Subscription>
+                x-status: 400
+        required: true
       responses:
-        '204': {$ref: '#/components/responses/NoContent'}
-        '400': {$ref: '#/components/responses/BadSubscriptionDocument'}
-        '403': {$ref: '#/components/responses/Denied'}
-        '404': {$ref: '#/components/responses/NoSubscription'}
-        '408': {$ref: '#/components/responses/Expired'}
-        '500': {$ref: '#/components/responses/ServerError'}
-
-  '/topics/{topicName}/subscriptions':
-    parameters:
-      - $ref: '#/components/parameters/TopicName'
-      - $ref: '#/components/parameters/Version'
-      - $ref: '#/components/parameters/Date'
+        "204":
+          $ref: "#/components/responses/NoContent"
+        "403":
+          $ref: "#/components/responses/Denied"
+        "408":
+          $ref: "#/components/responses/Expired"
+        "500":
+          $ref: "#/components/responses/ServerError"
+        "400":
+          $ref: "#/components/responses/BadSubscriptionDocument"
+        "404":
+          $ref: "#/components/responses/NoSubscription"
+  /topics/{topicName}/subscriptions:
     get:
-      operationId: ListSubscriptionByTopic
-      tags: [Subscriptions]
+      tags:
+      - Subscriptions
       summary: List the subscriptions of a topic
-      description: Sorted by name.
+      description: They are sorted by name.
+      operationId: ListSubscriptionByTopic
       parameters:
-        - $ref: '#/components/parameters/SubscriptionPrefix'
-        - $ref: '#/components/parameters/Marker'
-        - $ref: '#/components/parameters/ReturnNumber'
-        - $ref: '#/components/parameters/WithMeta'
+      - name: topicName
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/Name"
+        example: events
+      - name: x-mns-prefix
+        in: header
+        description: Return only names that start with this prefix
+        required: false
+        schema:
+          type: string
+          default: ""
+        example: to-
+      - name: x-mns-marker
+        in: header
+        description: The `NextMarker` of the previous response
+        required: false
+        schema:
+          type: string
+          default: ""
+      - name: x-mns-ret-number
+        in: header
+        description: The maximum number of results
+        required: false
+        schema:
+          type: integer
+          format: int32
+          default: 1000
+          maximum: 1000
+          minimum: 1
+        example: 10
+      - name: x-mns-with-meta
+        in: header
+        description: '`true` to return the attributes in addition to the URL and the name'
+        required: false
+        schema:
+          type: string
+          default: "false"
+        example: "true"
+      - $ref: "#/components/parameters/Version"
+      - $ref: "#/components/parameters/Date"
       responses:
-        '200':
+        "200":
           description: Success
           headers:
-            x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-            x-mns-version: {$ref: '#/components/headers/Version'}
+            x-mns-request-id:
+              $ref: "#/components/headers/RequestId"
+            x-mns-version:
+              $ref: "#/components/headers/Version"
           content:
             text/xml:
-              schema: {$ref: '#/components/schemas/Subscriptions'}
+              schema:
+                $ref: "#/components/schemas/ListSubscriptionResponse"
               example: |
                 <Subscriptions xmlns="http://mns.aliyuncs.com/doc/v1">
                   <Subscription>
@@ -1046,43 +1510,49 @@ paths:
                     <LastModifyTime>1767323045</LastModifyTime>
                   </Subscription>
                 </Subscriptions>
-        '400': {$ref: '#/components/responses/BadTopicRequest'}
-        '403': {$ref: '#/components/responses/Denied'}
-        '404': {$ref: '#/components/responses/NoTopic'}
-        '408': {$ref: '#/components/responses/Expired'}
-        '500': {$ref: '#/components/responses/ServerError'}
-
-  '/topics/{topicName}/messages':
-    parameters:
-      - $ref: '#/components/parameters/TopicName'
-      - $ref: '#/components/parameters/Version'
-      - $ref: '#/components/parameters/Date'
+        "403":
+          $ref: "#/components/responses/Denied"
+        "408":
+          $ref: "#/components/responses/Expired"
+        "500":
+          $ref: "#/components/responses/ServerError"
+        "400":
+          $ref: "#/components/responses/BadTopicRequest"
+        "404":
+          $ref: "#/components/responses/NoTopic"
+  /topics/{topicName}/messages:
     post:
-      operationId: PublishMessage
-      tags: [Topics]
+      tags:
+      - Topics
       summary: Publish a message
-      description: >-
-        When the response arrives, the message is in all subscribed queues, with a separate ID in each. It is posted to
-        HTTP endpoints in the background.
+      description: "When the response arrives, the message is in all subscribed queues, with a separate ID in each. It is posted to HTTP endpoints in the background."
+      operationId: PublishMessage
       parameters:
-        - $ref: '#/components/parameters/ContentMd5'
-      requestBody:
+      - name: topicName
+        in: path
         required: true
+        schema:
+          $ref: "#/components/schemas/Name"
+        example: events
+      - $ref: "#/components/parameters/Version"
+      - $ref: "#/components/parameters/Date"
+      - $ref: "#/components/parameters/ContentMd5"
+      requestBody:
         content:
           text/xml:
-            schema: {$ref: '#/components/schemas/Publication'}
+            schema:
+              $ref: "#/components/schemas/PublishMessageRequest"
             examples:
               tagged:
                 summary: With a tag
-                x-status: 201
                 value: |
                   <Message xmlns="http://mns.aliyuncs.com/doc/v1">
                     <MessageBody>Hello</MessageBody>
                     <MessageTag>red</MessageTag>
                   </Message>
+                x-status: 201
               everything:
                 summary: With all fields
-                x-status: 201
                 value: |
                   <Message xmlns="http://mns.aliyuncs.com/doc/v1">
                     <MessageBody>Hello</MessageBody>
@@ -1098,362 +1568,1143 @@ paths:
                       </SystemPropertyValue>
                     </SystemProperties>
                     <MessageGroupId>customer-7</MessageGroupId>
-                    <MessageAttributes><DirectMail>{"Subject":"Hello"}</DirectMail></MessageAttributes>
                   </Message>
+                x-status: 201
               refused-tag:
-                summary: 'Refused: tag longer than 16 characters'
-                x-status: 400
+                summary: "Refused: tag longer than 16 characters"
                 value: |
                   <Message xmlns="http://mns.aliyuncs.com/doc/v1">
                     <MessageBody>Hello</MessageBody>
                     <MessageTag>somewhat-too-long</MessageTag>
                   </Message>
+                x-status: 400
+        required: true
       responses:
-        '201':
+        "201":
           description: Success
           headers:
-            x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-            x-mns-version: {$ref: '#/components/headers/Version'}
+            x-mns-request-id:
+              $ref: "#/components/headers/RequestId"
+            x-mns-version:
+              $ref: "#/components/headers/Version"
           content:
             text/xml:
-              schema: {$ref: '#/components/schemas/PublishedMessage'}
+              schema:
+                $ref: "#/components/schemas/PublishMessageResponse"
               example: |
                 <Message xmlns="http://mns.aliyuncs.com/doc/v1">
                   <MessageId>0123456789ABCDEF0123456789ABCDEF</MessageId>
                   <MessageBodyMD5>8B1A9953C4611296A827ABF8C47804D7</MessageBodyMD5>
                 </Message>
-        '400': {$ref: '#/components/responses/BadTopicDocument'}
-        '403': {$ref: '#/components/responses/Denied'}
-        '404': {$ref: '#/components/responses/NoTopic'}
-        '408': {$ref: '#/components/responses/Expired'}
-        '500': {$ref: '#/components/responses/ServerError'}
-
-  '/topics/.push/certificate.pem':
+        "403":
+          $ref: "#/components/responses/Denied"
+        "408":
+          $ref: "#/components/responses/Expired"
+        "500":
+          $ref: "#/components/responses/ServerError"
+        "400":
+          $ref: "#/components/responses/BadTopicDocument"
+        "404":
+          $ref: "#/components/responses/NoTopic"
+  /topics/.push/certificate.pem:
     get:
-      operationId: GetPushCertificate
-      tags: [Subscriptions]
+      tags:
+      - Subscriptions
       summary: Get the certificate for pushed messages
-      description: >-
-        Messages posted to HTTP endpoints are signed with it, and contain this address in `x-mns-signing-cert-url`, in
-        Base64. No key is needed to read it.
-      security: [{}]
+      description: "Messages posted to HTTP endpoints are signed with it, and contain this address in `x-mns-signing-cert-url`, in Base64. No key is needed to read it."
+      operationId: GetSigningCertificate
+      parameters:
+      - $ref: "#/components/parameters/Version"
+      - $ref: "#/components/parameters/Date"
       responses:
-        '200':
+        "200":
           description: Success
           content:
             application/x-pem-file:
-              schema: {type: string, pattern: '^-----BEGIN CERTIFICATE-----\n'}
-
-  '/?accountmeta=true':
-    parameters:
-      - $ref: '#/components/parameters/Version'
-      - $ref: '#/components/parameters/Date'
-    put:
-      operationId: SetAccountAttributes
-      tags: [Account]
-      summary: Set the account's logging options
-      description: Stored and returned, but nothing is logged.
-      parameters:
-        - $ref: '#/components/parameters/AccountMeta'
-        - $ref: '#/components/parameters/ContentMd5'
-      requestBody:
-        required: true
-        content:
-          text/xml:
-            schema: {$ref: '#/components/schemas/NewAccount'}
-            examples:
-              bucket:
-                summary: A bucket, and traces
-                x-status: 204
-                value: |
-                  <Account xmlns="http://mns.aliyuncs.com/doc/v1">
-                    <LoggingBucket>logs</LoggingBucket>
-                    <TraceEnabled>1</TraceEnabled>
-                  </Account>
-              refused-trace:
-                summary: 'Refused: not a number'
-                x-status: 400
-                value: |
-                  <Account xmlns="http://mns.aliyuncs.com/doc/v1">
-                    <TraceEnabled>yes</TraceEnabled>
-                  </Account>
-      responses:
-        '204': {$ref: '#/components/responses/NoContent'}
-        '400': {$ref: '#/components/responses/BadDocument'}
-        '403': {$ref: '#/components/responses/Denied'}
-        '408': {$ref: '#/components/responses/Expired'}
-        '500': {$ref: '#/components/responses/ServerError'}
+              schema:
+                type: string
+                pattern: ^-----BEGIN CERTIFICATE-----\n
+        "500":
+          $ref: "#/components/responses/ServerError"
+      security:
+      - {}
+  /?accountmeta=true:
     get:
-      operationId: GetAccountAttributes
-      tags: [Account]
+      tags:
+      - Account
       summary: Get the account's logging options
+      operationId: GetAccountAttributes
       parameters:
-        - $ref: '#/components/parameters/AccountMeta'
+      - $ref: "#/components/parameters/Version"
+      - $ref: "#/components/parameters/Date"
+      - name: accountmeta
+        in: query
+        required: true
+        schema:
+          type: string
+          enum:
+          - "true"
       responses:
-        '200':
+        "200":
           description: Success
           headers:
-            x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-            x-mns-version: {$ref: '#/components/headers/Version'}
+            x-mns-request-id:
+              $ref: "#/components/headers/RequestId"
+            x-mns-version:
+              $ref: "#/components/headers/Version"
           content:
             text/xml:
-              schema: {$ref: '#/components/schemas/AccountAttributes'}
+              schema:
+                $ref: "#/components/schemas/AccountAttributes"
               example: |
                 <Account xmlns="http://mns.aliyuncs.com/doc/v1">
                   <LoggingBucket>logs</LoggingBucket>
                   <TraceEnabled>1</TraceEnabled>
                 </Account>
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '403': {$ref: '#/components/responses/Denied'}
-        '408': {$ref: '#/components/responses/Expired'}
-        '500': {$ref: '#/components/responses/ServerError'}
-
-  '/?account':
-    parameters:
-      - $ref: '#/components/parameters/Version'
-      - $ref: '#/components/parameters/Date'
+        "403":
+          $ref: "#/components/responses/Denied"
+        "408":
+          $ref: "#/components/responses/Expired"
+        "500":
+          $ref: "#/components/responses/ServerError"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+    put:
+      tags:
+      - Account
+      summary: Set the account's logging options
+      description: "They are stored and returned, but nothing is logged."
+      operationId: SetAccountAttributes
+      parameters:
+      - $ref: "#/components/parameters/Version"
+      - $ref: "#/components/parameters/Date"
+      - name: accountmeta
+        in: query
+        required: true
+        schema:
+          type: string
+          enum:
+          - "true"
+      - $ref: "#/components/parameters/ContentMd5"
+      requestBody:
+        content:
+          text/xml:
+            schema:
+              $ref: "#/components/schemas/AccountAttributes"
+            examples:
+              bucket:
+                summary: "A bucket, and traces"
+                value: |
+                  <Account xmlns="http://mns.aliyuncs.com/doc/v1">
+                    <LoggingBucket>logs</LoggingBucket>
+                    <TraceEnabled>1</TraceEnabled>
+                  </Account>
+                x-status: 204
+              refused-trace:
+                summary: "Refused: not a number"
+                value: |
+                  <Account xmlns="http://mns.aliyuncs.com/doc/v1">
+                    <TraceEnabled>yes</TraceEnabled>
+                  </Account>
+                x-status: 400
+        required: true
+      responses:
+        "204":
+          $ref: "#/components/responses/NoContent"
+        "403":
+          $ref: "#/components/responses/Denied"
+        "408":
+          $ref: "#/components/responses/Expired"
+        "500":
+          $ref: "#/components/responses/ServerError"
+        "400":
+          $ref: "#/components/responses/BadDocument"
+  /?account:
     get:
-      operationId: GetAccount
-      tags: [Account]
+      tags:
+      - Account
       summary: Get the account ID
       description: Used by old Java clients.
+      operationId: GetAccount
       parameters:
-        - $ref: '#/components/parameters/Account'
+      - $ref: "#/components/parameters/Version"
+      - $ref: "#/components/parameters/Date"
+      - name: account
+        in: query
+        description: "Must be present, with any value"
+        required: true
+        schema:
+          type: string
+        example: "true"
       responses:
-        '200':
+        "200":
           description: Success
           headers:
-            x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-            x-mns-version: {$ref: '#/components/headers/Version'}
+            x-mns-request-id:
+              $ref: "#/components/headers/RequestId"
+            x-mns-version:
+              $ref: "#/components/headers/Version"
           content:
             text/xml:
-              schema: {$ref: '#/components/schemas/Account'}
+              schema:
+                $ref: "#/components/schemas/GetAccountResponse"
               example: |
                 <Account xmlns="http://mns.aliyuncs.com/doc/v1">
                   <AccountId>1234567890123456</AccountId>
                 </Account>
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '403': {$ref: '#/components/responses/Denied'}
-        '408': {$ref: '#/components/responses/Expired'}
-        '500': {$ref: '#/components/responses/ServerError'}
-
-  '/commonbuy/openservice':
-    parameters:
-      - $ref: '#/components/parameters/Version'
-      - $ref: '#/components/parameters/Date'
+        "403":
+          $ref: "#/components/responses/Denied"
+        "408":
+          $ref: "#/components/responses/Expired"
+        "500":
+          $ref: "#/components/responses/ServerError"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+  /commonbuy/openservice:
     post:
-      operationId: OpenService
-      tags: [Account]
+      tags:
+      - Account
       summary: Activate the service
-      description: 'Has no effect: the service is always active. Returns a completed order.'
+      description: "Has no effect: the service is always active. Returns a completed order."
+      operationId: OpenService
+      parameters:
+      - $ref: "#/components/parameters/Version"
+      - $ref: "#/components/parameters/Date"
       responses:
-        '200':
+        "200":
           description: Success
           headers:
-            x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-            x-mns-version: {$ref: '#/components/headers/Version'}
+            x-mns-request-id:
+              $ref: "#/components/headers/RequestId"
+            x-mns-version:
+              $ref: "#/components/headers/Version"
           content:
             text/xml:
-              schema: {$ref: '#/components/schemas/OpenService'}
+              schema:
+                $ref: "#/components/schemas/OpenServiceResponse"
               example: |
                 <OpenService xmlns="http://mns.aliyuncs.com/doc/v1">
                   <OrderId>1767323045678</OrderId>
                 </OpenService>
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '403': {$ref: '#/components/responses/Denied'}
-        '408': {$ref: '#/components/responses/Expired'}
-        '500': {$ref: '#/components/responses/ServerError'}
-
+        "403":
+          $ref: "#/components/responses/Denied"
+        "408":
+          $ref: "#/components/responses/Expired"
+        "500":
+          $ref: "#/components/responses/ServerError"
+        "400":
+          $ref: "#/components/responses/BadRequest"
 components:
-  securitySchemes:
-    signature:
-      type: apiKey
-      in: header
-      name: Authorization
-      description: >-
-        `MNS <key id>:<signature>` (HMAC-SHA1) or `MNS4-HMAC-SHA256 Credential=<key
-        id>/<date>/<region>/mns/aliyun_v4_request,Signature=<signature>`, as created by Alibaba's clients. This page
-        cannot sign requests, so it can only send them to servers without configured keys.
-
-  parameters:
-    Version:
-      name: x-mns-version
-      in: header
-      required: true
-      description: >-
-        Clients always send it. On MNS paths, the server accepts requests without it, except from web pages: browsers
-        need permission to send this header to another server
-      schema: {type: string, enum: ['2015-06-06']}
-    Date:
-      name: x-mns-date
-      in: header
-      description: >-
-        For signed requests from senders that cannot set `Date`, such as web pages. Must be within 15 minutes of the
-        server's time, unless the server's clock skew check is off
-      schema: {type: string, examples: ['Mon, 30 Nov 2026 17:04:56 GMT']}
-    ContentMd5:
-      name: Content-MD5
-      in: header
-      description: >-
-        MD5 of the body in Base64, either of the digest itself or of its 32 lower-case hexadecimal digits, as Alibaba's
-        clients send it. Checked only if requests must be signed
-      schema: {type: string, contentEncoding: base64}
-    QueueName:
-      name: queueName
-      in: path
-      required: true
-      schema: {$ref: '#/components/schemas/Name'}
-      example: orders
-    TopicName:
-      name: topicName
-      in: path
-      required: true
-      schema: {$ref: '#/components/schemas/Name'}
-      example: events
+  schemas:
+    AccountAttributes:
+      type: object
+      description: The logging options of an account.
+      properties:
+        LoggingBucket:
+          type: string
+          description: "Always present in responses, and empty if it was never set"
+        TraceEnabled:
+          type: integer
+          format: int32
+          description: Absent if it was never set
+          maximum: 2147483647
+          minimum: 0
+      xml:
+        name: Account
+        namespace: http://mns.aliyuncs.com/doc/v1
+    BatchDeleteError:
+      type: object
+      additionalProperties: false
+      description: Why a message could not be deleted.
+      properties:
+        ErrorCode:
+          type: string
+          description: '`MessageNotExist` or `ReceiptHandleError`'
+        ErrorMessage:
+          type: string
+        ReceiptHandle:
+          type: string
+          description: As it was sent
+      required:
+      - ErrorCode
+      - ErrorMessage
+      - ReceiptHandle
+    BatchDeleteMessageRequest:
+      type: object
+      description: The receipt handles of the messages to delete.
+      properties:
+        ReceiptHandle:
+          type: array
+          items:
+            type: string
+          maxItems: 16
+          minItems: 1
+      required:
+      - ReceiptHandle
+      xml:
+        name: ReceiptHandles
+        namespace: http://mns.aliyuncs.com/doc/v1
+    BatchDeleteMessageResponse:
+      type: object
+      additionalProperties: false
+      description: The messages of a batch that could not be deleted.
+      properties:
+        Error:
+          type: array
+          items:
+            $ref: "#/components/schemas/BatchDeleteError"
+      xml:
+        name: Errors
+        namespace: http://mns.aliyuncs.com/doc/v1
+    BatchPeekMessageResponse:
+      type: object
+      additionalProperties: false
+      description: One to 16 messages that can be received.
+      properties:
+        Message:
+          type: array
+          items:
+            $ref: "#/components/schemas/PeekedMessage"
+      xml:
+        name: Messages
+        namespace: http://mns.aliyuncs.com/doc/v1
+    BatchReceiveMessageResponse:
+      type: object
+      additionalProperties: false
+      description: One to 16 messages that are now hidden from other consumers.
+      properties:
+        Message:
+          type: array
+          items:
+            $ref: "#/components/schemas/ReceivedMessage"
+      xml:
+        name: Messages
+        namespace: http://mns.aliyuncs.com/doc/v1
+    BatchSendMessageRequest:
+      type: object
+      description: Several messages for a queue.
+      properties:
+        Message:
+          type: array
+          description: "Each is validated on its own, so that an invalid one does not fail the others"
+          items:
+            $ref: "#/components/schemas/SendMessageRequest"
+          maxItems: 16
+          minItems: 1
+      required:
+      - Message
+      xml:
+        name: Messages
+        namespace: http://mns.aliyuncs.com/doc/v1
+    BatchSendMessageResponse:
+      type: object
+      additionalProperties: false
+      description: The outcome of a batch of messages.
+      properties:
+        Message:
+          type: array
+          description: In the order of the request. Those without an error were sent
+          items:
+            $ref: "#/components/schemas/BatchSendResult"
+      xml:
+        name: Messages
+        namespace: http://mns.aliyuncs.com/doc/v1
+    BatchSendResult:
+      oneOf:
+      - $ref: "#/components/schemas/SendMessageResponse"
+      - $ref: "#/components/schemas/RefusedMessage"
+    ChangeMessageVisibilityResponse:
+      type: object
+      additionalProperties: false
+      description: The new state of a hidden message.
+      properties:
+        ReceiptHandle:
+          type: string
+          description: The handle to use from now on
+        NextVisibleTime:
+          type: integer
+          format: int64
+          description: In milliseconds since 1970
+      required:
+      - NextVisibleTime
+      - ReceiptHandle
+      xml:
+        name: ChangeVisibility
+        namespace: http://mns.aliyuncs.com/doc/v1
+    ErrorResponse:
+      type: object
+      additionalProperties: false
+      description: An error.
+      properties:
+        Code:
+          type: string
+          description: What clients distinguish errors by
+        Message:
+          type: string
+          description: For humans. May change
+        RequestId:
+          type: string
+          description: The same as in the header `x-mns-request-id`
+        HostId:
+          type: string
+          description: The scheme and host that the request was sent to
+        StringToSign:
+          type: string
+          description: "Only for `SignatureDoesNotMatch`: the text that the signature should cover"
+      required:
+      - Code
+      - HostId
+      - Message
+      - RequestId
+      xml:
+        name: Error
+        namespace: http://mns.aliyuncs.com/doc/v1
+    GetAccountResponse:
+      type: object
+      additionalProperties: false
+      description: The account that the request addresses.
+      properties:
+        AccountId:
+          type: string
+      required:
+      - AccountId
+      xml:
+        name: Account
+        namespace: http://mns.aliyuncs.com/doc/v1
+    ListQueueResponse:
+      type: object
+      additionalProperties: false
+      description: A page of queues.
+      properties:
+        Queue:
+          type: array
+          description: Sorted by name
+          items:
+            $ref: "#/components/schemas/ListedQueue"
+        NextMarker:
+          type: string
+          description: The value for `x-mns-marker` in the next request; absent on the last page
+      xml:
+        name: Queues
+        namespace: http://mns.aliyuncs.com/doc/v1
+    ListSubscriptionResponse:
+      type: object
+      additionalProperties: false
+      description: A page of subscriptions.
+      properties:
+        Subscription:
+          type: array
+          description: Sorted by name
+          items:
+            $ref: "#/components/schemas/ListedSubscription"
+        NextMarker:
+          type: string
+          description: The value for `x-mns-marker` in the next request; absent on the last page
+      xml:
+        name: Subscriptions
+        namespace: http://mns.aliyuncs.com/doc/v1
+    ListTopicResponse:
+      type: object
+      additionalProperties: false
+      description: A page of topics.
+      properties:
+        Topic:
+          type: array
+          description: Sorted by name
+          items:
+            $ref: "#/components/schemas/ListedTopic"
+        NextMarker:
+          type: string
+          description: The value for `x-mns-marker` in the next request; absent on the last page
+      xml:
+        name: Topics
+        namespace: http://mns.aliyuncs.com/doc/v1
+    ListedQueue:
+      oneOf:
+      - $ref: "#/components/schemas/QueueSummary"
+      - $ref: "#/components/schemas/QueueMeta"
+    ListedSubscription:
+      oneOf:
+      - $ref: "#/components/schemas/SubscriptionSummary"
+      - $ref: "#/components/schemas/SubscriptionMeta"
+    ListedTopic:
+      oneOf:
+      - $ref: "#/components/schemas/TopicSummary"
+      - $ref: "#/components/schemas/TopicMeta"
+    Name:
+      type: string
+      description: "Letters, digits and hyphens, not starting with a hyphen"
+      maxLength: 256
+      pattern: "^[A-Za-z0-9][A-Za-z0-9-]*$"
+    OpenServiceResponse:
+      type: object
+      additionalProperties: false
+      description: The order that has activated the service.
+      properties:
+        OrderId:
+          type: integer
+          format: int64
+      required:
+      - OrderId
+      xml:
+        name: OpenService
+        namespace: http://mns.aliyuncs.com/doc/v1
+    PeekedMessage:
+      type: object
+      additionalProperties: false
+      description: A message that can be received.
+      properties:
+        MessageId:
+          type: string
+        MessageBodyMD5:
+          type: string
+          description: "The MD5 digest of the body in UTF-8, in upper-case hexadecimal digits"
+        MessageBody:
+          type: string
+        EnqueueTime:
+          type: integer
+          format: int64
+          description: In milliseconds since 1970
+        FirstDequeueTime:
+          type: integer
+          format: int64
+          description: In milliseconds since 1970; the time of arrival if it was never received
+        DequeueCount:
+          type: integer
+          format: int32
+          description: The number of receives so far
+        Priority:
+          type: integer
+          format: int32
+        MessageGroupId:
+          type: string
+        SystemProperties:
+          $ref: "#/components/schemas/SystemProperties"
+        UserProperties:
+          $ref: "#/components/schemas/UserProperties"
+      required:
+      - DequeueCount
+      - EnqueueTime
+      - FirstDequeueTime
+      - MessageBody
+      - MessageBodyMD5
+      - MessageId
+      - Priority
+      xml:
+        name: Message
+        namespace: http://mns.aliyuncs.com/doc/v1
+    PropertyValue:
+      type: object
+      additionalProperties: false
+      description: A user property.
+      properties:
+        Name:
+          type: string
+          description: "Letters, digits, underscores, hyphens, and single dots between them"
+          maxLength: 256
+          minLength: 0
+          pattern: "^(?!\\.|.*\\.\\.)[A-Za-z0-9_.-]*[A-Za-z0-9_-]$"
+        Value:
+          type: string
+          description: "`true` or `false` if the type is `BOOLEAN`, and in Base64 if it is `BINARY`"
+          maxLength: 4096
+          minLength: 0
+        Type:
+          type: string
+          pattern: ^(STRING|NUMBER|BOOLEAN|BINARY)$
+      required:
+      - Name
+      - Type
+      - Value
+    PublishMessageRequest:
+      type: object
+      description: "A message for a topic. `MessageAttributes` are ignored: they are meant for mail and SMS, which are not sent."
+      properties:
+        MessageBody:
+          type: string
+          description: Any text that XML allows
+          maxLength: 2147483647
+          minLength: 1
+        MessageTag:
+          type: string
+          description: What subscriptions filter by
+          maxLength: 16
+          minLength: 0
+        UserProperties:
+          $ref: "#/components/schemas/UserProperties"
+        SystemProperties:
+          $ref: "#/components/schemas/SystemProperties"
+        MessageGroupId:
+          type: string
+          description: "Stored and returned, but has no effect"
+      required:
+      - MessageBody
+      xml:
+        name: Message
+        namespace: http://mns.aliyuncs.com/doc/v1
+    PublishMessageResponse:
+      type: object
+      additionalProperties: false
+      description: A message that was published.
+      properties:
+        MessageId:
+          type: string
+        MessageBodyMD5:
+          type: string
+          description: "The MD5 digest of the body in UTF-8, in upper-case hexadecimal digits"
+        MessageGroupId:
+          type: string
+      required:
+      - MessageBodyMD5
+      - MessageId
+      xml:
+        name: Message
+        namespace: http://mns.aliyuncs.com/doc/v1
+    QueueAttributes:
+      type: object
+      description: The attributes of a queue that a request sets.
+      properties:
+        DelaySeconds:
+          type: integer
+          format: int32
+          description: The delay of messages without one of their own; default 0
+          maximum: 604800
+          minimum: 0
+        MaximumMessageSize:
+          type: integer
+          format: int32
+          description: "In bytes, including the properties of a message; default 65536"
+          maximum: 65536
+          minimum: 1024
+        MessageRetentionPeriod:
+          type: integer
+          format: int32
+          description: In seconds; default 345600. At most 604800 if `polyqueue.mns.strict-retention` is set
+          maximum: 1296000
+          minimum: 60
+        VisibilityTimeout:
+          type: integer
+          format: int32
+          description: For how many seconds a received message is hidden; default 30
+          maximum: 43200
+          minimum: 1
+        PollingWaitSeconds:
+          type: integer
+          format: int32
+          description: How long a receive without `waitseconds` waits; default 0
+          maximum: 30
+          minimum: 0
+        LoggingEnabled:
+          type: string
+          description: "In any case. It is stored, but has no effect"
+          enum:
+          - "True"
+          - "False"
+      xml:
+        name: Queue
+        namespace: http://mns.aliyuncs.com/doc/v1
+    QueueMeta:
+      type: object
+      additionalProperties: false
+      description: A queue with its attributes and message counts.
+      properties:
+        QueueURL:
+          type: string
+          description: Only in lists
+        QueueName:
+          type: string
+        CreateTime:
+          type: integer
+          format: int64
+          description: In seconds since 1970
+        LastModifyTime:
+          type: integer
+          format: int64
+          description: In seconds since 1970
+        VisibilityTimeout:
+          type: integer
+          format: int64
+          description: In seconds
+        MaximumMessageSize:
+          type: integer
+          format: int32
+          description: In bytes
+        MessageRetentionPeriod:
+          type: integer
+          format: int64
+          description: In seconds
+        DelaySeconds:
+          type: integer
+          format: int64
+        PollingWaitSeconds:
+          type: integer
+          format: int64
+        InactiveMessages:
+          type: integer
+          format: int64
+          description: Received and hidden
+        ActiveMessages:
+          type: integer
+          format: int64
+          description: Can be received
+        DelayMessages:
+          type: integer
+          format: int64
+          description: Delayed and never received
+        LoggingEnabled:
+          type: string
+          enum:
+          - "True"
+          - "False"
+      required:
+      - ActiveMessages
+      - CreateTime
+      - DelayMessages
+      - DelaySeconds
+      - InactiveMessages
+      - LastModifyTime
+      - LoggingEnabled
+      - MaximumMessageSize
+      - MessageRetentionPeriod
+      - PollingWaitSeconds
+      - QueueName
+      - VisibilityTimeout
+      xml:
+        name: Queue
+        namespace: http://mns.aliyuncs.com/doc/v1
+    QueueNameProblem:
+      enum:
+      - InvalidQueueName
+      - QueueNameLengthError
+    QueueSummary:
+      type: object
+      additionalProperties: false
+      description: A queue without its attributes.
+      properties:
+        QueueURL:
+          type: string
+        QueueName:
+          type: string
+      required:
+      - QueueName
+      - QueueURL
+    ReceivedMessage:
+      type: object
+      additionalProperties: false
+      description: A message that is now hidden from other consumers.
+      properties:
+        MessageId:
+          type: string
+        MessageBodyMD5:
+          type: string
+          description: "The MD5 digest of the body in UTF-8, in upper-case hexadecimal digits"
+        MessageBody:
+          type: string
+        ReceiptHandle:
+          type: string
+          description: Opaque. Valid until the message becomes visible again or is deleted
+        EnqueueTime:
+          type: integer
+          format: int64
+          description: In milliseconds since 1970
+        FirstDequeueTime:
+          type: integer
+          format: int64
+          description: In milliseconds since 1970
+        NextVisibleTime:
+          type: integer
+          format: int64
+          description: In milliseconds since 1970
+        DequeueCount:
+          type: integer
+          format: int32
+          description: "The number of receives, including this one"
+        Priority:
+          type: integer
+          format: int32
+        MessageGroupId:
+          type: string
+        SystemProperties:
+          $ref: "#/components/schemas/SystemProperties"
+        UserProperties:
+          $ref: "#/components/schemas/UserProperties"
+      required:
+      - DequeueCount
+      - EnqueueTime
+      - FirstDequeueTime
+      - MessageBody
+      - MessageBodyMD5
+      - MessageId
+      - NextVisibleTime
+      - Priority
+      - ReceiptHandle
+      xml:
+        name: Message
+        namespace: http://mns.aliyuncs.com/doc/v1
+    RefusedMessage:
+      type: object
+      additionalProperties: false
+      description: A message of a batch that was not sent.
+      properties:
+        ErrorCode:
+          type: string
+          description: '`InvalidArgument` or `MalformedXML`'
+        ErrorMessage:
+          type: string
+      required:
+      - ErrorCode
+      - ErrorMessage
+    RequestProblem:
+      description: Errors that any request can get
+      enum:
+      - InvalidRequestURL
+      - InvalidQueryString
+      - InvalidVersionHeader
+      - MissingAuthorizationHeader
+      - InvalidAuthorizationHeader
+      - MissingDateHeader
+      - InvalidDateHeader
+      - InvalidDigest
+      - InvalidArgument
+      - QpsLimitExceeded
+    SendMessageRequest:
+      type: object
+      description: A message for a queue.
+      properties:
+        MessageBody:
+          type: string
+          description: Any text that XML allows
+          maxLength: 2147483647
+          minLength: 1
+        DelaySeconds:
+          type: integer
+          format: int32
+          description: "Default: that of the queue"
+          maximum: 604800
+          minimum: 0
+        Priority:
+          type: integer
+          format: int32
+          description: "1 is received first, 16 last. Default 8; 0 also means 8"
+          maximum: 16
+          minimum: 1
+        UserProperties:
+          $ref: "#/components/schemas/UserProperties"
+        SystemProperties:
+          $ref: "#/components/schemas/SystemProperties"
+        MessageGroupId:
+          type: string
+          description: "Stored and returned, but has no effect"
+      required:
+      - MessageBody
+      xml:
+        name: Message
+        namespace: http://mns.aliyuncs.com/doc/v1
+    SendMessageResponse:
+      type: object
+      additionalProperties: false
+      description: A message that was sent.
+      properties:
+        MessageId:
+          type: string
+        MessageBodyMD5:
+          type: string
+          description: "The MD5 digest of the body in UTF-8, in upper-case hexadecimal digits"
+        ReceiptHandle:
+          type: string
+          description: "Only for delayed messages. In a batch, only if `polyqueue.mns.batch-send-handles` is set"
+        MessageGroupId:
+          type: string
+          description: As it was sent. Absent from batches with errors
+      required:
+      - MessageBodyMD5
+      - MessageId
+      xml:
+        name: Message
+        namespace: http://mns.aliyuncs.com/doc/v1
+    SubscribeRequest:
+      type: object
+      description: A new subscription.
+      properties:
+        Endpoint:
+          type: string
+          description: "`http://host/path` or `https://host/path`: messages are posted there. `acs:mns:region:account:queues/name`: only the name matters. `mail:directmail:address`, `sms:directsms:number` or `push:...`: the server only logs a line"
+        NotifyStrategy:
+          type: string
+          description: "`BACKOFF_RETRY`, the default: three retries within a minute. `EXPONENTIAL_DECAY_RETRY`: 176 retries within a day"
+          enum:
+          - BACKOFF_RETRY
+          - EXPONENTIAL_DECAY_RETRY
+        NotifyContentFormat:
+          type: string
+          description: The envelope of a message; default `XML`. `SIMPLIFIED` has none
+          enum:
+          - XML
+          - JSON
+          - SIMPLIFIED
+        FilterTag:
+          type: string
+          description: "Deliver only messages with this tag. Default: all messages"
+          maxLength: 16
+          minLength: 0
+      required:
+      - Endpoint
+      xml:
+        name: Subscription
+        namespace: http://mns.aliyuncs.com/doc/v1
+    SubscriptionAttributes:
+      type: object
+      description: The attributes of a subscription that a request changes.
+      properties:
+        NotifyStrategy:
+          type: string
+          description: "`BACKOFF_RETRY`: three retries within a minute. `EXPONENTIAL_DECAY_RETRY`: 176 retries within a day"
+          enum:
+          - BACKOFF_RETRY
+          - EXPONENTIAL_DECAY_RETRY
+        FilterTag:
+          type: string
+          description: Deliver only messages with this tag. Empty means all messages
+          maxLength: 16
+          minLength: 0
+      xml:
+        name: Subscription
+        namespace: http://mns.aliyuncs.com/doc/v1
+    SubscriptionMeta:
+      type: object
+      additionalProperties: false
+      description: A subscription with its attributes.
+      properties:
+        SubscriptionURL:
+          type: string
+          description: Only in lists
+        SubscriptionName:
+          type: string
+        Subscriber:
+          type: string
+          description: The account of the topic
+        TopicOwner:
+          type: string
+          description: The account of the topic
+        TopicName:
+          type: string
+        Endpoint:
+          type: string
+        NotifyStrategy:
+          type: string
+          enum:
+          - BACKOFF_RETRY
+          - EXPONENTIAL_DECAY_RETRY
+        NotifyContentFormat:
+          type: string
+          enum:
+          - XML
+          - JSON
+          - SIMPLIFIED
+        FilterTag:
+          type: string
+          description: Absent if the subscription gets all messages
+        CreateTime:
+          type: integer
+          format: int64
+          description: In seconds since 1970
+        LastModifyTime:
+          type: integer
+          format: int64
+          description: In seconds since 1970
+      required:
+      - CreateTime
+      - Endpoint
+      - LastModifyTime
+      - NotifyContentFormat
+      - NotifyStrategy
+      - Subscriber
+      - SubscriptionName
+      - TopicName
+      - TopicOwner
+      xml:
+        name: Subscription
+        namespace: http://mns.aliyuncs.com/doc/v1
     SubscriptionName:
-      name: subscriptionName
-      in: path
-      required: true
-      schema: {$ref: '#/components/schemas/SubscriptionName'}
-      example: to-orders
-    MetaOverride:
-      name: metaoverride
-      in: query
-      required: true
-      description: Distinguishes this request from a creation
-      schema: {type: string, enum: ['true']}
-    AccountMeta:
-      name: accountmeta
-      in: query
-      required: true
-      schema: {type: string, enum: ['true']}
-    Account:
-      name: account
-      in: query
-      required: true
-      description: Must be present, with any value
-      schema: {type: string}
-      example: 'true'
-    Prefix:
-      name: x-mns-prefix
-      in: header
-      description: Return only names that start with this prefix
-      schema: {type: string}
-      example: order
-    TopicPrefix:
-      name: x-mns-prefix
-      in: header
-      description: Return only names that start with this prefix
-      schema: {type: string}
-      example: event
-    SubscriptionPrefix:
-      name: x-mns-prefix
-      in: header
-      description: Return only names that start with this prefix
-      schema: {type: string}
-      example: to-
-    Marker:
-      name: x-mns-marker
-      in: header
-      description: The `NextMarker` of the previous response
-      schema: {type: string}
-    ReturnNumber:
-      name: x-mns-ret-number
-      in: header
-      description: Maximum number of results
-      schema: {type: integer, minimum: 1, maximum: 1000, default: 1000}
-      example: 10
-    WithMeta:
-      name: x-mns-with-meta
-      in: header
-      description: Whether to return attributes in addition to the URL and name
-      schema: {type: string, enum: ['true', 'false'], default: 'false'}
-      example: 'true'
-    PeekOnly:
-      name: peekonly
-      in: query
-      required: true
-      schema: {type: string, enum: ['true']}
-    NumOfMessages:
-      name: numOfMessages
-      in: query
-      required: true
-      description: Maximum number of results
-      schema: {type: integer, minimum: 1, maximum: 16}
-      example: 16
-    WaitSeconds:
-      name: waitseconds
-      in: query
-      description: 'Seconds to wait for a message. Default: the queue''s `PollingWaitSeconds`'
-      schema: {type: integer, minimum: 0, maximum: 30}
-      example: 2
-    ReceiptHandle:
-      name: ReceiptHandle
-      in: query
-      required: true
-      description: The message's latest receipt handle
-      schema: {$ref: '#/components/schemas/ReceiptHandle'}
-      example: 1-receipt-handle-of-a-message
-    NextReceiptHandle:
-      name: ReceiptHandle
-      in: query
-      required: true
-      description: The message's latest receipt handle
-      schema: {$ref: '#/components/schemas/ReceiptHandle'}
-      example: 1-its-next-receipt-handle
-    VisibilityTimeout:
-      name: VisibilityTimeout
-      in: query
-      required: true
-      description: Seconds, from now
-      schema: {type: integer, minimum: 1, maximum: 43200}
-      example: 60
-
-  headers:
-    RequestId:
-      description: Unique for each request
-      required: true
-      schema: {type: string, pattern: '^[0-9A-F]{24}$'}
-    Version:
-      description: Always the same
-      required: true
-      schema: {type: string, enum: ['2015-06-06']}
-    Location:
-      description: The URL of the resource, based on the address that the request was sent to
-      required: true
-      schema: {type: string, format: uri}
-
+      type: string
+      description: "Letters, digits and hyphens, not starting with a hyphen"
+      maxLength: 255
+      pattern: "^[A-Za-z0-9][A-Za-z0-9-]*$"
+    SubscriptionNameProblem:
+      enum:
+      - SubscriptionNameInvalid
+      - SubscriptionNameLengthError
+    SubscriptionSummary:
+      type: object
+      additionalProperties: false
+      description: A subscription without its attributes.
+      properties:
+        SubscriptionURL:
+          type: string
+        SubscriptionName:
+          type: string
+      required:
+      - SubscriptionName
+      - SubscriptionURL
+    SystemProperties:
+      type: object
+      additionalProperties: false
+      description: "The properties of a message that have a meaning to Alibaba's clients, such as the trace context."
+      properties:
+        SystemPropertyValue:
+          type: array
+          items:
+            $ref: "#/components/schemas/SystemPropertyValue"
+    SystemPropertyValue:
+      type: object
+      additionalProperties: false
+      description: "A system property. Other names and types are refused, because they would make a receive fail in Alibaba's clients."
+      properties:
+        Name:
+          type: string
+          pattern: ^(traceparent|tracestate|baggage|DLQMessageType|DLQSourceArn|DLQOriginMessageId)$
+        Value:
+          type: string
+        Type:
+          type: string
+          pattern: ^STRING$
+      required:
+      - Name
+      - Type
+      - Value
+    TopicAttributes:
+      type: object
+      description: The attributes of a topic that a request sets.
+      properties:
+        MaximumMessageSize:
+          type: integer
+          format: int32
+          description: "In bytes, including the properties of a message; default 65536"
+          maximum: 65536
+          minimum: 1024
+        LoggingEnabled:
+          type: string
+          description: "In any case. It is stored, but has no effect"
+          enum:
+          - "True"
+          - "False"
+      xml:
+        name: Topic
+        namespace: http://mns.aliyuncs.com/doc/v1
+    TopicMeta:
+      type: object
+      additionalProperties: false
+      description: A topic with its attributes.
+      properties:
+        TopicURL:
+          type: string
+          description: Only in lists
+        TopicName:
+          type: string
+        CreateTime:
+          type: integer
+          format: int64
+          description: In seconds since 1970
+        LastModifyTime:
+          type: integer
+          format: int64
+          description: In seconds since 1970
+        MaximumMessageSize:
+          type: integer
+          format: int32
+          description: In bytes
+        MessageRetentionPeriod:
+          type: integer
+          format: int64
+          description: "In seconds, always one day"
+        MessageCount:
+          type: integer
+          format: int64
+          description: Messages that some subscriptions have not received yet
+        LoggingEnabled:
+          type: string
+          enum:
+          - "True"
+          - "False"
+      required:
+      - CreateTime
+      - LastModifyTime
+      - LoggingEnabled
+      - MaximumMessageSize
+      - MessageCount
+      - MessageRetentionPeriod
+      - TopicName
+      xml:
+        name: Topic
+        namespace: http://mns.aliyuncs.com/doc/v1
+    TopicNameProblem:
+      enum:
+      - TopicNameInvalid
+      - TopicNameLengthError
+    TopicSummary:
+      type: object
+      additionalProperties: false
+      description: A topic without its attributes.
+      properties:
+        TopicURL:
+          type: string
+        TopicName:
+          type: string
+      required:
+      - TopicName
+      - TopicURL
+    UserProperties:
+      type: object
+      additionalProperties: false
+      description: The properties that the sender has attached to a message.
+      properties:
+        PropertyValue:
+          type: array
+          items:
+            $ref: "#/components/schemas/PropertyValue"
+          maxItems: 50
+          minItems: 0
   responses:
     Created:
       description: Created
       headers:
-        x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-        x-mns-version: {$ref: '#/components/headers/Version'}
-        Location: {$ref: '#/components/headers/Location'}
+        x-mns-request-id:
+          $ref: "#/components/headers/RequestId"
+        x-mns-version:
+          $ref: "#/components/headers/Version"
+        Location:
+          $ref: "#/components/headers/Location"
     Unchanged:
       description: Exists with the same attributes
       headers:
-        x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-        x-mns-version: {$ref: '#/components/headers/Version'}
-        Location: {$ref: '#/components/headers/Location'}
+        x-mns-request-id:
+          $ref: "#/components/headers/RequestId"
+        x-mns-version:
+          $ref: "#/components/headers/Version"
+        Location:
+          $ref: "#/components/headers/Location"
     NoContent:
       description: Success
       headers:
-        x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-        x-mns-version: {$ref: '#/components/headers/Version'}
+        x-mns-request-id:
+          $ref: "#/components/headers/RequestId"
+        x-mns-version:
+          $ref: "#/components/headers/Version"
     BadRequest:
       description: Request refused
       headers:
-        x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-        x-mns-version: {$ref: '#/components/headers/Version'}
+        x-mns-request-id:
+          $ref: "#/components/headers/RequestId"
+        x-mns-version:
+          $ref: "#/components/headers/Version"
       content:
         text/xml:
           schema:
             allOf:
-              - $ref: '#/components/schemas/Error'
-              - properties:
-                  Code:
-                    $ref: '#/components/schemas/RequestProblem'
+            - $ref: "#/components/schemas/ErrorResponse"
+            - properties:
+                Code:
+                  $ref: "#/components/schemas/RequestProblem"
           example: |
             <Error xmlns="http://mns.aliyuncs.com/doc/v1">
               <Code>InvalidArgument</Code>
@@ -1464,18 +2715,20 @@ components:
     BadDocument:
       description: Request refused
       headers:
-        x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-        x-mns-version: {$ref: '#/components/headers/Version'}
+        x-mns-request-id:
+          $ref: "#/components/headers/RequestId"
+        x-mns-version:
+          $ref: "#/components/headers/Version"
       content:
         text/xml:
           schema:
             allOf:
-              - $ref: '#/components/schemas/Error'
-              - properties:
-                  Code:
-                    anyOf:
-                      - $ref: '#/components/schemas/RequestProblem'
-                      - const: MalformedXML
+            - $ref: "#/components/schemas/ErrorResponse"
+            - properties:
+                Code:
+                  anyOf:
+                  - $ref: "#/components/schemas/RequestProblem"
+                  - const: MalformedXML
           example: |
             <Error xmlns="http://mns.aliyuncs.com/doc/v1">
               <Code>InvalidArgument</Code>
@@ -1486,18 +2739,20 @@ components:
     BadQueueRequest:
       description: Request refused
       headers:
-        x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-        x-mns-version: {$ref: '#/components/headers/Version'}
+        x-mns-request-id:
+          $ref: "#/components/headers/RequestId"
+        x-mns-version:
+          $ref: "#/components/headers/Version"
       content:
         text/xml:
           schema:
             allOf:
-              - $ref: '#/components/schemas/Error'
-              - properties:
-                  Code:
-                    anyOf:
-                      - $ref: '#/components/schemas/RequestProblem'
-                      - $ref: '#/components/schemas/QueueNameProblem'
+            - $ref: "#/components/schemas/ErrorResponse"
+            - properties:
+                Code:
+                  anyOf:
+                  - $ref: "#/components/schemas/RequestProblem"
+                  - $ref: "#/components/schemas/QueueNameProblem"
           example: |
             <Error xmlns="http://mns.aliyuncs.com/doc/v1">
               <Code>InvalidQueueName</Code>
@@ -1508,19 +2763,21 @@ components:
     BadQueueDocument:
       description: Request refused
       headers:
-        x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-        x-mns-version: {$ref: '#/components/headers/Version'}
+        x-mns-request-id:
+          $ref: "#/components/headers/RequestId"
+        x-mns-version:
+          $ref: "#/components/headers/Version"
       content:
         text/xml:
           schema:
             allOf:
-              - $ref: '#/components/schemas/Error'
-              - properties:
-                  Code:
-                    anyOf:
-                      - $ref: '#/components/schemas/RequestProblem'
-                      - $ref: '#/components/schemas/QueueNameProblem'
-                      - const: MalformedXML
+            - $ref: "#/components/schemas/ErrorResponse"
+            - properties:
+                Code:
+                  anyOf:
+                  - $ref: "#/components/schemas/RequestProblem"
+                  - $ref: "#/components/schemas/QueueNameProblem"
+                  - const: MalformedXML
           example: |
             <Error xmlns="http://mns.aliyuncs.com/doc/v1">
               <Code>InvalidArgument</Code>
@@ -1531,19 +2788,21 @@ components:
     BadHandleRequest:
       description: Request refused
       headers:
-        x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-        x-mns-version: {$ref: '#/components/headers/Version'}
+        x-mns-request-id:
+          $ref: "#/components/headers/RequestId"
+        x-mns-version:
+          $ref: "#/components/headers/Version"
       content:
         text/xml:
           schema:
             allOf:
-              - $ref: '#/components/schemas/Error'
-              - properties:
-                  Code:
-                    anyOf:
-                      - $ref: '#/components/schemas/RequestProblem'
-                      - $ref: '#/components/schemas/QueueNameProblem'
-                      - const: ReceiptHandleError
+            - $ref: "#/components/schemas/ErrorResponse"
+            - properties:
+                Code:
+                  anyOf:
+                  - $ref: "#/components/schemas/RequestProblem"
+                  - $ref: "#/components/schemas/QueueNameProblem"
+                  - const: ReceiptHandleError
           example: |
             <Error xmlns="http://mns.aliyuncs.com/doc/v1">
               <Code>ReceiptHandleError</Code>
@@ -1554,19 +2813,24 @@ components:
     BadVisibilityRequest:
       description: Request refused
       headers:
-        x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-        x-mns-version: {$ref: '#/components/headers/Version'}
+        x-mns-request-id:
+          $ref: "#/components/headers/RequestId"
+        x-mns-version:
+          $ref: "#/components/headers/Version"
       content:
         text/xml:
           schema:
             allOf:
-              - $ref: '#/components/schemas/Error'
-              - properties:
-                  Code:
-                    anyOf:
-                      - $ref: '#/components/schemas/RequestProblem'
-                      - $ref: '#/components/schemas/QueueNameProblem'
-                      - enum: [MissingReceiptHandle, MissingVisibilityTimeout, ReceiptHandleError]
+            - $ref: "#/components/schemas/ErrorResponse"
+            - properties:
+                Code:
+                  anyOf:
+                  - $ref: "#/components/schemas/RequestProblem"
+                  - $ref: "#/components/schemas/QueueNameProblem"
+                  - enum:
+                    - MissingReceiptHandle
+                    - MissingVisibilityTimeout
+                    - ReceiptHandleError
           example: |
             <Error xmlns="http://mns.aliyuncs.com/doc/v1">
               <Code>MissingVisibilityTimeout</Code>
@@ -1577,19 +2841,23 @@ components:
     BadHandlesDocument:
       description: Request refused
       headers:
-        x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-        x-mns-version: {$ref: '#/components/headers/Version'}
+        x-mns-request-id:
+          $ref: "#/components/headers/RequestId"
+        x-mns-version:
+          $ref: "#/components/headers/Version"
       content:
         text/xml:
           schema:
             allOf:
-              - $ref: '#/components/schemas/Error'
-              - properties:
-                  Code:
-                    anyOf:
-                      - $ref: '#/components/schemas/RequestProblem'
-                      - $ref: '#/components/schemas/QueueNameProblem'
-                      - enum: [MalformedXML, MissingReceiptHandle]
+            - $ref: "#/components/schemas/ErrorResponse"
+            - properties:
+                Code:
+                  anyOf:
+                  - $ref: "#/components/schemas/RequestProblem"
+                  - $ref: "#/components/schemas/QueueNameProblem"
+                  - enum:
+                    - MalformedXML
+                    - MissingReceiptHandle
           example: |
             <Error xmlns="http://mns.aliyuncs.com/doc/v1">
               <Code>MissingReceiptHandle</Code>
@@ -1600,18 +2868,20 @@ components:
     BadTopicRequest:
       description: Request refused
       headers:
-        x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-        x-mns-version: {$ref: '#/components/headers/Version'}
+        x-mns-request-id:
+          $ref: "#/components/headers/RequestId"
+        x-mns-version:
+          $ref: "#/components/headers/Version"
       content:
         text/xml:
           schema:
             allOf:
-              - $ref: '#/components/schemas/Error'
-              - properties:
-                  Code:
-                    anyOf:
-                      - $ref: '#/components/schemas/RequestProblem'
-                      - $ref: '#/components/schemas/TopicNameProblem'
+            - $ref: "#/components/schemas/ErrorResponse"
+            - properties:
+                Code:
+                  anyOf:
+                  - $ref: "#/components/schemas/RequestProblem"
+                  - $ref: "#/components/schemas/TopicNameProblem"
           example: |
             <Error xmlns="http://mns.aliyuncs.com/doc/v1">
               <Code>TopicNameInvalid</Code>
@@ -1622,19 +2892,21 @@ components:
     BadTopicDocument:
       description: Request refused
       headers:
-        x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-        x-mns-version: {$ref: '#/components/headers/Version'}
+        x-mns-request-id:
+          $ref: "#/components/headers/RequestId"
+        x-mns-version:
+          $ref: "#/components/headers/Version"
       content:
         text/xml:
           schema:
             allOf:
-              - $ref: '#/components/schemas/Error'
-              - properties:
-                  Code:
-                    anyOf:
-                      - $ref: '#/components/schemas/RequestProblem'
-                      - $ref: '#/components/schemas/TopicNameProblem'
-                      - const: MalformedXML
+            - $ref: "#/components/schemas/ErrorResponse"
+            - properties:
+                Code:
+                  anyOf:
+                  - $ref: "#/components/schemas/RequestProblem"
+                  - $ref: "#/components/schemas/TopicNameProblem"
+                  - const: MalformedXML
           example: |
             <Error xmlns="http://mns.aliyuncs.com/doc/v1">
               <Code>InvalidArgument</Code>
@@ -1645,19 +2917,21 @@ components:
     BadSubscriptionRequest:
       description: Request refused
       headers:
-        x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-        x-mns-version: {$ref: '#/components/headers/Version'}
+        x-mns-request-id:
+          $ref: "#/components/headers/RequestId"
+        x-mns-version:
+          $ref: "#/components/headers/Version"
       content:
         text/xml:
           schema:
             allOf:
-              - $ref: '#/components/schemas/Error'
-              - properties:
-                  Code:
-                    anyOf:
-                      - $ref: '#/components/schemas/RequestProblem'
-                      - $ref: '#/components/schemas/TopicNameProblem'
-                      - $ref: '#/components/schemas/SubscriptionNameProblem'
+            - $ref: "#/components/schemas/ErrorResponse"
+            - properties:
+                Code:
+                  anyOf:
+                  - $ref: "#/components/schemas/RequestProblem"
+                  - $ref: "#/components/schemas/TopicNameProblem"
+                  - $ref: "#/components/schemas/SubscriptionNameProblem"
           example: |
             <Error xmlns="http://mns.aliyuncs.com/doc/v1">
               <Code>SubscriptionNameInvalid</Code>
@@ -1668,20 +2942,22 @@ components:
     BadSubscriptionDocument:
       description: Request refused
       headers:
-        x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-        x-mns-version: {$ref: '#/components/headers/Version'}
+        x-mns-request-id:
+          $ref: "#/components/headers/RequestId"
+        x-mns-version:
+          $ref: "#/components/headers/Version"
       content:
         text/xml:
           schema:
             allOf:
-              - $ref: '#/components/schemas/Error'
-              - properties:
-                  Code:
-                    anyOf:
-                      - $ref: '#/components/schemas/RequestProblem'
-                      - $ref: '#/components/schemas/TopicNameProblem'
-                      - $ref: '#/components/schemas/SubscriptionNameProblem'
-                      - const: MalformedXML
+            - $ref: "#/components/schemas/ErrorResponse"
+            - properties:
+                Code:
+                  anyOf:
+                  - $ref: "#/components/schemas/RequestProblem"
+                  - $ref: "#/components/schemas/TopicNameProblem"
+                  - $ref: "#/components/schemas/SubscriptionNameProblem"
+                  - const: MalformedXML
           example: |
             <Error xmlns="http://mns.aliyuncs.com/doc/v1">
               <Code>InvalidArgument</Code>
@@ -1692,40 +2968,50 @@ components:
     BadEndpointDocument:
       description: Request refused
       headers:
-        x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-        x-mns-version: {$ref: '#/components/headers/Version'}
+        x-mns-request-id:
+          $ref: "#/components/headers/RequestId"
+        x-mns-version:
+          $ref: "#/components/headers/Version"
       content:
         text/xml:
           schema:
             allOf:
-              - $ref: '#/components/schemas/Error'
-              - properties:
-                  Code:
-                    anyOf:
-                      - $ref: '#/components/schemas/RequestProblem'
-                      - $ref: '#/components/schemas/TopicNameProblem'
-                      - $ref: '#/components/schemas/SubscriptionNameProblem'
-                      - enum: [MalformedXML, EndpointInvalid, QueueNameLengthError]
+            - $ref: "#/components/schemas/ErrorResponse"
+            - properties:
+                Code:
+                  anyOf:
+                  - $ref: "#/components/schemas/RequestProblem"
+                  - $ref: "#/components/schemas/TopicNameProblem"
+                  - $ref: "#/components/schemas/SubscriptionNameProblem"
+                  - enum:
+                    - MalformedXML
+                    - EndpointInvalid
+                    - QueueNameLengthError
           example: |
             <Error xmlns="http://mns.aliyuncs.com/doc/v1">
               <Code>MalformedXML</Code>
-              <Message>The subscription has no Endpoint</Message>
+              <Message>The element Endpoint is missing</Message>
               <RequestId>565C6D3F3035302D8A8B4567</RequestId>
               <HostId>http://localhost:9324</HostId>
             </Error>
     Denied:
-      description: The server requires signatures, and the signature of this request is invalid
+      description: "The server requires signatures, and the signature is invalid or its key lacks a right"
       headers:
-        x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-        x-mns-version: {$ref: '#/components/headers/Version'}
+        x-mns-request-id:
+          $ref: "#/components/headers/RequestId"
+        x-mns-version:
+          $ref: "#/components/headers/Version"
       content:
         text/xml:
           schema:
             allOf:
-              - $ref: '#/components/schemas/Error'
-              - properties:
-                  Code:
-                    enum: [InvalidAccessKeyId, SignatureDoesNotMatch, AccessDenied]
+            - $ref: "#/components/schemas/ErrorResponse"
+            - properties:
+                Code:
+                  enum:
+                  - InvalidAccessKeyId
+                  - SignatureDoesNotMatch
+                  - AccessDenied
           example: |
             <Error xmlns="http://mns.aliyuncs.com/doc/v1">
               <Code>InvalidAccessKeyId</Code>
@@ -1736,16 +3022,18 @@ components:
     NoQueue:
       description: The queue does not exist
       headers:
-        x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-        x-mns-version: {$ref: '#/components/headers/Version'}
+        x-mns-request-id:
+          $ref: "#/components/headers/RequestId"
+        x-mns-version:
+          $ref: "#/components/headers/Version"
       content:
         text/xml:
           schema:
             allOf:
-              - $ref: '#/components/schemas/Error'
-              - properties:
-                  Code:
-                    const: QueueNotExist
+            - $ref: "#/components/schemas/ErrorResponse"
+            - properties:
+                Code:
+                  const: QueueNotExist
           example: |
             <Error xmlns="http://mns.aliyuncs.com/doc/v1">
               <Code>QueueNotExist</Code>
@@ -1754,18 +3042,22 @@ components:
               <HostId>http://localhost:9324</HostId>
             </Error>
     NoMessage:
-      description: The queue does not exist, there is no message, or the receipt handle has expired
+      description: "The queue does not exist, there is no message, or the receipt handle has expired"
       headers:
-        x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-        x-mns-version: {$ref: '#/components/headers/Version'}
+        x-mns-request-id:
+          $ref: "#/components/headers/RequestId"
+        x-mns-version:
+          $ref: "#/components/headers/Version"
       content:
         text/xml:
           schema:
             allOf:
-              - $ref: '#/components/schemas/Error'
-              - properties:
-                  Code:
-                    enum: [QueueNotExist, MessageNotExist]
+            - $ref: "#/components/schemas/ErrorResponse"
+            - properties:
+                Code:
+                  enum:
+                  - QueueNotExist
+                  - MessageNotExist
           example: |
             <Error xmlns="http://mns.aliyuncs.com/doc/v1">
               <Code>MessageNotExist</Code>
@@ -1774,20 +3066,22 @@ components:
               <HostId>http://localhost:9324</HostId>
             </Error>
     SomeNotDeleted:
-      description: The queue does not exist, or some messages could not be deleted
+      description: "The queue does not exist, or some messages could not be deleted"
       headers:
-        x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-        x-mns-version: {$ref: '#/components/headers/Version'}
+        x-mns-request-id:
+          $ref: "#/components/headers/RequestId"
+        x-mns-version:
+          $ref: "#/components/headers/Version"
       content:
         text/xml:
           schema:
             oneOf:
-              - $ref: '#/components/schemas/Errors'
-              - allOf:
-                  - $ref: '#/components/schemas/Error'
-                  - properties:
-                      Code:
-                        const: QueueNotExist
+            - $ref: "#/components/schemas/BatchDeleteMessageResponse"
+            - allOf:
+              - $ref: "#/components/schemas/ErrorResponse"
+              - properties:
+                  Code:
+                    const: QueueNotExist
           example: |
             <Errors xmlns="http://mns.aliyuncs.com/doc/v1">
               <Error>
@@ -1799,16 +3093,18 @@ components:
     NoTopic:
       description: The topic does not exist
       headers:
-        x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-        x-mns-version: {$ref: '#/components/headers/Version'}
+        x-mns-request-id:
+          $ref: "#/components/headers/RequestId"
+        x-mns-version:
+          $ref: "#/components/headers/Version"
       content:
         text/xml:
           schema:
             allOf:
-              - $ref: '#/components/schemas/Error'
-              - properties:
-                  Code:
-                    const: TopicNotExist
+            - $ref: "#/components/schemas/ErrorResponse"
+            - properties:
+                Code:
+                  const: TopicNotExist
           example: |
             <Error xmlns="http://mns.aliyuncs.com/doc/v1">
               <Code>TopicNotExist</Code>
@@ -1819,16 +3115,20 @@ components:
     NoSubscription:
       description: The topic or the subscription does not exist
       headers:
-        x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-        x-mns-version: {$ref: '#/components/headers/Version'}
+        x-mns-request-id:
+          $ref: "#/components/headers/RequestId"
+        x-mns-version:
+          $ref: "#/components/headers/Version"
       content:
         text/xml:
           schema:
             allOf:
-              - $ref: '#/components/schemas/Error'
-              - properties:
-                  Code:
-                    enum: [TopicNotExist, SubscriptionNotExist]
+            - $ref: "#/components/schemas/ErrorResponse"
+            - properties:
+                Code:
+                  enum:
+                  - TopicNotExist
+                  - SubscriptionNotExist
           example: |
             <Error xmlns="http://mns.aliyuncs.com/doc/v1">
               <Code>SubscriptionNotExist</Code>
@@ -1839,16 +3139,18 @@ components:
     Expired:
       description: The date of a signed request differs from the server's time by more than 15 minutes
       headers:
-        x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-        x-mns-version: {$ref: '#/components/headers/Version'}
+        x-mns-request-id:
+          $ref: "#/components/headers/RequestId"
+        x-mns-version:
+          $ref: "#/components/headers/Version"
       content:
         text/xml:
           schema:
             allOf:
-              - $ref: '#/components/schemas/Error'
-              - properties:
-                  Code:
-                    const: TimeExpired
+            - $ref: "#/components/schemas/ErrorResponse"
+            - properties:
+                Code:
+                  const: TimeExpired
           example: |
             <Error xmlns="http://mns.aliyuncs.com/doc/v1">
               <Code>TimeExpired</Code>
@@ -1859,16 +3161,18 @@ components:
     QueueExists:
       description: The queue exists with different attributes
       headers:
-        x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-        x-mns-version: {$ref: '#/components/headers/Version'}
+        x-mns-request-id:
+          $ref: "#/components/headers/RequestId"
+        x-mns-version:
+          $ref: "#/components/headers/Version"
       content:
         text/xml:
           schema:
             allOf:
-              - $ref: '#/components/schemas/Error'
-              - properties:
-                  Code:
-                    const: QueueAlreadyExist
+            - $ref: "#/components/schemas/ErrorResponse"
+            - properties:
+                Code:
+                  const: QueueAlreadyExist
           example: |
             <Error xmlns="http://mns.aliyuncs.com/doc/v1">
               <Code>QueueAlreadyExist</Code>
@@ -1879,16 +3183,18 @@ components:
     TopicExists:
       description: The topic exists with different attributes
       headers:
-        x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-        x-mns-version: {$ref: '#/components/headers/Version'}
+        x-mns-request-id:
+          $ref: "#/components/headers/RequestId"
+        x-mns-version:
+          $ref: "#/components/headers/Version"
       content:
         text/xml:
           schema:
             allOf:
-              - $ref: '#/components/schemas/Error'
-              - properties:
-                  Code:
-                    const: TopicAlreadyExist
+            - $ref: "#/components/schemas/ErrorResponse"
+            - properties:
+                Code:
+                  const: TopicAlreadyExist
           example: |
             <Error xmlns="http://mns.aliyuncs.com/doc/v1">
               <Code>TopicAlreadyExist</Code>
@@ -1899,16 +3205,18 @@ components:
     SubscriptionExists:
       description: The subscription exists with different attributes
       headers:
-        x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-        x-mns-version: {$ref: '#/components/headers/Version'}
+        x-mns-request-id:
+          $ref: "#/components/headers/RequestId"
+        x-mns-version:
+          $ref: "#/components/headers/Version"
       content:
         text/xml:
           schema:
             allOf:
-              - $ref: '#/components/schemas/Error'
-              - properties:
-                  Code:
-                    const: SubscriptionAlreadyExist
+            - $ref: "#/components/schemas/ErrorResponse"
+            - properties:
+                Code:
+                  const: SubscriptionAlreadyExist
           example: |
             <Error xmlns="http://mns.aliyuncs.com/doc/v1">
               <Code>SubscriptionAlreadyExist</Code>
@@ -1917,18 +3225,22 @@ components:
               <HostId>http://localhost:9324</HostId>
             </Error>
     ServerError:
-      description: The database does not respond (try again later), or the server has a bug
+      description: "The database does not respond (try again later), or the server has a bug"
       headers:
-        x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-        x-mns-version: {$ref: '#/components/headers/Version'}
+        x-mns-request-id:
+          $ref: "#/components/headers/RequestId"
+        x-mns-version:
+          $ref: "#/components/headers/Version"
       content:
         text/xml:
           schema:
             allOf:
-              - $ref: '#/components/schemas/Error'
-              - properties:
-                  Code:
-                    enum: [InternalError, InternalServerError]
+            - $ref: "#/components/schemas/ErrorResponse"
+            - properties:
+                Code:
+                  enum:
+                  - InternalError
+                  - InternalServerError
           example: |
             <Error xmlns="http://mns.aliyuncs.com/doc/v1">
               <Code>InternalError</Code>
@@ -1937,20 +3249,24 @@ components:
               <HostId>http://localhost:9324</HostId>
             </Error>
     SomeNotSent:
-      description: Some messages were refused, the database does not respond, or the server has a bug
+      description: "Some messages were refused, the database does not respond, or the server has a bug"
       headers:
-        x-mns-request-id: {$ref: '#/components/headers/RequestId'}
-        x-mns-version: {$ref: '#/components/headers/Version'}
+        x-mns-request-id:
+          $ref: "#/components/headers/RequestId"
+        x-mns-version:
+          $ref: "#/components/headers/Version"
       content:
         text/xml:
           schema:
             oneOf:
-              - $ref: '#/components/schemas/PartlySentMessages'
-              - allOf:
-                  - $ref: '#/components/schemas/Error'
-                  - properties:
-                      Code:
-                        enum: [InternalError, InternalServerError]
+            - $ref: "#/components/schemas/BatchSendMessageResponse"
+            - allOf:
+              - $ref: "#/components/schemas/ErrorResponse"
+              - properties:
+                  Code:
+                    enum:
+                    - InternalError
+                    - InternalServerError
           example: |
             <Messages xmlns="http://mns.aliyuncs.com/doc/v1">
               <Message>
@@ -1962,688 +3278,54 @@ components:
                 <ErrorMessage>Priority must be a number from 1 to 16</ErrorMessage>
               </Message>
             </Messages>
-
-  schemas:
-    Name:
-      description: Letters, digits and hyphens, not starting with a hyphen
-      type: string
-      maxLength: 256
-      pattern: '^[A-Za-z0-9][A-Za-z0-9-]*$'
-
-    SubscriptionName:
-      description: Letters, digits and hyphens, not starting with a hyphen
-      type: string
-      maxLength: 255
-      pattern: '^[A-Za-z0-9][A-Za-z0-9-]*$'
-
-    Error:
-      type: object
-      xml: {name: Error, namespace: http://mns.aliyuncs.com/doc/v1}
-      required: [Code, Message, RequestId, HostId]
-      additionalProperties: false
-      properties:
-        Code: {type: string}
-        Message:
-          description: For humans. May change
-          type: string
-        RequestId:
-          description: Same as in the header
-          type: string
-          pattern: '^[0-9A-F]{24}$'
-        HostId:
-          description: Scheme and host that the request was sent to
-          type: string
-          format: uri
-        StringToSign:
-          description: Only for `SignatureDoesNotMatch`. The text that the signature should cover
-          type: string
-
-    RequestProblem:
-      description: Errors that any request can get
-      enum:
-        - InvalidRequestURL
-        - InvalidQueryString
-        - InvalidVersionHeader
-        - MissingAuthorizationHeader
-        - InvalidAuthorizationHeader
-        - MissingDateHeader
-        - InvalidDateHeader
-        - InvalidDigest
-        - InvalidArgument
-        - QpsLimitExceeded
-
-    QueueNameProblem:
-      enum: [InvalidQueueName, QueueNameLengthError]
-
-    TopicNameProblem:
-      enum: [TopicNameInvalid, TopicNameLengthError]
-
-    SubscriptionNameProblem:
-      enum: [SubscriptionNameInvalid, SubscriptionNameLengthError]
-
-    Seconds:
-      description: Since 1970
-      type: integer
-      format: int64
-      minimum: 0
-
-    Milliseconds:
-      description: Since 1970
-      type: integer
-      format: int64
-      minimum: 1000000000000
-
-    Flag:
-      enum: ['True', 'False']
-
-    NewFlag:
-      description: Case-insensitive. Has no effect
-      enum: ['True', 'False', 'true', 'false']
-
-    Delay:
-      description: Seconds
-      type: integer
-      minimum: 0
-      maximum: 604800
-
-    MessageSize:
-      description: Bytes of a message, including its properties
-      type: integer
-      minimum: 1024
-      maximum: 65536
-
-    Retention:
-      description: Seconds. At most 604800 if `polyqueue.mns.strict-retention` is set
-      type: integer
-      minimum: 60
-      maximum: 1296000
-
-    Visibility:
-      description: Seconds
-      type: integer
-      minimum: 1
-      maximum: 43200
-
-    Wait:
-      description: Seconds
-      type: integer
-      minimum: 0
-      maximum: 30
-
-    NextMarker:
-      description: Value for `x-mns-marker` in the next request. Absent on the last page
-      type: string
-      minLength: 1
-
-    NewQueue:
-      type: object
-      xml: {name: Queue, namespace: http://mns.aliyuncs.com/doc/v1}
-      properties:
-        DelaySeconds:
-          description: For messages without their own delay; default 0
-          $ref: '#/components/schemas/Delay'
-        MaximumMessageSize:
-          description: Default 65536
-          $ref: '#/components/schemas/MessageSize'
-        MessageRetentionPeriod:
-          description: Default 345600. At most 604800 if `polyqueue.mns.strict-retention` is set
-          $ref: '#/components/schemas/Retention'
-        VisibilityTimeout:
-          description: How long a received message is hidden; default 30
-          $ref: '#/components/schemas/Visibility'
-        PollingWaitSeconds:
-          description: For receives without `waitseconds`; default 0
-          $ref: '#/components/schemas/Wait'
-        LoggingEnabled: {$ref: '#/components/schemas/NewFlag'}
-
-    QueueAttributes:
-      type: object
-      properties:
-        QueueName: {$ref: '#/components/schemas/Name'}
-        CreateTime: {$ref: '#/components/schemas/Seconds'}
-        LastModifyTime: {$ref: '#/components/schemas/Seconds'}
-        VisibilityTimeout: {$ref: '#/components/schemas/Visibility'}
-        MaximumMessageSize: {$ref: '#/components/schemas/MessageSize'}
-        MessageRetentionPeriod: {$ref: '#/components/schemas/Retention'}
-        DelaySeconds: {$ref: '#/components/schemas/Delay'}
-        PollingWaitSeconds: {$ref: '#/components/schemas/Wait'}
-        InactiveMessages:
-          description: Received and hidden
-          type: integer
-          minimum: 0
-        ActiveMessages:
-          description: Can be received
-          type: integer
-          minimum: 0
-        DelayMessages:
-          description: Delayed and never received
-          type: integer
-          minimum: 0
-        LoggingEnabled: {$ref: '#/components/schemas/Flag'}
-      dependentRequired:
-        CreateTime:
-          - LastModifyTime
-          - VisibilityTimeout
-          - MaximumMessageSize
-          - MessageRetentionPeriod
-          - DelaySeconds
-          - PollingWaitSeconds
-          - InactiveMessages
-          - ActiveMessages
-          - DelayMessages
-          - LoggingEnabled
-
-    Queue:
-      allOf:
-        - $ref: '#/components/schemas/QueueAttributes'
-      xml: {name: Queue, namespace: http://mns.aliyuncs.com/doc/v1}
-      required: [QueueName, CreateTime]
-      unevaluatedProperties: false
-
-    Queues:
-      type: object
-      xml: {name: Queues, namespace: http://mns.aliyuncs.com/doc/v1}
-      additionalProperties: false
-      properties:
-        Queue:
-          description: Absent if there are none
-          type: array
-          minItems: 1
-          maxItems: 1000
-          items:
-            allOf:
-              - required: [QueueURL, QueueName]
-                properties:
-                  QueueURL:
-                    type: string
-                    format: uri
-              - $ref: '#/components/schemas/QueueAttributes'
-            unevaluatedProperties: false
-        NextMarker: {$ref: '#/components/schemas/NextMarker'}
-
-    MessageBody:
-      description: Any text that XML allows
-      type: string
-      minLength: 1
-
-    Digest:
-      description: MD5 digest of the body in UTF-8
-      type: string
-      pattern: '^[0-9A-F]{32}$'
-
-    MessageId:
-      type: string
-      pattern: '^[0-9A-F]{32}$'
-
-    ReceiptHandle:
-      description: Opaque. Valid until the message becomes visible again or is deleted
-      type: string
-      maxLength: 100
-      pattern: '^[0-9]+-[A-Za-z0-9_-]+$'
-
-    UserProperties:
-      type: object
-      required: [PropertyValue]
-      properties:
-        PropertyValue:
-          type: array
-          maxItems: 50
-          items:
-            type: object
-            required: [Name, Value, Type]
-            properties:
-              Name:
-                type: string
-                maxLength: 256
-                pattern: '^[A-Za-z0-9_-]+(\.[A-Za-z0-9_-]+)*$'
-              Value:
-                description: Not checked against the type. `BINARY` values are in Base64
-                type: string
-                maxLength: 4096
-              Type:
-                enum: [STRING, NUMBER, BOOLEAN, BINARY]
-
-    SystemProperties:
-      type: object
-      required: [SystemPropertyValue]
-      properties:
-        SystemPropertyValue:
-          type: array
-          items:
-            type: object
-            required: [Name, Value, Type]
-            properties:
-              Name:
-                enum: [traceparent, tracestate, baggage, DLQMessageType, DLQSourceArn, DLQOriginMessageId]
-              Value: {type: string}
-              Type:
-                const: STRING
-
-    MessageGroupId:
-      description: Stored and returned, but has no effect
-      type: string
-
-    NewMessage:
-      type: object
-      xml: {name: Message, namespace: http://mns.aliyuncs.com/doc/v1}
-      required: [MessageBody]
-      properties:
-        MessageBody: {$ref: '#/components/schemas/MessageBody'}
-        DelaySeconds:
-          description: 'Default: the queue''s'
-          $ref: '#/components/schemas/Delay'
-        Priority:
-          description: 1 is received first, 16 last. Default 8; 0 also means 8
-          type: integer
-          minimum: 0
-          maximum: 16
-        UserProperties: {$ref: '#/components/schemas/UserProperties'}
-        SystemProperties: {$ref: '#/components/schemas/SystemProperties'}
-        MessageGroupId: {$ref: '#/components/schemas/MessageGroupId'}
-
-    NewMessages:
-      type: object
-      xml: {name: Messages, namespace: http://mns.aliyuncs.com/doc/v1}
-      required: [Message]
-      properties:
-        Message:
-          type: array
-          minItems: 1
-          maxItems: 16
-          items: {$ref: '#/components/schemas/NewMessage'}
-
-    SentMessage:
-      type: object
-      xml: {name: Message, namespace: http://mns.aliyuncs.com/doc/v1}
-      required: [MessageId, MessageBodyMD5]
-      additionalProperties: false
-      properties:
-        MessageId: {$ref: '#/components/schemas/MessageId'}
-        MessageBodyMD5: {$ref: '#/components/schemas/Digest'}
-        ReceiptHandle:
-          description: Only for delayed messages. In a batch response, only if `polyqueue.mns.batch-send-handles` is set
-          $ref: '#/components/schemas/ReceiptHandle'
-        MessageGroupId:
-          description: As it was sent. Absent from batch responses with errors
-          $ref: '#/components/schemas/MessageGroupId'
-
-    SentMessages:
-      type: object
-      xml: {name: Messages, namespace: http://mns.aliyuncs.com/doc/v1}
-      required: [Message]
-      additionalProperties: false
-      properties:
-        Message:
-          description: In the order of the request
-          type: array
-          minItems: 1
-          maxItems: 16
-          items: {$ref: '#/components/schemas/SentMessage'}
-
-    RefusedMessage:
-      type: object
-      xml: {name: Message, namespace: http://mns.aliyuncs.com/doc/v1}
-      required: [ErrorCode, ErrorMessage]
-      additionalProperties: false
-      properties:
-        ErrorCode:
-          enum: [InvalidArgument, MalformedXML]
-        ErrorMessage: {type: string}
-
-    PartlySentMessages:
-      type: object
-      xml: {name: Messages, namespace: http://mns.aliyuncs.com/doc/v1}
-      required: [Message]
-      additionalProperties: false
-      properties:
-        Message:
-          description: In the order of the request. Messages without an error were sent
-          type: array
-          minItems: 1
-          maxItems: 16
-          items:
-            oneOf:
-              - $ref: '#/components/schemas/SentMessage'
-              - $ref: '#/components/schemas/RefusedMessage'
-
-    ReceivedMessage:
-      type: object
-      xml: {name: Message, namespace: http://mns.aliyuncs.com/doc/v1}
-      required:
-        - MessageId
-        - MessageBodyMD5
-        - MessageBody
-        - ReceiptHandle
-        - EnqueueTime
-        - FirstDequeueTime
-        - NextVisibleTime
-        - DequeueCount
-        - Priority
-      additionalProperties: false
-      properties:
-        MessageId: {$ref: '#/components/schemas/MessageId'}
-        MessageBodyMD5: {$ref: '#/components/schemas/Digest'}
-        MessageBody: {$ref: '#/components/schemas/MessageBody'}
-        ReceiptHandle: {$ref: '#/components/schemas/ReceiptHandle'}
-        EnqueueTime: {$ref: '#/components/schemas/Milliseconds'}
-        FirstDequeueTime: {$ref: '#/components/schemas/Milliseconds'}
-        NextVisibleTime: {$ref: '#/components/schemas/Milliseconds'}
-        DequeueCount: {type: integer, minimum: 1}
-        Priority: {type: integer, minimum: 1, maximum: 16}
-        MessageGroupId: {$ref: '#/components/schemas/MessageGroupId'}
-        SystemProperties: {$ref: '#/components/schemas/SystemProperties'}
-        UserProperties: {$ref: '#/components/schemas/UserProperties'}
-
-    ReceivedMessages:
-      type: object
-      xml: {name: Messages, namespace: http://mns.aliyuncs.com/doc/v1}
-      required: [Message]
-      additionalProperties: false
-      properties:
-        Message:
-          type: array
-          minItems: 1
-          maxItems: 16
-          items: {$ref: '#/components/schemas/ReceivedMessage'}
-
-    PeekedMessage:
-      type: object
-      xml: {name: Message, namespace: http://mns.aliyuncs.com/doc/v1}
-      required: [MessageId, MessageBodyMD5, MessageBody, EnqueueTime, FirstDequeueTime, DequeueCount, Priority]
-      additionalProperties: false
-      properties:
-        MessageId: {$ref: '#/components/schemas/MessageId'}
-        MessageBodyMD5: {$ref: '#/components/schemas/Digest'}
-        MessageBody: {$ref: '#/components/schemas/MessageBody'}
-        EnqueueTime: {$ref: '#/components/schemas/Milliseconds'}
-        FirstDequeueTime:
-          description: The time of arrival if it was never received
-          $ref: '#/components/schemas/Milliseconds'
-        DequeueCount: {type: integer, minimum: 0}
-        Priority: {type: integer, minimum: 1, maximum: 16}
-        MessageGroupId: {$ref: '#/components/schemas/MessageGroupId'}
-        SystemProperties: {$ref: '#/components/schemas/SystemProperties'}
-        UserProperties: {$ref: '#/components/schemas/UserProperties'}
-
-    PeekedMessages:
-      type: object
-      xml: {name: Messages, namespace: http://mns.aliyuncs.com/doc/v1}
-      required: [Message]
-      additionalProperties: false
-      properties:
-        Message:
-          type: array
-          minItems: 1
-          maxItems: 16
-          items: {$ref: '#/components/schemas/PeekedMessage'}
-
-    ChangeVisibility:
-      type: object
-      xml: {name: ChangeVisibility, namespace: http://mns.aliyuncs.com/doc/v1}
-      required: [ReceiptHandle, NextVisibleTime]
-      additionalProperties: false
-      properties:
-        ReceiptHandle: {$ref: '#/components/schemas/ReceiptHandle'}
-        NextVisibleTime: {$ref: '#/components/schemas/Milliseconds'}
-
-    ReceiptHandles:
-      type: object
-      xml: {name: ReceiptHandles, namespace: http://mns.aliyuncs.com/doc/v1}
-      required: [ReceiptHandle]
-      properties:
-        ReceiptHandle:
-          type: array
-          minItems: 1
-          maxItems: 16
-          items: {$ref: '#/components/schemas/ReceiptHandle'}
-
-    Errors:
-      type: object
-      xml: {name: Errors, namespace: http://mns.aliyuncs.com/doc/v1}
-      required: [Error]
-      additionalProperties: false
-      properties:
-        Error:
-          description: The messages that could not be deleted
-          type: array
-          minItems: 1
-          maxItems: 16
-          items:
-            type: object
-            required: [ErrorCode, ErrorMessage, ReceiptHandle]
-            additionalProperties: false
-            properties:
-              ErrorCode:
-                enum: [MessageNotExist, ReceiptHandleError]
-              ErrorMessage: {type: string}
-              ReceiptHandle:
-                description: As it was sent
-                type: string
-
-    NewTopic:
-      type: object
-      xml: {name: Topic, namespace: http://mns.aliyuncs.com/doc/v1}
-      properties:
-        MaximumMessageSize:
-          description: Default 65536
-          $ref: '#/components/schemas/MessageSize'
-        LoggingEnabled: {$ref: '#/components/schemas/NewFlag'}
-
-    TopicAttributes:
-      type: object
-      properties:
-        TopicName: {$ref: '#/components/schemas/Name'}
-        CreateTime: {$ref: '#/components/schemas/Seconds'}
-        LastModifyTime: {$ref: '#/components/schemas/Seconds'}
-        MaximumMessageSize: {$ref: '#/components/schemas/MessageSize'}
-        MessageRetentionPeriod:
-          description: Seconds, always one day
-          const: 86400
-          type: integer
-        MessageCount:
-          description: Messages that some subscriptions have not received yet
-          type: integer
-          minimum: 0
-        LoggingEnabled: {$ref: '#/components/schemas/Flag'}
-      dependentRequired:
-        CreateTime:
-          - LastModifyTime
-          - MaximumMessageSize
-          - MessageRetentionPeriod
-          - MessageCount
-          - LoggingEnabled
-
-    Topic:
-      allOf:
-        - $ref: '#/components/schemas/TopicAttributes'
-      xml: {name: Topic, namespace: http://mns.aliyuncs.com/doc/v1}
-      required: [TopicName, CreateTime]
-      unevaluatedProperties: false
-
-    Topics:
-      type: object
-      xml: {name: Topics, namespace: http://mns.aliyuncs.com/doc/v1}
-      additionalProperties: false
-      properties:
-        Topic:
-          description: Absent if there are none
-          type: array
-          minItems: 1
-          maxItems: 1000
-          items:
-            allOf:
-              - required: [TopicURL, TopicName]
-                properties:
-                  TopicURL:
-                    type: string
-                    format: uri
-              - $ref: '#/components/schemas/TopicAttributes'
-            unevaluatedProperties: false
-        NextMarker: {$ref: '#/components/schemas/NextMarker'}
-
-    Endpoint:
-      description: >-
-        `http://host/path` or `https://host/path`: messages are posted there. `acs:mns:region:account:queues/name`: only
-        the name matters. `mail:directmail:address`, `sms:directsms:number` or `push:...`: the server only logs a line
-      type: string
-      minLength: 1
-
-    NotifyStrategy:
-      description: '`BACKOFF_RETRY`: three retries within a minute. `EXPONENTIAL_DECAY_RETRY`: 176 retries within a day'
-      enum: [BACKOFF_RETRY, EXPONENTIAL_DECAY_RETRY]
-
-    NotifyContentFormat:
-      description: The envelope of a message. `SIMPLIFIED` has none
-      enum: [XML, JSON, SIMPLIFIED]
-
-    Tag:
-      type: string
-      maxLength: 16
-
-    NewSubscription:
-      type: object
-      xml: {name: Subscription, namespace: http://mns.aliyuncs.com/doc/v1}
-      required: [Endpoint]
-      properties:
-        Endpoint: {$ref: '#/components/schemas/Endpoint'}
-        NotifyStrategy:
-          description: How to retry failed deliveries. Default `BACKOFF_RETRY`
-          $ref: '#/components/schemas/NotifyStrategy'
-        NotifyContentFormat:
-          description: The envelope of a message. `SIMPLIFIED` has none. Default `XML`
-          $ref: '#/components/schemas/NotifyContentFormat'
-        FilterTag:
-          description: 'Deliver only messages with this tag. Default: all messages'
-          $ref: '#/components/schemas/Tag'
-
-    ChangedSubscription:
-      type: object
-      xml: {name: Subscription, namespace: http://mns.aliyuncs.com/doc/v1}
-      properties:
-        NotifyStrategy: {$ref: '#/components/schemas/NotifyStrategy'}
-        FilterTag:
-          description: Deliver only messages with this tag. Empty means all messages
-          $ref: '#/components/schemas/Tag'
-
-    SubscriptionAttributes:
-      type: object
-      properties:
-        SubscriptionName: {$ref: '#/components/schemas/SubscriptionName'}
-        Subscriber: {$ref: '#/components/schemas/AccountId'}
-        TopicOwner: {$ref: '#/components/schemas/AccountId'}
-        TopicName: {$ref: '#/components/schemas/Name'}
-        Endpoint: {$ref: '#/components/schemas/Endpoint'}
-        NotifyStrategy: {$ref: '#/components/schemas/NotifyStrategy'}
-        NotifyContentFormat: {$ref: '#/components/schemas/NotifyContentFormat'}
-        FilterTag:
-          description: Absent if the subscription gets all messages
-          $ref: '#/components/schemas/Tag'
-        CreateTime: {$ref: '#/components/schemas/Seconds'}
-        LastModifyTime: {$ref: '#/components/schemas/Seconds'}
-      dependentRequired:
-        CreateTime:
-          - Subscriber
-          - TopicOwner
-          - TopicName
-          - Endpoint
-          - NotifyStrategy
-          - NotifyContentFormat
-          - LastModifyTime
-
-    Subscription:
-      allOf:
-        - $ref: '#/components/schemas/SubscriptionAttributes'
-      xml: {name: Subscription, namespace: http://mns.aliyuncs.com/doc/v1}
-      required: [SubscriptionName, CreateTime]
-      unevaluatedProperties: false
-
-    Subscriptions:
-      type: object
-      xml: {name: Subscriptions, namespace: http://mns.aliyuncs.com/doc/v1}
-      additionalProperties: false
-      properties:
-        Subscription:
-          description: Absent if there are none
-          type: array
-          minItems: 1
-          maxItems: 1000
-          items:
-            allOf:
-              - required: [SubscriptionURL, SubscriptionName]
-                properties:
-                  SubscriptionURL:
-                    type: string
-                    format: uri
-              - $ref: '#/components/schemas/SubscriptionAttributes'
-            unevaluatedProperties: false
-        NextMarker: {$ref: '#/components/schemas/NextMarker'}
-
-    Publication:
-      type: object
-      xml: {name: Message, namespace: http://mns.aliyuncs.com/doc/v1}
-      required: [MessageBody]
-      properties:
-        MessageBody: {$ref: '#/components/schemas/MessageBody'}
-        MessageTag:
-          description: Used by subscription filters
-          $ref: '#/components/schemas/Tag'
-        UserProperties: {$ref: '#/components/schemas/UserProperties'}
-        SystemProperties: {$ref: '#/components/schemas/SystemProperties'}
-        MessageGroupId: {$ref: '#/components/schemas/MessageGroupId'}
-        MessageAttributes:
-          description: Ignored. Meant for mail and SMS, which are not sent
-          type: object
-
-    PublishedMessage:
-      type: object
-      xml: {name: Message, namespace: http://mns.aliyuncs.com/doc/v1}
-      required: [MessageId, MessageBodyMD5]
-      additionalProperties: false
-      properties:
-        MessageId: {$ref: '#/components/schemas/MessageId'}
-        MessageBodyMD5: {$ref: '#/components/schemas/Digest'}
-        MessageGroupId: {$ref: '#/components/schemas/MessageGroupId'}
-
-    NewAccount:
-      type: object
-      xml: {name: Account, namespace: http://mns.aliyuncs.com/doc/v1}
-      properties:
-        LoggingBucket: {type: string}
-        TraceEnabled:
-          type: integer
-          minimum: 0
-          maximum: 2147483647
-
-    AccountAttributes:
-      type: object
-      xml: {name: Account, namespace: http://mns.aliyuncs.com/doc/v1}
-      required: [LoggingBucket]
-      additionalProperties: false
-      properties:
-        LoggingBucket:
-          description: Empty if never set
-          type: string
-        TraceEnabled:
-          description: Absent if never set
-          type: integer
-          minimum: 0
-
-    AccountId:
-      type: string
-      pattern: '^[0-9]{1,20}$'
-
-    Account:
-      type: object
-      xml: {name: Account, namespace: http://mns.aliyuncs.com/doc/v1}
-      required: [AccountId]
-      additionalProperties: false
-      properties:
-        AccountId: {$ref: '#/components/schemas/AccountId'}
-
-    OpenService:
-      type: object
-      xml: {name: OpenService, namespace: http://mns.aliyuncs.com/doc/v1}
-      required: [OrderId]
-      additionalProperties: false
-      properties:
-        OrderId: {type: integer, format: int64, minimum: 1}
+  parameters:
+    Version:
+      name: x-mns-version
+      in: header
+      description: "Clients always send it. On MNS paths, the server accepts requests without it, except from web pages: browsers need permission to send this header to another server"
+      required: true
+      schema:
+        type: string
+        enum:
+        - 2015-06-06
+    Date:
+      name: x-mns-date
+      in: header
+      description: "For signed requests from senders that cannot set `Date`, such as web pages. Must be within 15 minutes of the server's time, unless the server's clock skew check is off"
+      schema:
+        type: string
+        examples:
+        - "Mon, 30 Nov 2026 17:04:56 GMT"
+    ContentMd5:
+      name: Content-MD5
+      in: header
+      description: "MD5 of the body in Base64, either of the digest itself or of its 32 lower-case hexadecimal digits, as Alibaba's clients send it. Checked only if requests must be signed"
+      schema:
+        type: string
+        contentEncoding: base64
+  headers:
+    RequestId:
+      description: Unique for each request
+      required: true
+      schema:
+        type: string
+        pattern: "^[0-9A-F]{24}$"
+    Version:
+      description: Always the same
+      required: true
+      schema:
+        type: string
+        enum:
+        - 2015-06-06
+    Location:
+      description: "The URL of the resource, based on the address that the request was sent to"
+      required: true
+      schema:
+        type: string
+        format: uri
+  securitySchemes:
+    signature:
+      type: apiKey
+      description: "`MNS <key id>:<signature>` (HMAC-SHA1) or `MNS4-HMAC-SHA256 Credential=<key id>/<date>/<region>/mns/aliyun_v4_request,Signature=<signature>`, as created by Alibaba's clients. This page cannot sign requests, so it can only send them to servers without configured keys."
+      name: Authorization
+      in: header

@@ -19,7 +19,7 @@ class XmlContentTest {
     @Test
     void xmlElementsListsAndNumbersAreConvertedToJson() {
         JsonNode value = read(
-                "Queues",
+                "ListQueueResponse",
                 "<Queues xmlns='%s'><Queue><QueueURL>http://h/queues/a</QueueURL><QueueName>a</QueueName>"
                         + "<CreateTime>7</CreateTime></Queue><Queue><QueueURL>http://h/queues/b</QueueURL></Queue></Queues>");
 
@@ -42,7 +42,7 @@ class XmlContentTest {
                     no XML          | {}
                     """)
     void xmlErrorsThatJsonSchemasCannotDescribeAreDetected(String problem, String xml) {
-        assertThatThrownBy(() -> read("ChangeVisibility", xml)).as(problem).isInstanceOf(AssertionError.class);
+        assertThatThrownBy(() -> read("ChangeMessageVisibilityResponse", xml)).as(problem).isInstanceOf(AssertionError.class);
     }
 
     /** An invalid number, a missing number and an unknown element. */
@@ -56,7 +56,7 @@ class XmlContentTest {
                         + "<NextVisibleTime>1767323045678</NextVisibleTime><A/></ChangeVisibility>"
             })
     void otherXmlErrorsAreDetectedByTheSchema(String xml) {
-        assertThat(document.problems(schema("ChangeVisibility"), read("ChangeVisibility", xml)))
+        assertThat(document.problems(schema("ChangeMessageVisibilityResponse"), read("ChangeMessageVisibilityResponse", xml)))
                 .isNotEmpty();
     }
 
