@@ -8,7 +8,7 @@ import dev.polyqueue.security.keys.KeysFile;
 import dev.polyqueue.platform.LifecycleLog;
 import java.util.List;
 import dev.polyqueue.api.mns.MnsKeys;
-import dev.polyqueue.api.mns.provisioning.MnsPart;
+import dev.polyqueue.api.mns.provisioning.MnsSection;
 import dev.polyqueue.api.oci.OciKeys;
 import dev.polyqueue.api.oci.provisioning.OciPart;
 import dev.polyqueue.provisioning.QueueFiles;
@@ -34,7 +34,7 @@ final class StartSequence implements ApplicationListener<ApplicationPreparedEven
         new SettingAliases().initialize(context);
         new StartChecks(SETTINGS).initialize(context);
         new KeysFile(List.of(new SqsKeys(), new OciKeys(), new MnsKeys())).initialize(context);
-        new QueueFiles(List.of(new SqsPart(), new OciPart(), new MnsPart())).initialize(context);
+        new QueueFiles(List.of(new SqsPart(), new OciPart(), new MnsSection())).initialize(context);
         new LifecycleLog().initialize(context);
         new DatabaseInitializer().initialize(context);
     }

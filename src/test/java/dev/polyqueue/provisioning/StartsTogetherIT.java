@@ -11,7 +11,7 @@ import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.TopicListing;
 import dev.polyqueue.engine.topic.TopicService;
-import dev.polyqueue.api.mns.provisioning.MnsPart;
+import dev.polyqueue.api.mns.provisioning.MnsSection;
 import dev.polyqueue.api.oci.provisioning.OciPart;
 import dev.polyqueue.provisioning.DialectPart.Declarations;
 import dev.polyqueue.provisioning.DialectPart.EngineParts;
@@ -79,7 +79,7 @@ class StartsTogetherIT {
         Value value = new YamlFile("q.yaml", problems).read(DocumentedExamples.yaml());
         Section file = new Section(Objects.requireNonNull(value), "the file", List.of("sqs", "oci", "mns"), problems);
         StandardEnvironment environment = new StandardEnvironment();
-        return List.of(new SqsPart(), new OciPart(), new MnsPart()).stream()
+        return List.of(new SqsPart(), new OciPart(), new MnsSection()).stream()
                 .map(part -> part.read(List.of(Objects.requireNonNull(file.value(part.key()))), environment, problems))
                 .toList();
     }

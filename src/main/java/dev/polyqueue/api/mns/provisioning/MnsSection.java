@@ -44,7 +44,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
 
 /** The section {@code mns} of a file: queues, and topics with their subscriptions, in the terms of the API. */
-public final class MnsPart implements DialectPart {
+public final class MnsSection implements DialectPart {
 
     private static final String KEY = "mns";
     private static final String QUEUES = "queues";
