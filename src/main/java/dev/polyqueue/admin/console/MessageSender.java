@@ -10,14 +10,15 @@ import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.platform.web.ApiDescription;
 import dev.polyqueue.platform.web.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
 import dev.polyqueue.platform.web.InvalidRequestAdvice;
 import dev.polyqueue.platform.web.JsonBody;
-import dev.polyqueue.platform.web.OutgoingMessage;
 import dev.polyqueue.platform.web.OutgoingMessage.Attribute;
 import dev.polyqueue.platform.web.OutgoingMessage.Field;
+import dev.polyqueue.platform.web.OutgoingMessage;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.databind.DeserializationFeature;
@@ -34,6 +36,8 @@ import tools.jackson.databind.exc.UnrecognizedPropertyException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Sends messages by the rules of the queue's API, as its clients do. */
+@Component
+@ConditionalOnConsole
 final class MessageSender {
 
     /** Unlike that of Spring, it refuses unknown fields: a message with a typo would lack something. */

@@ -4,6 +4,7 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.platform.web.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
 import java.util.ArrayList;
@@ -16,11 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
 
 /**
  * All queues of all APIs, sorted by name. Reads them again when one has changed, but not if that would take more than 5 % of the
  * time, which matters only with thousands of queues.
  */
+@Component
+@ConditionalOnConsole
 final class QueueCatalog {
 
     private static final long NEGLIGIBLE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);

@@ -1,18 +1,22 @@
 package dev.polyqueue.admin.console;
 
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
-import dev.polyqueue.platform.metrics.DepthCache;
 import dev.polyqueue.platform.metrics.DepthCache.Snapshot;
-import dev.polyqueue.platform.metrics.MessageEventCounts;
+import dev.polyqueue.platform.metrics.DepthCache;
 import dev.polyqueue.platform.metrics.MessageEventCounts.Event;
+import dev.polyqueue.platform.metrics.MessageEventCounts;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /** The message counts of all queues. Counting a million messages takes a while, and nobody waits for that. */
+@Component
+@ConditionalOnConsole
 final class QueueCounts {
 
     private static final Duration MAX_AGE = Duration.ofSeconds(1);

@@ -1,15 +1,15 @@
 package dev.polyqueue.admin.console;
 
-import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.admin.console.ServerProblems.Problem;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.time.Clock;
-import dev.polyqueue.platform.database.DatabaseStatistics;
 import dev.polyqueue.platform.database.DatabaseStatistics.Table;
 import dev.polyqueue.platform.database.DatabaseStatistics.Transaction;
 import dev.polyqueue.platform.database.DatabaseStatistics.Version;
+import dev.polyqueue.platform.database.DatabaseStatistics;
 import dev.polyqueue.platform.database.DatabaseStatus;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -17,6 +17,8 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.context.ApplicationContext;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -36,17 +38,16 @@ class ServerController {
     private final DatabaseStatus status;
     private final Clock clock;
 
-    /** @param startedAt epoch milliseconds */
     ServerController(
-            String version,
-            long startedAt,
+            @Value("${spring.application.version}") String version,
+            ApplicationContext context,
             Receivers receivers,
             MeterRegistry meters,
             DatabaseStatistics database,
             DatabaseStatus status,
             Clock clock) {
         this.version = version;
-        this.startedAt = startedAt;
+        this.startedAt = context.getStartupDate();
         this.receivers = receivers;
         this.meters = meters;
         this.database = database;

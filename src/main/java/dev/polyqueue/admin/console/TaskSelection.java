@@ -12,12 +12,18 @@ import dev.polyqueue.engine.message.search.SearchPage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.util.List;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.autoconfigure.task.TaskExecutionAutoConfiguration;
+import org.springframework.stereotype.Component;
 
 /** Selects all messages that match a filter for a task, in the background. */
+@Component
+@ConditionalOnConsole
 final class TaskSelection {
 
     private static final Logger log = LoggerFactory.getLogger(TaskSelection.class);
@@ -29,7 +35,7 @@ final class TaskSelection {
     private final Clocks clocks;
     private final Executor executor;
 
-    TaskSelection(BulkTaskService tasks, MessageSearchService search, Clocks clocks, Executor executor) {
+    TaskSelection(BulkTaskService tasks, MessageSearchService search, Clocks clocks, @Qualifier(TaskExecutionAutoConfiguration.APPLICATION_TASK_EXECUTOR_BEAN_NAME) Executor executor) {
         this.tasks = tasks;
         this.search = search;
         this.clocks = clocks;

@@ -2,8 +2,8 @@ package dev.polyqueue.admin.testtools;
 
 import dev.polyqueue.engine.account.AccountTime;
 import dev.polyqueue.engine.account.Due;
-import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.Clocks.Times;
+import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.platform.web.InvalidRequest;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Duration;
@@ -17,13 +17,12 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Moves and stops the clocks of accounts. */
 @Tag(name = "Clock")
 @RestController
-@Conditional(TestToolsConfiguration.Enabled.class)
+@ConditionalOnTestTools
 @RequestMapping(TestToolsConfiguration.PATH + "/clock")
 class ClockController implements AccountState {
 

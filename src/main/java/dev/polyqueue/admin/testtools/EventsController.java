@@ -1,16 +1,16 @@
 package dev.polyqueue.admin.testtools;
 
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
-import dev.polyqueue.platform.web.StreamedResponse;
 import dev.polyqueue.platform.web.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.web.StreamedResponse;
 import io.swagger.v3.oas.annotations.Hidden;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -30,13 +30,12 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Shows what happened to messages, and waits for it. Never touches a message. */
 @Tag(name = "Events")
 @RestController
-@Conditional(TestToolsConfiguration.Enabled.class)
+@ConditionalOnTestTools
 @RequestMapping(TestToolsConfiguration.PATH + "/events")
 class EventsController {
 
@@ -48,13 +47,13 @@ class EventsController {
 
     private final History history;
     private final ApiNames apis;
-    private final Whereabouts whereabouts;
+    private final MessageLocator locator;
     private final Executor executor;
 
-    EventsController(History history, ApiNames apis, Whereabouts whereabouts, Executor testToolsExecutor) {
+    EventsController(History history, ApiNames apis, MessageLocator locator, Executor testToolsExecutor) {
         this.history = history;
         this.apis = apis;
-        this.whereabouts = whereabouts;
+        this.locator = locator;
         this.executor = testToolsExecutor;
     }
 
@@ -250,7 +249,7 @@ class EventsController {
             }
             if (wanted.none) {
                 text.append("Expected no event with ").append(wanted.filter).append(", but there was one.");
-                selected.stream().limit(1).forEach(event -> text.append('\n').append(whereabouts.of(event.message())));
+                selected.stream().limit(1).forEach(event -> text.append('\n').append(locator.describe(event.message())));
                 return text.toString();
             }
             text.append("Expected ")
@@ -266,7 +265,7 @@ class EventsController {
             for (MessageEvent event : closest) {
                 text.append("\n- ").append(event.type().label()).append(" in ").append(apis.queueName(event.queue()));
                 text.append(": ").append(String.join(", ", wanted.filter.differences(event)));
-                text.append(". ").append(whereabouts.of(event.message())).append('.');
+                text.append(". ").append(locator.describe(event.message())).append('.');
             }
             return text.toString();
         }

@@ -18,7 +18,6 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
@@ -28,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Adds, lists and removes faults. */
 @Tag(name = "Faults")
 @RestController
-@Conditional(TestToolsConfiguration.Enabled.class)
+@ConditionalOnTestTools
 @RequestMapping(TestToolsConfiguration.PATH + "/faults")
 class FaultsController {
 

@@ -25,13 +25,12 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Waits until the consumers of a queue have nothing left to do. */
 @Tag(name = "Events")
 @RestController
-@Conditional(TestToolsConfiguration.Enabled.class)
+@ConditionalOnTestTools
 @RequestMapping(TestToolsConfiguration.PATH + "/queues")
 class IdleController {
 
@@ -44,7 +43,7 @@ class IdleController {
     private final MessageService messages;
     private final History history;
     private final ApiNames apis;
-    private final Whereabouts whereabouts;
+    private final MessageLocator locator;
     private final Executor executor;
 
     IdleController(
@@ -52,13 +51,13 @@ class IdleController {
             MessageService messages,
             History history,
             ApiNames apis,
-            Whereabouts whereabouts,
+            MessageLocator locator,
             Executor testToolsExecutor) {
         this.queues = queues;
         this.messages = messages;
         this.history = history;
         this.apis = apis;
-        this.whereabouts = whereabouts;
+        this.locator = locator;
         this.executor = testToolsExecutor;
     }
 
@@ -190,7 +189,7 @@ class IdleController {
                     .formatted(apis.queueName(queue), left.visible(), left.inFlight(), left.delayed(), wait.toMillis());
             return history.messagesIn(queue).stream()
                     .limit(MAX_EXPLAINED)
-                    .map(message -> "\n- " + whereabouts.of(message) + ".")
+                    .map(message -> "\n- " + locator.describe(message) + ".")
                     .collect(Collectors.joining("", counts, ""));
         }
     }

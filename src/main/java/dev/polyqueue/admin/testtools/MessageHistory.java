@@ -5,8 +5,11 @@ import dev.polyqueue.platform.web.ApiNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.springframework.stereotype.Component;
 
 /** What happened to single messages, as far as this node knows. */
+@Component
+@ConditionalOnTestTools
 public final class MessageHistory {
 
     private final History history;

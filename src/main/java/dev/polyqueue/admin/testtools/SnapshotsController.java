@@ -22,13 +22,12 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Keeps and restores what accounts own. */
 @Tag(name = "Accounts")
 @RestController
-@Conditional(TestToolsConfiguration.Enabled.class)
+@ConditionalOnTestTools
 @RequestMapping(TestToolsConfiguration.PATH + "/snapshots")
 class SnapshotsController implements AccountState {
 

@@ -5,19 +5,14 @@ import dev.polyqueue.engine.message.MessageStore;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
-import dev.polyqueue.platform.web.ApiDescription;
 import dev.polyqueue.platform.web.FaultInjector;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Condition;
-import org.springframework.context.annotation.ConditionContext;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Primary;
-import org.springframework.core.type.AnnotatedTypeMetadata;
 
-/** What the test tools add to the server itself. Their requests are served by {@link TestToolsServlets}. */
+/** What the test tools add to the engine and the queue APIs. */
 @Configuration(proxyBeanMethods = false)
 public class TestToolsConfiguration {
 
@@ -26,13 +21,13 @@ public class TestToolsConfiguration {
 
 
     @Bean
-    @Conditional(Enabled.class)
+    @ConditionalOnTestTools
     History history(Clocks clocks, PolyqueueSettings settings) {
         return new History(clocks, settings.historyBytes());
     }
 
     @Bean
-    @Conditional(Enabled.class)
+    @ConditionalOnTestTools
     Faults faults() {
         return new Faults();
     }
@@ -41,7 +36,7 @@ public class TestToolsConfiguration {
     /** What the engine keeps messages in. */
     @Bean
     @Primary
-    @Conditional(Enabled.class)
+    @ConditionalOnTestTools
     MessageStore faultyMessageStore(
             @Qualifier("messageStore") MessageStore store,
             Faults faults,
@@ -59,12 +54,4 @@ public class TestToolsConfiguration {
         return recording == null ? eventCounts : new MessageObservers(eventCounts, recording);
     }
 
-    /** Whether the test tools are on. */
-    static final class Enabled implements Condition {
-
-        @Override
-        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            return PolyqueueSettings.of(context.getEnvironment()).hasTestTools();
-        }
-    }
 }

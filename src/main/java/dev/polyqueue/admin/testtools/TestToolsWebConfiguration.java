@@ -5,6 +5,7 @@ import dev.polyqueue.engine.account.AccountTime;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.Dispatcher;
+import dev.polyqueue.platform.openapi.ApiDocument;
 import dev.polyqueue.platform.web.ApiNames;
 import dev.polyqueue.platform.web.PoolThreadFactory;
 import java.util.List;
@@ -12,31 +13,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import dev.polyqueue.platform.openapi.ApiDocument;
 import org.springdoc.core.models.GroupedOpenApi;
 import org.springdoc.core.utils.SpringDocUtils;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.servlet.config.annotation.AsyncSupportConfigurer;
-import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** The controllers of this package. Their constructors choose an executor by its name. */
+/** What the controllers of this package need. Their constructors choose an executor by its name. */
 @Configuration(proxyBeanMethods = false)
-@Import({
-    MessageHistory.class,
-    Whereabouts.class,
-    EventsController.class,
-    FaultsController.class,
-    IdleController.class,
-    SnapshotsController.class,
-    ResetController.class
-})
-@Conditional(TestToolsConfiguration.Enabled.class)
-public class TestToolsServlets {
+@ConditionalOnTestTools
+class TestToolsWebConfiguration {
 
     private static final int ACCOUNT_THREADS = 2;
 
@@ -70,13 +58,13 @@ public class TestToolsServlets {
     }
 
     @Bean
-    ClockController clockController(
+    AccountTime accountTime(
             Clocks clocks,
             AccountService accounts,
             Dispatcher pushes,
             Receivers receivers,
             ExecutorService accountExecutor) {
-        return new ClockController(clocks, new AccountTime(clocks, accounts, pushes, receivers, accountExecutor));
+        return new AccountTime(clocks, accounts, pushes, receivers, accountExecutor);
     }
 
     @Bean

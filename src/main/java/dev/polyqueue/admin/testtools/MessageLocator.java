@@ -1,23 +1,26 @@
 package dev.polyqueue.admin.testtools;
 
+import dev.polyqueue.admin.testtools.MessageEvent.TracedMessage;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.platform.web.ApiNames;
-import dev.polyqueue.admin.testtools.MessageEvent.TracedMessage;
 import java.time.Instant;
+import org.springframework.stereotype.Component;
 
 /** Says in words where a message is now, for explanations of what a test has waited for in vain. */
-final class Whereabouts {
+@Component
+@ConditionalOnTestTools
+final class MessageLocator {
 
     private final ApiNames apis;
     private final Clocks clocks;
 
-    Whereabouts(ApiNames apis, Clocks clocks) {
+    MessageLocator(ApiNames apis, Clocks clocks) {
         this.apis = apis;
         this.clocks = clocks;
     }
 
     /** Such as "Message 42 is hidden until 12:00:30 from all but 10.0.0.7:4711, which has received it". */
-    String of(TracedMessage message) {
+    String describe(TracedMessage message) {
         MessageEvent last = message.last();
         if (last == null) {
             return "";

@@ -1,0 +1,27 @@
+package dev.polyqueue.admin.testtools;
+
+import dev.polyqueue.platform.settings.PolyqueueSettings;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+/** Registers a bean only if the test tools are on. */
+@Target({ElementType.TYPE, ElementType.METHOD})
+@Retention(RetentionPolicy.RUNTIME)
+@Conditional(ConditionalOnTestTools.Enabled.class)
+@interface ConditionalOnTestTools {
+
+    final class Enabled implements Condition {
+
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            return PolyqueueSettings.of(context.getEnvironment()).hasTestTools();
+        }
+    }
+
+}
