@@ -21,9 +21,14 @@ final class ServerClassPath {
     private static final Path TARGET = Path.of("target").toAbsolutePath();
     private static final long MAX_MINUTES = 5;
 
+    /** Making the archive costs more than it saves in a run of a few tests. */
+    private static final int STARTS_BEFORE_ARCHIVING = 4;
+
+    private static int starts;
+
     private ServerClassPath() {}
 
-    /** The arguments of {@code java}. If the archive cannot be made, the server starts without it. */
+    /** The arguments of {@code java}. No test waits for the archive: until it exists, servers start without it. */
     static synchronized List<String> program() {
         try {
             String libraries = Files.readString(TARGET.resolve("server.classpath"));
@@ -32,16 +37,26 @@ final class ServerClassPath {
                     "-cp", libraries + File.pathSeparator + TARGET.resolve("classes"), PolyqueueApplication.class.getName());
             String name = "server-%08x".formatted(Objects.hash(libraries, Runtime.version().toString()));
             Path archive = TARGET.resolve(name + ".jsa");
-            Path classList = TARGET.resolve(name + ".classlist");
-            if (!Files.exists(classList)) {
-                listClasses(server, classList);
-                dump(libraries, classList, archive);
+            if (++starts == STARTS_BEFORE_ARCHIVING && !Files.exists(archive)) {
+                Thread archiver = new Thread(() -> archive(server, libraries, archive), "class-archiver");
+                archiver.setDaemon(true);
+                archiver.start();
             }
             List<String> program = new ArrayList<>(server);
             if (Files.exists(archive)) {
                 program.add(0, "-XX:SharedArchiveFile=" + archive);
             }
             return program;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void archive(List<String> server, String libraries, Path archive) {
+        try {
+            Path classList = TARGET.resolve("server.classlist");
+            listClasses(server, classList);
+            dump(libraries, classList, archive);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -78,6 +93,7 @@ final class ServerClassPath {
         builder.command().addAll(arguments);
         builder.environment().keySet().removeIf(name -> name.startsWith("POLYQUEUE_"));
         Process process = builder.start();
+        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
         try {
             return process.waitFor(MAX_MINUTES, TimeUnit.MINUTES) && process.exitValue() == 0;
         } catch (InterruptedException e) {

@@ -14,7 +14,7 @@ import org.springframework.context.annotation.Primary;
 
 /** What the test tools add to the engine and the queue APIs. */
 @Configuration(proxyBeanMethods = false)
-public class TestToolsConfiguration {
+class TestToolsConfiguration {
 
     /** Where all requests of the test tools are. */
     static final String PATH = "/_polyqueue";
