@@ -82,10 +82,12 @@ public class ConsumerGroupService {
     }
 
     private void addUnlessPresent(CreateConsumerGroupDetails details, Ocid ocid, Work work) {
-        queues.revise(
-                        relatedQueue(details.queueId()).key(),
-                        current -> Optional.of(withNewConsumerGroup(new OciQueue(current), details, ocid, work)))
-                .orElseThrow(() -> noRelatedQueue(details.queueId()));
+        var revised = queues.revise(
+                relatedQueue(details.queueId()).key(),
+                current -> Optional.of(withNewConsumerGroup(new OciQueue(current), details, ocid, work)));
+        if (revised.isEmpty()) {
+            throw noRelatedQueue(details.queueId());
+        }
     }
 
     /** Changes nothing if the queue has the consumer group already, as it does when a request is retried. */
