@@ -10,12 +10,12 @@ import java.util.List;
 import dev.polyqueue.api.mns.MnsKeys;
 import dev.polyqueue.api.mns.provisioning.MnsSection;
 import dev.polyqueue.api.oci.OciKeys;
-import dev.polyqueue.api.oci.provisioning.OciPart;
+import dev.polyqueue.api.oci.provisioning.OciSection;
 import dev.polyqueue.provisioning.QueueFiles;
 import dev.polyqueue.platform.settings.SettingAliases;
 import dev.polyqueue.platform.settings.Settings;
 import dev.polyqueue.api.aws.sqs.SqsKeys;
-import dev.polyqueue.api.aws.sqs.provisioning.SqsPart;
+import dev.polyqueue.api.aws.sqs.provisioning.SqsSection;
 import dev.polyqueue.platform.StartChecks;
 /**
  * What happens before Spring creates the first bean: settings and files are checked, so that a mistake is reported at once and leaves
@@ -34,7 +34,7 @@ final class StartSequence implements ApplicationListener<ApplicationPreparedEven
         new SettingAliases().initialize(context);
         new StartChecks(SETTINGS).initialize(context);
         new KeysFile(List.of(new SqsKeys(), new OciKeys(), new MnsKeys())).initialize(context);
-        new QueueFiles(List.of(new SqsPart(), new OciPart(), new MnsSection())).initialize(context);
+        new QueueFiles(List.of(new SqsSection(), new OciSection(), new MnsSection())).initialize(context);
         new LifecycleLog().initialize(context);
         new DatabaseInitializer().initialize(context);
     }

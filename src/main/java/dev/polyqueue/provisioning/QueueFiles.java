@@ -6,8 +6,8 @@ import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.TopicService;
-import dev.polyqueue.provisioning.DialectPart.Declarations;
-import dev.polyqueue.provisioning.DialectPart.EngineParts;
+import dev.polyqueue.provisioning.DialectSection.Declarations;
+import dev.polyqueue.provisioning.DialectSection.EngineServices;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -44,10 +44,10 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
     private record Content(
             String files, List<Declarations> declared, List<String> notices, Map<String, Object> settings) {}
 
-    private final List<DialectPart> dialects;
+    private final List<DialectSection> dialects;
 
     /** @param dialects the dialects that can have a section in the files */
-    public QueueFiles(List<DialectPart> dialects) {
+    public QueueFiles(List<DialectSection> dialects) {
         this.dialects = List.copyOf(dialects);
     }
 
@@ -73,7 +73,7 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
         Problems problems = new Problems();
         List<String> notices = new ArrayList<>();
         Map<String, Object> settings = new HashMap<>();
-        List<String> keys = dialects.stream().map(DialectPart::key).toList();
+        List<String> keys = dialects.stream().map(DialectSection::key).toList();
         List<Section> sections = files.stream()
                 .map(file -> file.read(problems, notices::add, settings))
                 .filter(Objects::nonNull)
@@ -81,7 +81,7 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
                 .toList();
         addSettings(settings, environment);
         List<Declarations> declared = new ArrayList<>();
-        for (DialectPart dialect : dialects) {
+        for (DialectSection dialect : dialects) {
             List<Value> parts = sections.stream()
                     .map(section -> section.value(dialect.key()))
                     .filter(Objects::nonNull)
@@ -100,7 +100,7 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
 
     /** @throws dev.polyqueue.platform.settings.BadSetting if the declarations conflict with what exists on the server */
     private static void apply(Content content, BeanFactory beans) {
-        EngineParts engine = new EngineParts(
+        EngineServices engine = new EngineServices(
                 beans.getBean(QueueService.class),
                 beans.getBean(TopicService.class),
                 beans.getBean(Clocks.class),

@@ -1,7 +1,7 @@
 package dev.polyqueue.provisioning;
 
 import dev.polyqueue.platform.yaml.Location;
-import dev.polyqueue.provisioning.DialectPart.Declared;
+import dev.polyqueue.provisioning.DialectSection.Declared;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

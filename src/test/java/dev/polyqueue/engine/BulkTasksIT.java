@@ -44,10 +44,10 @@ class BulkTasksIT {
     private final BulkTaskService tasks = TestServer.shared().bean(BulkTaskService.class);
     private final MessageSearchService search = TestServer.shared().bean(MessageSearchService.class);
 
-    private List<MessagePosition> seen(Queue queue, ConsumerGroup group) {
+    private List<MessagePosition> seen(Queue queue, ConsumerGroup consumerGroup) {
         SearchCriteria all = new SearchCriteria(
                 MessageState.ANY, SearchOrder.OLDEST_FIRST, "", List.of(), "", "", "", "", 0, Long.MAX_VALUE, 0);
-        return get(search.next(queue, group, all, null, 1_000)).messages().stream()
+        return get(search.next(queue, consumerGroup, all, null, 1_000)).messages().stream()
                 .map(FoundMessage::position)
                 .toList();
     }

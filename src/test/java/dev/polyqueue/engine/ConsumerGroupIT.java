@@ -22,8 +22,8 @@ import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.message.Settled.Outcome;
 import dev.polyqueue.engine.queue.ConsumerGroup;
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDraft;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
@@ -71,8 +71,8 @@ class ConsumerGroupIT {
     @Test
     void eachConsumerGroupGetsTheMessagesThatItsFilterSelects() {
         Queue queue = queue(
-                new GroupDraft("red", false, new GroupDefinition(true, "red", null, Map.of(), Map.of())),
-                new GroupDraft("off", false, GroupDefinition.ALL.withEnabled(false)));
+                new ConsumerGroupDraft("red", false, new ConsumerGroupDefinition(true, "red", null, Map.of(), Map.of())),
+                new ConsumerGroupDraft("off", false, ConsumerGroupDefinition.ALL.withEnabled(false)));
         send(queue, "red");
         send(queue, "blue");
 
@@ -85,7 +85,7 @@ class ConsumerGroupIT {
 
     @Test
     void browsingShowsBodiesAndAttributesThatConsumerGroupsShare() {
-        Queue queue = queue(new GroupDraft("second", false, GroupDefinition.ALL));
+        Queue queue = queue(new ConsumerGroupDraft("second", false, ConsumerGroupDefinition.ALL));
         send(queue, "a");
 
         assertThat(get(messages.browse(queue, queue.primary(), new Browse(false, false, 10, 100))))
@@ -99,7 +99,7 @@ class ConsumerGroupIT {
 
     @Test
     void deletingAMessageInOneConsumerGroupLeavesItInTheOthers() {
-        Queue queue = queue(new GroupDraft("second", false, GroupDefinition.ALL));
+        Queue queue = queue(new ConsumerGroupDraft("second", false, ConsumerGroupDefinition.ALL));
         send(queue, "a");
         Delivery second = receive(queue, "second").get(0);
 
@@ -107,7 +107,7 @@ class ConsumerGroupIT {
                 .extracting(settled -> settled.outcome())
                 .containsExactly(Outcome.DONE);
 
-        assertThat(get(messages.counts(queue, group(queue, "second")))).isEqualTo(MessageCounts.NONE);
+        assertThat(get(messages.counts(queue, consumerGroup(queue, "second")))).isEqualTo(MessageCounts.NONE);
         assertThat(get(messages.counts(queue, queue.primary()))).isEqualTo(new MessageCounts(1, 0, 0));
         Delivery first = receive(queue, "primary").get(0);
         assertThat(first.message().id()).isEqualTo(second.message().id());
@@ -117,14 +117,14 @@ class ConsumerGroupIT {
     @Test
     void theBodyIsStoredOnceForAllConsumerGroups() {
         Queue queue =
-                queue(new GroupDraft("b", false, GroupDefinition.ALL), new GroupDraft("c", false, GroupDefinition.ALL));
+                queue(new ConsumerGroupDraft("b", false, ConsumerGroupDefinition.ALL), new ConsumerGroupDraft("c", false, ConsumerGroupDefinition.ALL));
         send(queue, "shared");
         JdbcTemplate jdbc = server.database().jdbc();
-        for (ConsumerGroup group : queue.groups()) {
+        for (ConsumerGroup consumerGroup : queue.allConsumerGroups()) {
             assertThat(jdbc.queryForObject(
                             "SELECT count(*) FROM delivery WHERE consumer_group_id = ? AND body IS NULL",
                             Integer.class,
-                            group.id()))
+                            consumerGroup.id()))
                     .isEqualTo(1);
         }
         assertThat(jdbc.queryForObject("SELECT count(*) FROM payload WHERE queue_id = ?", Integer.class, queue.id()))
@@ -135,7 +135,7 @@ class ConsumerGroupIT {
     void aMessageThatNoConsumerGroupSelectsIsAccepted() {
         Queue queue = engine.create(Dialect.OCI, QueueKind.STANDARD, UnaryOperator.identity());
         Queue filtered = engine.addGroup(
-                        queue, new GroupDraft("red", false, new GroupDefinition(true, "red", null, Map.of(), Map.of())))
+                        queue, new ConsumerGroupDraft("red", false, new ConsumerGroupDefinition(true, "red", null, Map.of(), Map.of())))
                 .orElseThrow();
         Queue onlyRed = withoutPrimary(filtered);
         assertThat(get(messages.send(onlyRed, List.of(message("blue"))))).hasSize(1);
@@ -144,17 +144,17 @@ class ConsumerGroupIT {
 
     @Test
     void allConsumerGroupsExceptThePrimaryOneCanBeRemoved() {
-        Queue queue = queue(new GroupDraft("b", false, GroupDefinition.ALL));
-        assertThat(engine.queues.removeGroup(queue.key(), "primary")).isEmpty();
-        Queue less = engine.queues.removeGroup(queue.key(), "b").orElseThrow();
-        assertThat(less.groups()).extracting(ConsumerGroup::name).containsExactly("primary");
-        assertThat(engine.addGroup(queue, new GroupDraft("primary", false, GroupDefinition.ALL)))
+        Queue queue = queue(new ConsumerGroupDraft("b", false, ConsumerGroupDefinition.ALL));
+        assertThat(engine.queues.removeConsumerGroup(queue.key(), "primary")).isEmpty();
+        Queue less = engine.queues.removeConsumerGroup(queue.key(), "b").orElseThrow();
+        assertThat(less.allConsumerGroups()).extracting(ConsumerGroup::name).containsExactly("primary");
+        assertThat(engine.addGroup(queue, new ConsumerGroupDraft("primary", false, ConsumerGroupDefinition.ALL)))
                 .isEmpty();
     }
 
-    private Queue queue(GroupDraft... groups) {
+    private Queue queue(ConsumerGroupDraft... groups) {
         Queue queue = engine.create(Dialect.OCI, QueueKind.STANDARD, UnaryOperator.identity());
-        for (GroupDraft group : groups) {
+        for (ConsumerGroupDraft group : groups) {
             queue = engine.addGroup(queue, group).orElseThrow();
         }
         return queue;
@@ -166,7 +166,7 @@ class ConsumerGroupIT {
                 queue.key(),
                 queue.kind(),
                 queue.definition(),
-                queue.groups().subList(1, queue.groups().size()),
+                queue.allConsumerGroups().subList(1, queue.allConsumerGroups().size()),
                 queue.createdAt(),
                 queue.modifiedAt(),
                 queue.version());
@@ -182,10 +182,10 @@ class ConsumerGroupIT {
     }
 
     private List<Delivery> receive(Queue queue, String group) {
-        return get(messages.receive(new Receive(queue, group(queue, group), 10, 30_000, 0, () -> true, null)));
+        return get(messages.receive(new Receive(queue, consumerGroup(queue, group), 10, 30_000, 0, () -> true, null)));
     }
 
-    private static ConsumerGroup group(Queue queue, String name) {
-        return queue.group(name).orElseThrow();
+    private static ConsumerGroup consumerGroup(Queue queue, String name) {
+        return queue.consumerGroup(name).orElseThrow();
     }
 }

@@ -2,8 +2,8 @@ package dev.polyqueue.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDraft;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.testing.TestServer;
 import java.util.ArrayList;
@@ -48,11 +48,11 @@ class ContestedQueueIT {
     @RepeatedTest(20)
     void aQueueCanBeDeletedWhileItIsPurgedAndLosesAConsumerGroup() throws Exception {
         Queue queue = engine.channelled(0);
-        engine.addGroup(queue, new GroupDraft("other", true, GroupDefinition.ALL));
+        engine.addGroup(queue, new ConsumerGroupDraft("other", true, ConsumerGroupDefinition.ALL));
 
         List<Object> done = atOnce(
-                () -> engine.queues.removeGroup(queue.key(), "other").isPresent(),
-                () -> engine.queues.removeGroup(queue.key(), "other").isPresent(),
+                () -> engine.queues.removeConsumerGroup(queue.key(), "other").isPresent(),
+                () -> engine.queues.removeConsumerGroup(queue.key(), "other").isPresent(),
                 () -> engine.queues.purge(queue.key()).isPresent(),
                 () -> engine.queues.delete(queue.key()));
 

@@ -10,8 +10,8 @@ import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.Settled.Outcome;
 import dev.polyqueue.engine.queue.ConsumerGroup;
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDraft;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.testing.TestServer;
 import java.util.List;
@@ -73,19 +73,19 @@ class DeadLetterGroupIT {
 
     @Test
     void eachConsumerGroupCountsItsReceivesSeparately() {
-        GroupDraft once = new GroupDraft("once", true, new GroupDefinition(true, null, 1, Map.of(), Map.of()));
+        ConsumerGroupDraft once = new ConsumerGroupDraft("once", true, new ConsumerGroupDefinition(true, null, 1, Map.of(), Map.of()));
         Queue two = engine.addGroup(queue, once).orElseThrow();
-        ConsumerGroup group = two.group("once").orElseThrow();
+        ConsumerGroup consumerGroup = two.consumerGroup("once").orElseThrow();
         engine.send(two, "m");
-        receive(two, group, 0);
+        receive(two, consumerGroup, 0);
         receive(two, two.primary(), 0);
-        assertThat(get(engine.messages.deadLetterExhausted(two, group))).isEqualTo(1);
+        assertThat(get(engine.messages.deadLetterExhausted(two, consumerGroup))).isEqualTo(1);
         assertThat(get(engine.messages.deadLetterExhausted(two, two.primary()))).isZero();
-        assertThat(bodies(receive(two, two.deadLetterGroup(group).orElseThrow(), 0)))
+        assertThat(bodies(receive(two, two.deadLetterGroup(consumerGroup).orElseThrow(), 0)))
                 .containsExactly("m");
 
-        Queue one = engine.queues.removeGroup(two.key(), "once").orElseThrow();
-        assertThat(one.groups()).hasSize(2);
+        Queue one = engine.queues.removeConsumerGroup(two.key(), "once").orElseThrow();
+        assertThat(one.allConsumerGroups()).hasSize(2);
     }
 
     @Test
@@ -97,7 +97,7 @@ class DeadLetterGroupIT {
         engine.send(queue, "alive");
 
         Queue purged = engine.queues
-                .purge(queue.key(), group -> !group.isDeadLetterGroup())
+                .purge(queue.key(), consumerGroup -> !consumerGroup.isDeadLetterGroup())
                 .orElseThrow();
         assertThat(engine.counts(purged)).isEqualTo(MessageCounts.NONE);
         ConsumerGroup same = purged.deadLetterGroup(purged.primary()).orElseThrow();
@@ -125,20 +125,20 @@ class DeadLetterGroupIT {
         return engine.enablePrimary(queue, enabled);
     }
 
-    private List<Delivery> receive(ConsumerGroup group, long visibilityMillis) {
-        return receive(queue, group, visibilityMillis);
+    private List<Delivery> receive(ConsumerGroup consumerGroup, long visibilityMillis) {
+        return receive(queue, consumerGroup, visibilityMillis);
     }
 
-    private List<Delivery> receive(Queue from, ConsumerGroup group, long visibilityMillis) {
-        return get(receiving(from, group, visibilityMillis, 0));
+    private List<Delivery> receive(Queue from, ConsumerGroup consumerGroup, long visibilityMillis) {
+        return get(receiving(from, consumerGroup, visibilityMillis, 0));
     }
 
-    private CompletableFuture<List<Delivery>> receiving(ConsumerGroup group, long visibilityMillis, long waitMillis) {
-        return receiving(queue, group, visibilityMillis, waitMillis);
+    private CompletableFuture<List<Delivery>> receiving(ConsumerGroup consumerGroup, long visibilityMillis, long waitMillis) {
+        return receiving(queue, consumerGroup, visibilityMillis, waitMillis);
     }
 
     private CompletableFuture<List<Delivery>> receiving(
-            Queue from, ConsumerGroup group, long visibilityMillis, long waitMillis) {
-        return engine.messages.receive(new Receive(from, group, 10, visibilityMillis, waitMillis, () -> true, null));
+            Queue from, ConsumerGroup consumerGroup, long visibilityMillis, long waitMillis) {
+        return engine.messages.receive(new Receive(from, consumerGroup, 10, visibilityMillis, waitMillis, () -> true, null));
     }
 }

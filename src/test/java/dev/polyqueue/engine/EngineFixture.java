@@ -12,8 +12,8 @@ import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.queue.ConsumerGroup;
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDraft;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
@@ -87,18 +87,18 @@ final class EngineFixture {
                 DeduplicationScope.QUEUE,
                 Bucketing.CHANNEL);
         QueueDefinition definition = new QueueDefinition(settings, Map.of(), Map.of());
-        GroupDraft primary = new GroupDraft(ConsumerGroup.PRIMARY, true, GroupDefinition.ALL);
+        ConsumerGroupDraft primary = new ConsumerGroupDraft(ConsumerGroup.PRIMARY, true, ConsumerGroupDefinition.ALL);
         return queues.create(new QueueDraft(newKey(Dialect.OCI), QueueKind.STANDARD, definition, primary))
                 .orElseThrow();
     }
 
     /** Adds a consumer group; empty if the name is taken. */
-    Optional<Queue> addGroup(Queue queue, GroupDraft group) {
+    Optional<Queue> addGroup(Queue queue, ConsumerGroupDraft group) {
         return queues.revise(
                 queue.key(),
-                before -> before.group(group.name()).isPresent()
+                before -> before.consumerGroup(group.name()).isPresent()
                         ? Optional.empty()
-                        : Optional.of(Revision.of(before).withNewGroup(group)));
+                        : Optional.of(Revision.of(before).withNewConsumerGroup(group)));
     }
 
     /** Whether new messages are delivered to the primary group. */
@@ -106,7 +106,7 @@ final class EngineFixture {
         return queues.revise(
                         queue.key(),
                         before -> Optional.of(Revision.of(before)
-                                .withGroup(
+                                .withConsumerGroup(
                                         ConsumerGroup.PRIMARY,
                                         before.primary().definition().withEnabled(enabled))))
                 .orElseThrow();

@@ -7,8 +7,8 @@ import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.maintenance.MessageMaintenanceService;
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDraft;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
@@ -105,14 +105,14 @@ class MessageMaintenanceIT {
     @Test
     void bodiesAreRemovedWhenAllConsumerGroupsHaveDeletedTheMessage() {
         Queue queue = engine.standard();
-        queue = engine.addGroup(queue, new GroupDraft("second", false, GroupDefinition.ALL))
+        queue = engine.addGroup(queue, new ConsumerGroupDraft("second", false, ConsumerGroupDefinition.ALL))
                 .orElseThrow();
         engine.send(queue, "a", "b");
         Queue both = queue;
         var first = get(engine.messages.receive(new Receive(both, both.primary(), 2, 30_000, 0, () -> true, null)));
         first.forEach(delivery -> engine.delete(both, delivery.receipt(), ReceiptRule.ANY));
         var second = get(engine.messages.receive(
-                new Receive(both, both.group("second").orElseThrow(), 1, 30_000, 0, () -> true, null)));
+                new Receive(both, both.consumerGroup("second").orElseThrow(), 1, 30_000, 0, () -> true, null)));
         second.forEach(delivery -> engine.delete(both, delivery.receipt(), ReceiptRule.ANY));
 
         removeAll(maintenance::removeSettledPayloads);

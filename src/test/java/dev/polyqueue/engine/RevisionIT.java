@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.polyqueue.engine.queue.ConsumerGroup;
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDraft;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.queue.QueueLoader;
@@ -36,17 +36,17 @@ class RevisionIT {
                                 .withDefinition(before.definition()
                                         .withAttributes(Map.of("a", "b"))
                                         .withTags(Map.of("t", "v")))
-                                .withGroup(ConsumerGroup.PRIMARY, GroupDefinition.DISABLED)
-                                .withNewGroup(new GroupDraft(
-                                        "more", true, new GroupDefinition(true, "f", null, Map.of(), Map.of())))))
+                                .withConsumerGroup(ConsumerGroup.PRIMARY, ConsumerGroupDefinition.DISABLED)
+                                .withNewConsumerGroup(new ConsumerGroupDraft(
+                                        "more", true, new ConsumerGroupDefinition(true, "f", null, Map.of(), Map.of())))))
                 .orElseThrow();
 
         assertThat(revised).isEqualTo(queues.find(queue.key()).orElseThrow()).isEqualTo(stored());
         assertThat(revised.definition().attributes()).isEqualTo(Map.of("a", "b"));
         assertThat(revised.definition().tags()).isEqualTo(Map.of("t", "v"));
         assertThat(revised.primary().enabled()).isFalse();
-        assertThat(revised.group("more").orElseThrow().filter()).isEqualTo("f");
-        assertThat(revised.deadLetterGroup(revised.group("more").orElseThrow())).isPresent();
+        assertThat(revised.consumerGroup("more").orElseThrow().filter()).isEqualTo("f");
+        assertThat(revised.deadLetterGroup(revised.consumerGroup("more").orElseThrow())).isPresent();
         assertThat(revised.version()).isGreaterThan(queue.version());
     }
 
@@ -61,7 +61,7 @@ class RevisionIT {
                         queue.key(),
                         before -> Optional.of(Revision.of(before)
                                 .withDefinition(before.definition().withTags(Map.of("t", "v")))
-                                .withGroup("unknown", GroupDefinition.ALL))))
+                                .withConsumerGroup("unknown", ConsumerGroupDefinition.ALL))))
                 .isInstanceOf(RuntimeException.class);
 
         assertThat(stored()).isEqualTo(queue);
@@ -80,7 +80,7 @@ class RevisionIT {
                     return full
                             ? Optional.empty()
                             : Optional.of(Revision.of(before)
-                                    .withNewGroup(new GroupDraft("g" + i, true, GroupDefinition.ALL)));
+                                    .withNewConsumerGroup(new ConsumerGroupDraft("g" + i, true, ConsumerGroupDefinition.ALL)));
                 })))
                 .toList();
 
@@ -93,7 +93,7 @@ class RevisionIT {
     void onlyOneConsumerGroupOfANameIsAdded() {
         List<CompletableFuture<Optional<Queue>>> added = IntStream.range(0, 6)
                 .mapToObj(i -> CompletableFuture.supplyAsync(
-                        () -> engine.addGroup(queue, new GroupDraft("same", true, GroupDefinition.ALL))))
+                        () -> engine.addGroup(queue, new ConsumerGroupDraft("same", true, ConsumerGroupDefinition.ALL))))
                 .toList();
 
         assertThat(added.stream().filter(one -> one.join().isPresent())).hasSize(1);

@@ -13,8 +13,8 @@ import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.SendRequest;
 import dev.polyqueue.engine.message.SentMessage;
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDraft;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDraft;
 import dev.polyqueue.engine.queue.QueueKey;
@@ -70,14 +70,14 @@ class StaleNodeIT {
     @Test
     void aNewConsumerGroupGetsMessagesFromNodesThatDoNotKnowItYet() {
         Queue old = engine.standard();
-        Queue now = engine.addGroup(old, new GroupDraft("new", false, GroupDefinition.ALL))
+        Queue now = engine.addGroup(old, new ConsumerGroupDraft("new", false, ConsumerGroupDefinition.ALL))
                 .orElseThrow();
 
         get(MessageService.onCurrentQueue(staleAtFirst(old, "for all")));
 
         assertThat(bodies(engine.receive(now, 10))).containsExactly("for all");
         assertThat(bodies(get(engine.messages.receive(
-                        new Receive(now, now.group("new").orElseThrow(), 10, 30_000, 0, () -> true, null)))))
+                        new Receive(now, now.consumerGroup("new").orElseThrow(), 10, 30_000, 0, () -> true, null)))))
                 .containsExactly("for all");
     }
 

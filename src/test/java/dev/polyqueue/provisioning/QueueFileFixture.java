@@ -1,9 +1,9 @@
 package dev.polyqueue.provisioning;
 
 import dev.polyqueue.api.mns.provisioning.MnsSection;
-import dev.polyqueue.api.oci.provisioning.OciPart;
+import dev.polyqueue.api.oci.provisioning.OciSection;
 import dev.polyqueue.platform.settings.BadSetting;
-import dev.polyqueue.api.aws.sqs.provisioning.SqsPart;
+import dev.polyqueue.api.aws.sqs.provisioning.SqsSection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ final class QueueFileFixture {
                 .map(property -> property.split("=", 2))
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
         context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("test", properties));
-        new QueueFiles(List.of(new SqsPart(), new OciPart(), new MnsSection())).initialize(context);
+        new QueueFiles(List.of(new SqsSection(), new OciSection(), new MnsSection())).initialize(context);
         return context;
     }
 

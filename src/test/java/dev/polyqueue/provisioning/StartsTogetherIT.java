@@ -12,10 +12,10 @@ import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.TopicListing;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.api.mns.provisioning.MnsSection;
-import dev.polyqueue.api.oci.provisioning.OciPart;
-import dev.polyqueue.provisioning.DialectPart.Declarations;
-import dev.polyqueue.provisioning.DialectPart.EngineParts;
-import dev.polyqueue.api.aws.sqs.provisioning.SqsPart;
+import dev.polyqueue.api.oci.provisioning.OciSection;
+import dev.polyqueue.provisioning.DialectSection.Declarations;
+import dev.polyqueue.provisioning.DialectSection.EngineServices;
+import dev.polyqueue.api.aws.sqs.provisioning.SqsSection;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
@@ -60,7 +60,7 @@ class StartsTogetherIT {
     private static Problems apply(TestServer node, CyclicBarrier together, List<String> made) throws Exception {
         Problems problems = new Problems();
         Report report = new Report(made::add, made::add);
-        EngineParts parts = new EngineParts(
+        EngineServices parts = new EngineServices(
                 node.bean(QueueService.class),
                 node.bean(TopicService.class),
                 node.bean(Clocks.class),
@@ -79,7 +79,7 @@ class StartsTogetherIT {
         Value value = new YamlFile("q.yaml", problems).read(DocumentedExamples.yaml());
         Section file = new Section(Objects.requireNonNull(value), "the file", List.of("sqs", "oci", "mns"), problems);
         StandardEnvironment environment = new StandardEnvironment();
-        return List.of(new SqsPart(), new OciPart(), new MnsSection()).stream()
+        return List.of(new SqsSection(), new OciSection(), new MnsSection()).stream()
                 .map(part -> part.read(List.of(Objects.requireNonNull(file.value(part.key()))), environment, problems))
                 .toList();
     }

@@ -47,19 +47,19 @@ public final class InMemoryMessageStore implements MessageStore {
     /** A message as one consumer group sees it. */
     private static final class Stored {
         private final Message message;
-        private int groupId;
+        private int consumerGroupId;
         private long visibleAt;
         private long visibleBefore;
         private int receiveCount;
 
-        private Stored(Message message, int groupId, long visibleAt) {
+        private Stored(Message message, int consumerGroupId, long visibleAt) {
             this.message = message;
-            this.groupId = groupId;
+            this.consumerGroupId = consumerGroupId;
             this.visibleAt = visibleAt;
         }
 
         private boolean isIn(int group, @Nullable Channel channel) {
-            return groupId == group && (channel == null || channel.equals(message.channel()));
+            return consumerGroupId == group && (channel == null || channel.equals(message.channel()));
         }
     }
 
@@ -109,11 +109,11 @@ public final class InMemoryMessageStore implements MessageStore {
             for (Stored stored : messages) {
                 if (share.size() < limit
                         && stored.visibleAt <= clock.now()
-                        && stored.isIn(request.group().id(), request.channel())) {
+                        && stored.isIn(request.consumerGroup().id(), request.channel())) {
                     DeadLetterTarget target = request.deadLetters().get();
                     if (target != null && stored.receiveCount >= target.maxReceiveCount()) {
-                        stored.groupId = target.groupId();
-                        deadLettered.add(target.groupId());
+                        stored.consumerGroupId = target.consumerGroupId();
+                        deadLettered.add(target.consumerGroupId());
                     } else {
                         share.add(receive(stored));
                     }
@@ -129,7 +129,7 @@ public final class InMemoryMessageStore implements MessageStore {
             Message message = stored.message;
             Receipt receipt = new Receipt(
                     request.queue().id(),
-                    stored.groupId,
+                    stored.consumerGroupId,
                     bucket(message.channel()),
                     stored.visibleAt,
                     message.id(),
@@ -253,7 +253,7 @@ public final class InMemoryMessageStore implements MessageStore {
     public CompletableFuture<List<Long>> nextVisible(List<VisibilityWindow> windows) {
         return CompletableFuture.completedFuture(windows.stream()
                 .map(window -> messages.stream()
-                        .filter(stored -> stored.isIn(window.groupId(), window.channel()))
+                        .filter(stored -> stored.isIn(window.consumerGroupId(), window.channel()))
                         .map(stored -> stored.visibleAt)
                         .filter(visibleAt -> visibleAt > window.after() && visibleAt <= window.until())
                         .min(Long::compare)
@@ -315,7 +315,7 @@ public final class InMemoryMessageStore implements MessageStore {
 
     private @Nullable Stored find(Receipt receipt) {
         return messages.stream()
-                .filter(stored -> stored.message.id() == receipt.id() && stored.groupId == receipt.groupId())
+                .filter(stored -> stored.message.id() == receipt.id() && stored.consumerGroupId == receipt.consumerGroupId())
                 .findFirst()
                 .orElse(null);
     }

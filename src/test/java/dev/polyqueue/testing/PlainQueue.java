@@ -1,7 +1,7 @@
 package dev.polyqueue.testing;
 
 import dev.polyqueue.engine.queue.ConsumerGroup;
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
@@ -46,7 +46,7 @@ public final class PlainQueue {
     /** A queue of SQS whose only consumer group has the same id. */
     public static Queue of(int id, String name) {
         QueueKey key = new QueueKey(Dialect.SQS, "000000000000", "us-east-1", name);
-        ConsumerGroup group = new ConsumerGroup(id, ConsumerGroup.PRIMARY, true, null, GroupDefinition.ALL, 0, 0);
+        ConsumerGroup group = new ConsumerGroup(id, ConsumerGroup.PRIMARY, true, null, ConsumerGroupDefinition.ALL, 0, 0);
         QueueDefinition definition = new QueueDefinition(SETTINGS, Map.of(), Map.of());
         return new Queue(id, key, QueueKind.STANDARD, definition, List.of(group), 0, 0, 1);
     }

@@ -53,7 +53,7 @@ class ActivityController {
         static WaitingClient of(Receive request) {
             return new WaitingClient(
                     request.caller().address(),
-                    request.group().name(),
+                    request.consumerGroup().name(),
                     request.channel() == null ? null : request.channel().name(),
                     request.waitMillis() / 1000,
                     request.limit());

@@ -9,7 +9,7 @@ import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.platform.web.ApiNames;
+import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -81,7 +81,7 @@ class BulkController {
                 .distinct()
                 .toList();
         Queue queue = catalog.findToChange(reference);
-        return tasks.apply(queue, QueuesController.group(queue, group), action, positions);
+        return tasks.apply(queue, QueuesController.consumerGroup(queue, group), action, positions);
     }
 
     private static BulkAction action(@Nullable String name) {
@@ -119,7 +119,7 @@ class BulkController {
         checkRate(request.perSecond);
         Queue queue = catalog.findToChange(reference);
         MessageFilter filter = MessageFilter.of(parameters, apis.of(queue));
-        ConsumerGroup chosen = QueuesController.group(queue, group);
+        ConsumerGroup chosen = QueuesController.consumerGroup(queue, group);
         BulkTask task = tasks.create(queue, chosen, action, request.perSecond);
         selection.begin(task, queue, chosen, filter, !Boolean.FALSE.equals(request.start));
         return view(task);

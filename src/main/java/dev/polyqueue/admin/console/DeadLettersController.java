@@ -12,7 +12,7 @@ import dev.polyqueue.engine.message.search.SearchOrder;
 import dev.polyqueue.engine.message.search.SearchPage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.platform.web.ApiNames;
+import dev.polyqueue.api.ApiNames;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -107,7 +107,7 @@ class DeadLettersController {
         SearchCriteria all = MessageFilter.of(Map.of(), apis.of(queue))
                 .reading(SearchOrder.NEWEST_FIRST, false)
                 .criteria();
-        return new Count(queue, QueuesController.group(queue, group), all, by).continueAfter(start);
+        return new Count(queue, QueuesController.consumerGroup(queue, group), all, by).continueAfter(start);
     }
 
     private record Cause(@Nullable String source, @Nullable String value) {}
@@ -115,7 +115,7 @@ class DeadLettersController {
     private final class Count {
 
         private final Queue queue;
-        private final ConsumerGroup group;
+        private final ConsumerGroup consumerGroup;
         private final SearchCriteria all;
         private final @Nullable String attribute;
         private final long start = System.nanoTime();
@@ -123,15 +123,15 @@ class DeadLettersController {
         private final Set<String> attributes = new TreeSet<>();
         private int read;
 
-        Count(Queue queue, ConsumerGroup group, SearchCriteria all, @Nullable String attribute) {
+        Count(Queue queue, ConsumerGroup consumerGroup, SearchCriteria all, @Nullable String attribute) {
             this.queue = queue;
-            this.group = group;
+            this.consumerGroup = consumerGroup;
             this.all = all;
             this.attribute = attribute == null || attribute.isEmpty() ? null : attribute;
         }
 
         CompletableFuture<DeadLetterCounts> continueAfter(@Nullable MessagePosition position) {
-            return search.next(queue, group, all, position, MAX_PER_STEP).thenComposeAsync(this::add);
+            return search.next(queue, consumerGroup, all, position, MAX_PER_STEP).thenComposeAsync(this::add);
         }
 
         private CompletableFuture<DeadLetterCounts> add(SearchPage step) {

@@ -81,7 +81,7 @@ final class LastHour implements AutoCloseable {
 
     /** Without the database, the minute becomes a longer one. */
     private synchronized void add(List<Depth> counted) {
-        int place = minutes % MINUTES;
+        int slot = minutes % MINUTES;
         for (Depth depth : counted) {
             Track track = byQueue.get(depth.queueId());
             if (track == null && byQueue.size() < MAX_QUEUES && isUsed(depth)) {
@@ -91,10 +91,10 @@ final class LastHour implements AutoCloseable {
             if (track != null) {
                 for (int i = 0; i < EVENTS.length; i++) {
                     long total = events.applyAsLong(EVENTS[i], depth.queueId());
-                    track.counts[i][place] = (int) (total - track.before[i]);
+                    track.counts[i][slot] = (int) (total - track.before[i]);
                     track.before[i] = total;
                 }
-                track.messages[place] = (int) Math.min(Integer.MAX_VALUE, depth.total() - depth.deadLetters());
+                track.messages[slot] = (int) Math.min(Integer.MAX_VALUE, depth.total() - depth.deadLetters());
             }
         }
         Set<Long> existing = counted.stream().map(Depth::queueId).collect(Collectors.toSet());

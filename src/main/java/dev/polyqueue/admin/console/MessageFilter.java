@@ -5,7 +5,7 @@ import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.engine.message.search.SearchCriteria;
 import dev.polyqueue.engine.message.search.SearchOrder;
-import dev.polyqueue.platform.web.ApiDescription;
+import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.platform.web.InvalidRequest;
 import dev.polyqueue.platform.web.JsonBody;
 import java.time.Instant;

@@ -11,7 +11,7 @@ import dev.polyqueue.engine.message.search.MessageSearchService;
 import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.platform.web.ApiNames;
+import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
 import dev.polyqueue.admin.testtools.MessageHistory;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -150,13 +150,13 @@ class MessageGroupsController {
                                 apis.messageId(queue, group.first().message().id()), group.first(), now),
                         known.get(receive(group.first()))))
                 .toList();
-        long place = groups.size() < limit ? 0 : groups.get(limit - 1).cursor();
+        long lastCursor = groups.size() < limit ? 0 : groups.get(limit - 1).cursor();
         return new MessageGroupPage(
                 views,
                 found.total(),
                 found.blocked(),
                 Instant.ofEpochMilli(now),
-                place == 0 ? null : String.valueOf(place));
+                lastCursor == 0 ? null : String.valueOf(lastCursor));
     }
 
     private static Receive receive(FoundMessage found) {

@@ -9,7 +9,7 @@ import dev.polyqueue.engine.message.search.SearchPage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.platform.web.ApiNames;
+import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
 import dev.polyqueue.admin.testtools.EventView;
 import dev.polyqueue.admin.testtools.MessageHistory;
@@ -99,7 +99,7 @@ class MessagesController {
         MessagePosition start = after == null ? null : MessageView.position("after", after);
         Queue queue = catalog.find(reference);
         MessageFilter filter = MessageFilter.of(parameters, apis.of(queue));
-        return new Search(queue, QueuesController.group(queue, group), filter, limit).continueAfter(start);
+        return new Search(queue, QueuesController.consumerGroup(queue, group), filter, limit).continueAfter(start);
     }
 
     /**
@@ -118,7 +118,7 @@ class MessagesController {
             @RequestParam(defaultValue = "true") boolean body) {
         MessagePosition position = MessageView.position("The key of a message", key);
         Queue queue = catalog.find(reference);
-        return search.find(queue, QueuesController.group(queue, group), position, body)
+        return search.find(queue, QueuesController.consumerGroup(queue, group), position, body)
                 .thenApply(found -> {
                     @Nullable List<EventView> events = history == null ? null : history.of(queue, position.id());
                     String id = apis.messageId(queue, position.id());
@@ -137,22 +137,22 @@ class MessagesController {
     private final class Search {
 
         private final Queue queue;
-        private final ConsumerGroup group;
+        private final ConsumerGroup consumerGroup;
         private final MessageFilter filter;
         private final int limit;
         private final long start = System.nanoTime();
         private final List<MessageView> messages = new ArrayList<>();
         private int read;
 
-        Search(Queue queue, ConsumerGroup group, MessageFilter filter, int limit) {
+        Search(Queue queue, ConsumerGroup consumerGroup, MessageFilter filter, int limit) {
             this.queue = queue;
-            this.group = group;
+            this.consumerGroup = consumerGroup;
             this.filter = filter;
             this.limit = limit;
         }
 
         CompletableFuture<MessagePage> continueAfter(@Nullable MessagePosition position) {
-            return search.next(queue, group, filter.criteria(), position, limit - messages.size())
+            return search.next(queue, consumerGroup, filter.criteria(), position, limit - messages.size())
                     .thenComposeAsync(this::add);
         }
 

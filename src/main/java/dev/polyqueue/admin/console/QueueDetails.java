@@ -6,8 +6,8 @@ import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.redrive.MoveTask;
-import dev.polyqueue.platform.web.ApiDescription;
-import dev.polyqueue.platform.web.OutgoingMessage.Field;
+import dev.polyqueue.api.ApiDescription;
+import dev.polyqueue.api.OutgoingMessage.Field;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -63,14 +63,14 @@ record QueueDetails(
             @Nullable Integer maxReceiveCount,
             @JsonUnwrapped @Nullable MessageCounts counts) {
 
-        static Group of(@Nullable String displayName, ConsumerGroup group, @Nullable MessageCounts counts) {
+        static Group of(@Nullable String displayName, ConsumerGroup consumerGroup, @Nullable MessageCounts counts) {
             return new Group(
-                    group.name(),
+                    consumerGroup.name(),
                     displayName,
-                    group.deadLettersOf(),
-                    group.enabled(),
-                    group.filter(),
-                    group.definition().maxReceiveCount(),
+                    consumerGroup.deadLettersOf(),
+                    consumerGroup.enabled(),
+                    consumerGroup.filter(),
+                    consumerGroup.definition().maxReceiveCount(),
                     counts);
         }
     }

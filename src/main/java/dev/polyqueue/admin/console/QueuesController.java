@@ -18,9 +18,9 @@ import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.redrive.MoveTask;
 import dev.polyqueue.engine.redrive.MoveTaskService;
 import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.platform.web.ApiDescription;
-import dev.polyqueue.platform.web.ApiDescription.GroupActions;
-import dev.polyqueue.platform.web.ApiNames;
+import dev.polyqueue.api.ApiDescription;
+import dev.polyqueue.api.ApiDescription.ConsumerGroupActions;
+import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.ArrayList;
@@ -152,9 +152,9 @@ class QueuesController {
                 .toList();
         Depth roughly = counts.latest().get(queue.id());
         CompletableFuture<List<Group>> groups = CompletableFuture.completedFuture(new ArrayList<>());
-        for (ConsumerGroup group : queue.groups()) {
-            groups = groups.thenCombine(count(queue, group), (list, counted) -> {
-                list.add(Group.of(displayName(queue, group), group, counted));
+        for (ConsumerGroup consumerGroup : queue.allConsumerGroups()) {
+            groups = groups.thenCombine(count(queue, consumerGroup), (list, counted) -> {
+                list.add(Group.of(displayName(queue, consumerGroup), consumerGroup, counted));
                 return list;
             });
         }
@@ -168,16 +168,16 @@ class QueuesController {
                 redrive));
     }
 
-    private @Nullable String displayName(Queue queue, ConsumerGroup group) {
-        return apis.of(queue) instanceof GroupActions actions && !group.isDeadLetterGroup()
-                ? actions.groupName(queue, group)
+    private @Nullable String displayName(Queue queue, ConsumerGroup consumerGroup) {
+        return apis.of(queue) instanceof ConsumerGroupActions actions && !consumerGroup.isDeadLetterGroup()
+                ? actions.groupName(queue, consumerGroup)
                 : null;
     }
 
     /** Counts the messages of a group; null if there are so many that it takes long. The next request then gets the result. */
-    private CompletableFuture<@Nullable MessageCounts> count(Queue queue, ConsumerGroup group) {
+    private CompletableFuture<@Nullable MessageCounts> count(Queue queue, ConsumerGroup consumerGroup) {
         CompletableFuture<@Nullable MessageCounts> count =
-                messages.counts(queue, group).thenApply(counted -> counted);
+                messages.counts(queue, consumerGroup).thenApply(counted -> counted);
         return count.completeOnTimeout(null, MAX_COUNT_MILLIS, TimeUnit.MILLISECONDS);
     }
 
@@ -266,21 +266,21 @@ class QueuesController {
         if (group == null) {
             queues.purge(queue.key());
         } else {
-            String chosen = group(queue, group).name();
+            String chosen = consumerGroup(queue, group).name();
             queues.purge(queue.key(), each -> each.name().equals(chosen));
         }
     }
 
     /** @throws InvalidRequest if there is no such group */
-    static ConsumerGroup group(Queue queue, @Nullable String name) {
+    static ConsumerGroup consumerGroup(Queue queue, @Nullable String name) {
         return name == null
                 ? queue.primary()
-                : queue.group(name)
+                : queue.consumerGroup(name)
                         .orElseThrow(() ->
                                 InvalidRequest.notFound("The queue has no consumer group " + name + ". It has "
                                         + String.join(
                                                 ", ",
-                                                queue.groups().stream()
+                                                queue.allConsumerGroups().stream()
                                                         .map(ConsumerGroup::name)
                                                         .toList())));
     }

@@ -13,7 +13,7 @@ import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.web.InvalidRequest;
-import dev.polyqueue.platform.web.OutgoingMessage;
+import dev.polyqueue.api.OutgoingMessage;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;
@@ -80,7 +80,7 @@ class ReplaceController {
             @RequestBody @Schema(implementation = OutgoingMessage.class) Map<String, Object> fields) {
         MessagePosition position = MessageView.position("The key of a message", key);
         Queue queue = catalog.findToChange(reference);
-        ConsumerGroup chosen = QueuesController.group(queue, group);
+        ConsumerGroup chosen = QueuesController.consumerGroup(queue, group);
         FoundMessage original = search.find(queue, chosen, position, false)
                 .join()
                 .filter(found -> found.position().equals(position))
@@ -94,17 +94,17 @@ class ReplaceController {
                 sent, destination.name(), sent.stored() ? delete(queue, chosen, position) : Original.kept);
     }
 
-    private static QueueKey source(Queue queue, ConsumerGroup group, FoundMessage message) {
+    private static QueueKey source(Queue queue, ConsumerGroup consumerGroup, FoundMessage message) {
         String source = message.message().deadLetterSource();
-        if (source == null && !group.isDeadLetterGroup()) {
+        if (source == null && !consumerGroup.isDeadLetterGroup()) {
             throw new InvalidRequest("The message was never dead-lettered, so it has no queue to return to");
         }
         return source == null ? queue.key() : queue.key().sibling(source);
     }
 
-    private Original delete(Queue queue, ConsumerGroup group, MessagePosition message) {
+    private Original delete(Queue queue, ConsumerGroup consumerGroup, MessagePosition message) {
         try {
-            return tasks.apply(queue, group, BulkAction.DELETE, List.of(message))
+            return tasks.apply(queue, consumerGroup, BulkAction.DELETE, List.of(message))
                                     .done()
                             > 0
                     ? Original.deleted

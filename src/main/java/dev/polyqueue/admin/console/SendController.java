@@ -2,7 +2,7 @@ package dev.polyqueue.admin.console;
 
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.admin.console.MessageSender.Sent;
-import dev.polyqueue.platform.web.OutgoingMessage;
+import dev.polyqueue.api.OutgoingMessage;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;

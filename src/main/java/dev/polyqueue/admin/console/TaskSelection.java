@@ -43,10 +43,10 @@ final class TaskSelection {
     }
 
     /** @param start whether to start the task when all are selected */
-    void begin(BulkTask task, Queue queue, ConsumerGroup group, MessageFilter filter, boolean start) {
+    void begin(BulkTask task, Queue queue, ConsumerGroup consumerGroup, MessageFilter filter, boolean start) {
         executor.execute(() -> {
             try {
-                if (select(task, queue, group, filter)) {
+                if (select(task, queue, consumerGroup, filter)) {
                     tasks.selected(task);
                     if (start) {
                         tasks.start(task.id(), null);
@@ -63,12 +63,12 @@ final class TaskSelection {
     }
 
     /** False if the task was cancelled. */
-    private boolean select(BulkTask task, Queue queue, ConsumerGroup group, MessageFilter filter) {
+    private boolean select(BulkTask task, Queue queue, ConsumerGroup consumerGroup, MessageFilter filter) {
         long startedAt = clocks.now(queue.account());
         MessageFilter all = filter.reading(SearchOrder.NEWEST_FIRST, false);
         MessagePosition position = null;
         do {
-            SearchPage step = search.next(queue, group, all.criteria(), position, MAX_PER_STEP)
+            SearchPage step = search.next(queue, consumerGroup, all.criteria(), position, MAX_PER_STEP)
                     .join();
             List<MessagePosition> messages = step.messages().stream()
                     .filter(found -> filter.exact().test(found.message()))

@@ -16,10 +16,10 @@ import dev.polyqueue.engine.message.search.SearchPage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.platform.web.ApiNames;
+import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
-import dev.polyqueue.platform.web.OutgoingMessage;
-import dev.polyqueue.platform.web.OutgoingMessage.Field;
+import dev.polyqueue.api.OutgoingMessage;
+import dev.polyqueue.api.OutgoingMessage.Field;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletRequest;
@@ -102,7 +102,7 @@ class TransferController {
             HttpServletResponse response)
             throws IOException {
         Queue queue = catalog.find(reference);
-        ConsumerGroup chosen = QueuesController.group(queue, group);
+        ConsumerGroup chosen = QueuesController.consumerGroup(queue, group);
         Map<String, String> criteria = new HashMap<>(parameters);
         criteria.remove("messages");
         MessageFilter filter = MessageFilter.of(criteria, apis.of(queue)).reading(SearchOrder.AT_LEAST_ONCE, true);
@@ -120,14 +120,14 @@ class TransferController {
         StreamedResponse.begin(request, new Export(source, found -> view(queue, filter, found)), memory::close);
     }
 
-    private Export.Source selected(Queue queue, ConsumerGroup group, String keys) {
+    private Export.Source selected(Queue queue, ConsumerGroup consumerGroup, String keys) {
         List<MessagePosition> positions = Stream.of(keys.split(","))
                 .map(key -> MessageView.position("The key of a message", key))
                 .toList();
         return after -> {
             int next = after == null ? 0 : positions.indexOf(after) + 1;
             MessagePosition end = next + 1 < positions.size() ? positions.get(next) : null;
-            return search.find(queue, group, positions.get(next), true)
+            return search.find(queue, consumerGroup, positions.get(next), true)
                     .thenApply(found -> new SearchPage(found.stream().toList(), end, 1));
         };
     }

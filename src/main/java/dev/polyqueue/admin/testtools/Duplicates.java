@@ -33,17 +33,17 @@ final class Duplicates {
             return System.nanoTime() - readyAt >= 0;
         }
 
-        boolean isIn(int groupId, @Nullable Channel channel) {
-            return delivery.receipt().groupId() == groupId
+        boolean isIn(int consumerGroupId, @Nullable Channel channel) {
+            return delivery.receipt().consumerGroupId() == consumerGroupId
                     && (channel == null || channel.equals(delivery.message().channel()));
         }
     }
 
     /** The second receive of a message, whatever has happened to its visibility since. */
-    private record Name(int groupId, long id, long receivedAt) {
+    private record Name(int consumerGroupId, long id, long receivedAt) {
 
         static Name of(Receipt receipt) {
-            return new Name(receipt.groupId(), receipt.id(), receipt.receivedAt());
+            return new Name(receipt.consumerGroupId(), receipt.id(), receipt.receivedAt());
         }
     }
 
@@ -80,7 +80,7 @@ final class Duplicates {
         for (Waiting next : waiting) {
             if (taken.size() < request.limits()[0]
                     && next.isReady()
-                    && next.isIn(request.group().id(), request.channel())
+                    && next.isIn(request.consumerGroup().id(), request.channel())
                     && (taken.isEmpty() || isSameChannel(taken.get(0), next.delivery))) {
                 Delivery again = again(next.delivery, now, now + request.visibilityTimeoutMillis());
                 long until = again.receipt().visibleAt();
@@ -101,7 +101,7 @@ final class Duplicates {
         Receipt receipt = first.receipt();
         Receipt own = new Receipt(
                 receipt.queueId(),
-                receipt.groupId(),
+                receipt.consumerGroupId(),
                 receipt.bucket(),
                 visibleAt,
                 receipt.id(),
@@ -141,13 +141,13 @@ final class Duplicates {
     }
 
     /** Adds the duplicates in a group, or in one of its channels, to the messages that the store has counted. */
-    synchronized MessageCounts addTo(MessageCounts counts, int groupId, @Nullable Channel channel) {
+    synchronized MessageCounts addTo(MessageCounts counts, int consumerGroupId, @Nullable Channel channel) {
         removeOld();
         List<Waiting> still =
-                waiting.stream().filter(each -> each.isIn(groupId, channel)).toList();
+                waiting.stream().filter(each -> each.isIn(consumerGroupId, channel)).toList();
         long ready = still.stream().filter(Waiting::isReady).count();
         long received = inFlight.values().stream()
-                .filter(each -> each.before.isIn(groupId, channel))
+                .filter(each -> each.before.isIn(consumerGroupId, channel))
                 .count();
         return new MessageCounts(
                 counts.visible() + ready, counts.inFlight() + received, counts.delayed() + still.size() - ready);

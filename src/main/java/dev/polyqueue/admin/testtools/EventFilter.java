@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.testtools;
 
 import dev.polyqueue.engine.message.Attributes.Attribute;
-import dev.polyqueue.platform.web.ApiNames;
+import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
 import dev.polyqueue.platform.web.JsonBody;
 import dev.polyqueue.admin.testtools.MessageEvent.Type;

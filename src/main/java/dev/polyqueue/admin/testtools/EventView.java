@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
-import dev.polyqueue.platform.web.ApiNames;
+import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.admin.testtools.MessageEvent.TracedMessage;
 import dev.polyqueue.admin.testtools.MessageEvent.Type;
 import java.nio.charset.StandardCharsets;

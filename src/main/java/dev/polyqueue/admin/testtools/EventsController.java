@@ -1,6 +1,6 @@
 package dev.polyqueue.admin.testtools;
 
-import dev.polyqueue.platform.web.ApiNames;
+import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
 import dev.polyqueue.platform.web.StreamedResponse;
 import io.swagger.v3.oas.annotations.Hidden;

@@ -3,7 +3,7 @@ package dev.polyqueue.admin.testtools;
 import dev.polyqueue.platform.web.ApiCall;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.platform.web.ApiDescription;
+import dev.polyqueue.api.ApiDescription;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;

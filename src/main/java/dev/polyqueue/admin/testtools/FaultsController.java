@@ -2,7 +2,7 @@ package dev.polyqueue.admin.testtools;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.polyqueue.platform.web.ApiNames;
+import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
 import dev.polyqueue.platform.web.InvalidRequestAdvice;
 import io.swagger.v3.oas.annotations.media.Schema;

@@ -95,16 +95,16 @@ final class FaultyMessageStore implements MessageStore {
             Fault fault = share.isEmpty() ? null : faults.hit(Effect.DUPLICATE, request.queue());
             if (fault != null) {
                 duplicates.add(fault, share);
-                wake(request.group().id(), fault.delay());
+                wake(request.consumerGroup().id(), fault.delay());
             }
         }
         return shares;
     }
 
     /** Lets receivers that are waiting get what was held back. */
-    private void wake(int groupId, Duration delay) {
+    private void wake(int consumerGroupId, Duration delay) {
         CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS)
-                .execute(() -> receivers.get().wake(groupId, Long.MAX_VALUE));
+                .execute(() -> receivers.get().wake(consumerGroupId, Long.MAX_VALUE));
     }
 
     /** A duplicate can be deleted even if its message is gone. */
@@ -131,9 +131,9 @@ final class FaultyMessageStore implements MessageStore {
     }
 
     @Override
-    public CompletableFuture<MessageCounts> count(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
-        return store.count(queue, group, channel)
-                .thenApply(counts -> duplicates.isEmpty() ? counts : duplicates.addTo(counts, group.id(), channel));
+    public CompletableFuture<MessageCounts> count(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
+        return store.count(queue, consumerGroup, channel)
+                .thenApply(counts -> duplicates.isEmpty() ? counts : duplicates.addTo(counts, consumerGroup.id(), channel));
     }
 
     @Override
@@ -143,14 +143,14 @@ final class FaultyMessageStore implements MessageStore {
     }
 
     @Override
-    public CompletableFuture<Attempt> repeat(Queue queue, ConsumerGroup group, String attemptId, long timeoutMillis) {
-        return store.repeat(queue, group, attemptId, timeoutMillis);
+    public CompletableFuture<Attempt> repeat(Queue queue, ConsumerGroup consumerGroup, String attemptId, long timeoutMillis) {
+        return store.repeat(queue, consumerGroup, attemptId, timeoutMillis);
     }
 
     @Override
     public CompletableFuture<Boolean> remember(
-            Queue queue, ConsumerGroup group, String attemptId, List<Receipt> receipts) {
-        return store.remember(queue, group, attemptId, receipts);
+            Queue queue, ConsumerGroup consumerGroup, String attemptId, List<Receipt> receipts) {
+        return store.remember(queue, consumerGroup, attemptId, receipts);
     }
 
     @Override
@@ -179,41 +179,41 @@ final class FaultyMessageStore implements MessageStore {
     }
 
     @Override
-    public CompletableFuture<List<Peeked>> peek(Queue queue, ConsumerGroup group, int limit) {
-        return store.peek(queue, group, limit);
+    public CompletableFuture<List<Peeked>> peek(Queue queue, ConsumerGroup consumerGroup, int limit) {
+        return store.peek(queue, consumerGroup, limit);
     }
 
     @Override
-    public CompletableFuture<List<Browsed>> browse(Queue queue, ConsumerGroup group, Browse browse) {
-        return store.browse(queue, group, browse);
+    public CompletableFuture<List<Browsed>> browse(Queue queue, ConsumerGroup consumerGroup, Browse browse) {
+        return store.browse(queue, consumerGroup, browse);
     }
 
     @Override
-    public CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup group) {
+    public CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup consumerGroup) {
         return duplicates.isEmpty()
-                ? store.countInFlight(queue, group)
-                : count(queue, group, null).thenApply(MessageCounts::inFlight);
+                ? store.countInFlight(queue, consumerGroup)
+                : count(queue, consumerGroup, null).thenApply(MessageCounts::inFlight);
     }
 
     @Override
-    public CompletableFuture<Long> size(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
-        return store.size(queue, group, channel);
+    public CompletableFuture<Long> size(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
+        return store.size(queue, consumerGroup, channel);
     }
 
     @Override
-    public CompletableFuture<List<String>> channels(Queue queue, ConsumerGroup group) {
-        return store.channels(queue, group);
+    public CompletableFuture<List<String>> channels(Queue queue, ConsumerGroup consumerGroup) {
+        return store.channels(queue, consumerGroup);
     }
 
     @Override
-    public CompletableFuture<Boolean> purge(Queue queue, List<ConsumerGroup> groups, List<Channel> channels) {
-        return store.purge(queue, groups, channels);
+    public CompletableFuture<Boolean> purge(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels) {
+        return store.purge(queue, consumerGroups, channels);
     }
 
     @Override
     public CompletableFuture<Integer> deadLetter(
-            Queue queue, ConsumerGroup group, ConsumerGroup deadLetterGroup, int maxReceiveCount) {
-        return store.deadLetter(queue, group, deadLetterGroup, maxReceiveCount);
+            Queue queue, ConsumerGroup consumerGroup, ConsumerGroup deadLetterGroup, int maxReceiveCount) {
+        return store.deadLetter(queue, consumerGroup, deadLetterGroup, maxReceiveCount);
     }
 
     @Override

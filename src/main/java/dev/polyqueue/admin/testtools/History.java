@@ -314,7 +314,7 @@ final class History implements MessageObserver, QueueListener, AccountState {
     }
 
     @Override
-    public void groupsReplaced(Queue before, Queue after) {
+    public void consumerGroupsReplaced(Queue before, Queue after) {
         purged(before);
     }
 

@@ -37,7 +37,7 @@ final class LateMessages {
     private record Late(Delivery delivery, long readyAt) {
 
         boolean fits(ClaimRequest request) {
-            return delivery.receipt().groupId() == request.group().id()
+            return delivery.receipt().consumerGroupId() == request.consumerGroup().id()
                     && (request.channel() == null
                             || request.channel().equals(delivery.message().channel()))
                     && System.nanoTime() - readyAt >= 0;
@@ -58,8 +58,8 @@ final class LateMessages {
         }
 
         @Override
-        public ConsumerGroup group() {
-            return request.group();
+        public ConsumerGroup consumerGroup() {
+            return request.consumerGroup();
         }
 
         /** Nobody has received them yet. */
@@ -90,7 +90,7 @@ final class LateMessages {
     /** Wakes the receivers of a group after a delay. */
     @FunctionalInterface
     interface Wakeup {
-        void wake(int groupId, Duration delay);
+        void wake(int consumerGroupId, Duration delay);
     }
 
     LateMessages(MessageStore store, Faults faults, Wakeup wakeup) {
@@ -150,7 +150,7 @@ final class LateMessages {
     private static ClaimRequest first(ClaimRequest request) {
         return new ClaimRequest(
                 request.queue(),
-                request.group(),
+                request.consumerGroup(),
                 request.channel(),
                 new int[] {1},
                 HIDDEN.toMillis(),
@@ -175,7 +175,7 @@ final class LateMessages {
         Late held = new Late(delivery, System.nanoTime() + delay.toNanos());
         late.removeIf(Late::isVisibleAgain);
         late.add(held);
-        wakeup.wake(delivery.receipt().groupId(), delay);
+        wakeup.wake(delivery.receipt().consumerGroupId(), delay);
         return held;
     }
 

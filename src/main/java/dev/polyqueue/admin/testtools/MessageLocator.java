@@ -2,7 +2,7 @@ package dev.polyqueue.admin.testtools;
 
 import dev.polyqueue.admin.testtools.MessageEvent.TracedMessage;
 import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.platform.web.ApiNames;
+import dev.polyqueue.api.ApiNames;
 import java.time.Instant;
 import org.springframework.stereotype.Component;
 

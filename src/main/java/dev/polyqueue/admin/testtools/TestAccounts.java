@@ -1,6 +1,6 @@
 package dev.polyqueue.admin.testtools;
 
-import dev.polyqueue.platform.web.ApiDescription;
+import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.platform.web.InvalidRequest;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;

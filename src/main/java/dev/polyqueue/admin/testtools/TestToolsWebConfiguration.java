@@ -6,7 +6,7 @@ import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.Dispatcher;
 import dev.polyqueue.platform.openapi.ApiDocument;
-import dev.polyqueue.platform.web.ApiNames;
+import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.platform.web.PoolThreadFactory;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

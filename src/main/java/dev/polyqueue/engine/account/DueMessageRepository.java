@@ -66,7 +66,7 @@ class DueMessageRepository {
     private static final String REMOVE_EXPIRED_FIFO = """
             WITH gone AS (
               DELETE FROM fifo_delivery
-              USING unnest(:groupId::int4[], :messageGroup::text[]) AS locked(consumer_group_id, message_group),
+              USING unnest(:consumerGroupId::int4[], :messageGroup::text[]) AS locked(consumer_group_id, message_group),
                     consumer_group, queue
               WHERE fifo_delivery.consumer_group_id = locked.consumer_group_id AND fifo_delivery.message_group = locked.message_group
                 AND consumer_group.consumer_group_id = locked.consumer_group_id AND queue.id = consumer_group.queue_id
@@ -120,7 +120,7 @@ class DueMessageRepository {
                 .list();
         if (!groups.isEmpty()) {
             removed.addAll(jdbc.sql(REMOVE_EXPIRED_FIFO)
-                    .param("groupId", ints(groups, MessageGroupKey::groupId))
+                    .param("consumerGroupId", ints(groups, MessageGroupKey::consumerGroupId))
                     .param("messageGroup", texts(groups, MessageGroupKey::name))
                     .param("now", now)
                     .query((row, n) -> Expired.of(row))

@@ -56,13 +56,13 @@ class BulkActions {
      */
     BulkStep apply(Selection selection, List<MessagePosition> messages, Destinations destinations, long now) {
         Queue queue = selection.queue();
-        int groupId = selection.group().id();
+        int consumerGroupId = selection.consumerGroup().id();
         BulkStep step = switch (selection.action()) {
-            case DELETE -> step(messages, selected.delete(queue, groupId, messages, now));
-            case RELEASE -> step(messages, selected.release(queue, groupId, messages, now));
+            case DELETE -> step(messages, selected.delete(queue, consumerGroupId, messages, now));
+            case RELEASE -> step(messages, selected.release(queue, consumerGroupId, messages, now));
             case REDRIVE ->
-                selection.group().isDeadLetterGroup()
-                        ? returnToGroup(selection, messages, now)
+                selection.consumerGroup().isDeadLetterGroup()
+                        ? returnToConsumerGroup(selection, messages, now)
                         : redrive(queue, messages, destinations, now);
         };
         if (!step.done().isEmpty()) {
@@ -79,16 +79,16 @@ class BulkActions {
     }
 
     /** Returns messages from a dead-letter group to the group whose dead letters they are. */
-    private BulkStep returnToGroup(Selection selection, List<MessagePosition> messages, long now) {
+    private BulkStep returnToConsumerGroup(Selection selection, List<MessagePosition> messages, long now) {
         Queue queue = selection.queue();
         Optional<ConsumerGroup> target =
-                queue.group(String.valueOf(selection.group().deadLettersOf()));
+                queue.consumerGroup(String.valueOf(selection.consumerGroup().deadLettersOf()));
         if (target.isEmpty()) {
             return new BulkStep(List.of(), List.of(), new BulkResult(0, 0, messages.size()));
         }
         BulkStep step = step(
                 messages,
-                selected.returnToGroup(selection.group().id(), target.get().id(), messages, now));
+                selected.returnToConsumerGroup(selection.consumerGroup().id(), target.get().id(), messages, now));
         List<Moved> moved = step.done().stream()
                 .map(message -> new Moved(message.id(), message.id(), queue))
                 .toList();
@@ -130,7 +130,7 @@ class BulkActions {
         List<Receipt> receipts = step.done().stream()
                 .map(message -> new Receipt(
                         queue.id(),
-                        selection.group().id(),
+                        selection.consumerGroup().id(),
                         message.bucket(),
                         message.visibleAt(),
                         queue.isFifo() ? message.sequence() : message.id(),

@@ -53,7 +53,7 @@ class BulkTaskEntity {
         this.id = UUID.randomUUID().toString();
         this.queueId = selection.queue().id();
         this.queueKey = selection.queue().key();
-        this.consumerGroup = selection.group().name();
+        this.consumerGroup = selection.consumerGroup().name();
         this.action = selection.action();
         this.perSecond = perSecond;
         this.status = Status.SELECTING;

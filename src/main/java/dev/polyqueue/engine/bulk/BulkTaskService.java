@@ -67,8 +67,8 @@ public class BulkTaskService {
     }
 
     /** Changes a few messages at once. */
-    public BulkResult apply(Queue queue, ConsumerGroup group, BulkAction action, List<MessagePosition> messages) {
-        Selection selection = new Selection(queue, group, action);
+    public BulkResult apply(Queue queue, ConsumerGroup consumerGroup, BulkAction action, List<MessagePosition> messages) {
+        Selection selection = new Selection(queue, consumerGroup, action);
         BulkResult result = BulkResult.NOTHING;
         int tries = 0;
         while (result.total() < messages.size()) {
@@ -98,9 +98,9 @@ public class BulkTaskService {
             return Optional.empty();
         }
         step.filter(done -> !done.done().isEmpty()).ifPresent(done -> {
-            receivers.wake(selection.group().id(), now);
-            if (selection.group().deadLettersOf() != null) {
-                queue.group(selection.group().deadLettersOf()).ifPresent(group -> receivers.wake(group.id(), now));
+            receivers.wake(selection.consumerGroup().id(), now);
+            if (selection.consumerGroup().deadLettersOf() != null) {
+                queue.consumerGroup(selection.consumerGroup().deadLettersOf()).ifPresent(consumerGroup -> receivers.wake(consumerGroup.id(), now));
             }
             destinations
                     .found()
@@ -116,10 +116,10 @@ public class BulkTaskService {
      * @throws QueueMissing if the queue was deleted meanwhile
      */
     @Transactional
-    public BulkTask create(Queue queue, ConsumerGroup group, BulkAction action, @Nullable Integer perSecond) {
+    public BulkTask create(Queue queue, ConsumerGroup consumerGroup, BulkAction action, @Nullable Integer perSecond) {
         try {
             return repository
-                    .saveAndFlush(new BulkTaskEntity(new Selection(queue, group, action), perSecond, now()))
+                    .saveAndFlush(new BulkTaskEntity(new Selection(queue, consumerGroup, action), perSecond, now()))
                     .toBulkTask();
         } catch (DataIntegrityViolationException deleted) {
             throw new QueueMissing();
@@ -201,8 +201,8 @@ public class BulkTaskService {
 
     private int step(BulkTask task) {
         Optional<Queue> queue = queues.find(task.queue());
-        Optional<ConsumerGroup> group = queue.flatMap(found -> found.group(task.group()));
-        if (group.isEmpty()) {
+        Optional<ConsumerGroup> consumerGroup = queue.flatMap(found -> found.consumerGroup(task.group()));
+        if (consumerGroup.isEmpty()) {
             transactions.call(
                     () -> change(task.id(), Set.of(Status.RUNNING), entity -> entity.enter(Status.FAILED, now())));
             return 0;
@@ -215,7 +215,7 @@ public class BulkTaskService {
         if (allowed == 0) {
             return 0;
         }
-        Selection selection = new Selection(queue.orElseThrow(), group.get(), task.action());
+        Selection selection = new Selection(queue.orElseThrow(), consumerGroup.get(), task.action());
         return run(
                         selection,
                         (destinations, now) ->

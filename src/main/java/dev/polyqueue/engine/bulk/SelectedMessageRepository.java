@@ -26,7 +26,7 @@ class SelectedMessageRepository {
     private static final String DELETE = """
             DELETE FROM delivery WHERE ctid = ANY (ARRAY(
               SELECT delivery.ctid
-              FROM unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
+              FROM unnest(:consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
                    AS seen(consumer_group_id, bucket, visible_at, id)
               JOIN delivery ON delivery.consumer_group_id = seen.consumer_group_id AND delivery.bucket = seen.bucket
                 AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
@@ -39,7 +39,7 @@ class SelectedMessageRepository {
               UPDATE delivery SET visible_at = CASE WHEN :toOriginalPosition::boolean THEN sent_at ELSE :now END
               WHERE ctid = ANY (ARRAY(
                 SELECT delivery.ctid
-                FROM unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
+                FROM unnest(:consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
                      AS seen(consumer_group_id, bucket, visible_at, id)
                 JOIN delivery ON delivery.consumer_group_id = seen.consumer_group_id AND delivery.bucket = seen.bucket
                   AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
@@ -54,11 +54,11 @@ class SelectedMessageRepository {
 
     // Locks the row of the group that they return to, because messages moved there during a purge would be lost.
     private static final String RETURN_TO_GROUP = """
-            WITH target AS (SELECT consumer_group_id FROM consumer_group WHERE consumer_group_id = :targetGroupId FOR SHARE),
+            WITH target AS (SELECT consumer_group_id FROM consumer_group WHERE consumer_group_id = :targetConsumerGroupId FOR SHARE),
             removed AS (
               DELETE FROM delivery WHERE visible_at <= :now AND EXISTS (SELECT 1 FROM target) AND ctid = ANY (ARRAY(
                 SELECT delivery.ctid
-                FROM unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
+                FROM unnest(:consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
                      AS seen(consumer_group_id, bucket, visible_at, id)
                 JOIN delivery ON delivery.consumer_group_id = seen.consumer_group_id AND delivery.bucket = seen.bucket
                   AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
@@ -72,7 +72,7 @@ class SelectedMessageRepository {
 
     private static final String FIFO_DELETE = """
             DELETE FROM fifo_delivery AS message
-            USING unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[], :visibleAt::int8[])
+            USING unnest(:consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[], :visibleAt::int8[])
                   AS seen(consumer_group_id, message_group, sequence, visible_at)
             WHERE message.consumer_group_id = seen.consumer_group_id AND message.message_group = seen.message_group
               AND message.sequence = seen.sequence AND message.visible_at = seen.visible_at
@@ -81,7 +81,7 @@ class SelectedMessageRepository {
 
     private static final String FIFO_RELEASE = """
             UPDATE fifo_delivery AS message SET visible_at = :now
-            FROM unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[], :visibleAt::int8[])
+            FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[], :visibleAt::int8[])
                  AS seen(consumer_group_id, message_group, sequence, visible_at)
             WHERE message.consumer_group_id = seen.consumer_group_id AND message.message_group = seen.message_group
               AND message.sequence = seen.sequence AND message.visible_at = seen.visible_at
@@ -144,16 +144,16 @@ class SelectedMessageRepository {
     }
 
     /** Deletes messages and returns the ids of those that were there. */
-    Set<Long> delete(Queue queue, int groupId, List<MessagePosition> seen, long now) {
+    Set<Long> delete(Queue queue, int consumerGroupId, List<MessagePosition> seen, long now) {
         return queue.isFifo()
-                ? changeFifo(jdbc.sql(FIFO_DELETE), groupId, seen, now)
-                : ids(standard(jdbc.sql(DELETE), groupId, seen));
+                ? changeFifo(jdbc.sql(FIFO_DELETE), consumerGroupId, seen, now)
+                : ids(standard(jdbc.sql(DELETE), consumerGroupId, seen));
     }
 
     /** Makes messages visible and returns the ids of those that were there. */
-    Set<Long> release(Queue queue, int groupId, List<MessagePosition> seen, long now) {
+    Set<Long> release(Queue queue, int consumerGroupId, List<MessagePosition> seen, long now) {
         if (queue.isFifo()) {
-            return changeFifo(jdbc.sql(FIFO_RELEASE).param("now", now), groupId, seen, now);
+            return changeFifo(jdbc.sql(FIFO_RELEASE).param("now", now), consumerGroupId, seen, now);
         }
         // As after a change of visibility, messages of OCI queues return to their original position.
         boolean toOriginalPosition = queue.settings().bucketing() == Bucketing.CHANNEL;
@@ -161,29 +161,29 @@ class SelectedMessageRepository {
                 jdbc.sql(RELEASE)
                         .param("toOriginalPosition", toOriginalPosition)
                         .param("now", now),
-                groupId,
+                consumerGroupId,
                 seen));
     }
 
     /** Moves visible dead letters back to the group that they come from, as new messages. Returns the ids of those that were there. */
-    Set<Long> returnToGroup(int groupId, int targetGroupId, List<MessagePosition> seen, long now) {
+    Set<Long> returnToConsumerGroup(int consumerGroupId, int targetConsumerGroupId, List<MessagePosition> seen, long now) {
         return ids(standard(
-                jdbc.sql(RETURN_TO_GROUP).param("targetGroupId", targetGroupId).param("now", now), groupId, seen));
+                jdbc.sql(RETURN_TO_GROUP).param("targetConsumerGroupId", targetConsumerGroupId).param("now", now), consumerGroupId, seen));
     }
 
-    private static StatementSpec standard(StatementSpec change, int groupId, List<MessagePosition> seen) {
-        return change.param("groupId", ints(seen, message -> groupId))
+    private static StatementSpec standard(StatementSpec change, int consumerGroupId, List<MessagePosition> seen) {
+        return change.param("consumerGroupId", ints(seen, message -> consumerGroupId))
                 .param("bucket", ints(seen, MessagePosition::bucket))
                 .param("visibleAt", longs(seen, MessagePosition::visibleAt))
                 .param("id", longs(seen, MessagePosition::id));
     }
 
-    private Set<Long> changeFifo(StatementSpec change, int groupId, List<MessagePosition> seen, long now) {
+    private Set<Long> changeFifo(StatementSpec change, int consumerGroupId, List<MessagePosition> seen, long now) {
         List<MessageGroupKey> keys = seen.stream()
-                .map(message -> new MessageGroupKey(groupId, message.messageGroup()))
+                .map(message -> new MessageGroupKey(consumerGroupId, message.messageGroup()))
                 .toList();
         groups.lock(keys);
-        Set<Long> changed = ids(change.param("groupId", ints(seen, message -> groupId))
+        Set<Long> changed = ids(change.param("consumerGroupId", ints(seen, message -> consumerGroupId))
                 .param("messageGroup", texts(seen, MessagePosition::messageGroup))
                 .param("sequence", longs(seen, MessagePosition::sequence))
                 .param("visibleAt", longs(seen, MessagePosition::visibleAt)));

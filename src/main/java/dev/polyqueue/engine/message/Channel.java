@@ -8,7 +8,7 @@ import java.security.NoSuchAlgorithmException;
 /**
  * A part of a consumer group's messages that can be received separately. It exists as long as it holds messages.
  *
- * @param name unique within the group, case-sensitive
+ * @param name unique within the consumer group, case-sensitive
  * @param bucket where its messages are stored, never {@link #NO_BUCKET} or {@link #RECEIVED_BUCKET}. It is a 32-bit hash of the name, so two
  *     channels may share a bucket, and readers of a bucket must compare names too
  */

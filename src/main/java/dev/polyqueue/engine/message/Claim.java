@@ -12,7 +12,7 @@ public interface Claim {
     Queue queue();
 
     /** The consumer group to claim from. */
-    ConsumerGroup group();
+    ConsumerGroup consumerGroup();
 
     /** What the receivers want now, or null if none of them wants anything any more; the claim is then over. Asked once. */
     @Nullable

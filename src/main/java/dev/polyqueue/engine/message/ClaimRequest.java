@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ClaimRequest(
         Queue queue,
-        ConsumerGroup group,
+        ConsumerGroup consumerGroup,
         @Nullable Channel channel,
         int[] limits,
         long visibilityTimeoutMillis,
@@ -27,7 +27,7 @@ public record ClaimRequest(
     /** The same request, for which more deliveries may have become visible at the given time or later. */
     public ClaimRequest since(long time) {
         return new ClaimRequest(
-                queue, group, channel, limits, visibilityTimeoutMillis, deadLetters, Math.min(time, visibleSince));
+                queue, consumerGroup, channel, limits, visibilityTimeoutMillis, deadLetters, Math.min(time, visibleSince));
     }
 
     /** The sum of the limits. */
@@ -48,7 +48,7 @@ public record ClaimRequest(
     public Delivery delivery(Message message, int bucket, int receiveCount, long firstReceivedAt, long now) {
         Receipt receipt = new Receipt(
                 queue.id(),
-                group.id(),
+                consumerGroup.id(),
                 bucket,
                 now + visibilityTimeoutMillis,
                 message.messageGroup() == null ? message.id() : message.sequence(),

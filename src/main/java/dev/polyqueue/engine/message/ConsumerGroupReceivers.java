@@ -37,7 +37,7 @@ final class ConsumerGroupReceivers implements Claim {
 
     private static final long UNKNOWN = Long.MAX_VALUE;
 
-    private final int groupId;
+    private final int consumerGroupId;
     private final @Nullable Channel channel;
     private final Receivers allReceivers;
     private final MessageStore store;
@@ -52,7 +52,7 @@ final class ConsumerGroupReceivers implements Claim {
     private List<Receiver> served = List.of();
     private volatile @Nullable DeadLetterTarget deadLetters;
     private Queue queue;
-    private ConsumerGroup group;
+    private ConsumerGroup consumerGroup;
     private boolean claiming;
     /** Takes over the receivers when this object is retired; null while it is in use. */
     private @Nullable Consumer<Receiver> successor;
@@ -73,7 +73,7 @@ final class ConsumerGroupReceivers implements Claim {
 
     ConsumerGroupReceivers(
             Queue queue,
-            ConsumerGroup group,
+            ConsumerGroup consumerGroup,
             @Nullable Channel channel,
             Receivers allReceivers,
             MessageStore store,
@@ -81,8 +81,8 @@ final class ConsumerGroupReceivers implements Claim {
             Alarms alarms,
             Clocks clocks) {
         this.queue = queue;
-        this.group = group;
-        this.groupId = group.id();
+        this.consumerGroup = consumerGroup;
+        this.consumerGroupId = consumerGroup.id();
         this.channel = channel;
         this.allReceivers = allReceivers;
         this.store = store;
@@ -94,19 +94,19 @@ final class ConsumerGroupReceivers implements Claim {
         this.lastUsed = clock.now();
     }
 
-    int groupId() {
-        return groupId;
+    int consumerGroupId() {
+        return consumerGroupId;
     }
 
     /** Where to look for deliveries that became visible in the past or will become visible in the near future. */
     synchronized VisibilityWindow window(long pastMillis, long aheadMillis) {
         long now = clock.now();
-        return new VisibilityWindow(queue, groupId, channel, Math.max(0, now - pastMillis), now + aheadMillis);
+        return new VisibilityWindow(queue, consumerGroupId, channel, Math.max(0, now - pastMillis), now + aheadMillis);
     }
 
     @Override
-    public synchronized ConsumerGroup group() {
-        return group;
+    public synchronized ConsumerGroup consumerGroup() {
+        return consumerGroup;
     }
 
     @Override
@@ -126,7 +126,7 @@ final class ConsumerGroupReceivers implements Claim {
     void renew(Queue changed) {
         synchronized (this) {
             queue = changed;
-            group = changed.group(groupId).orElse(group);
+            consumerGroup = changed.consumerGroup(consumerGroupId).orElse(consumerGroup);
         }
         wake(0);
     }
@@ -139,9 +139,9 @@ final class ConsumerGroupReceivers implements Claim {
             }
             receivers.add(receiver);
             queue = current;
-            group = definition;
+            consumerGroup = definition;
             if (receiver.state() == State.WAITING) {
-                expected = MAX_PER_CLAIM; // its group got a new id, under which messages may already have arrived
+                expected = MAX_PER_CLAIM; // its consumer group got a new id, under which messages may already have arrived
             }
             if (!startClaim()) {
                 return true;
@@ -223,7 +223,7 @@ final class ConsumerGroupReceivers implements Claim {
         long since = visibleSince;
         visibleSince = UNKNOWN;
         Queue from = queue;
-        ConsumerGroup of = group;
+        ConsumerGroup of = consumerGroup;
         return new ClaimRequest(
                 from,
                 of,
@@ -329,7 +329,7 @@ final class ConsumerGroupReceivers implements Claim {
         for (Delivery delivery : share) {
             if (delivery.receiveCount() >= target.maxReceiveCount()) {
                 Receipt receipt = delivery.receipt();
-                allReceivers.expect(target.groupId(), receipt.bucket(), receipt.visibleAt());
+                allReceivers.expect(target.consumerGroupId(), receipt.bucket(), receipt.visibleAt());
             }
         }
     }
@@ -353,10 +353,10 @@ final class ConsumerGroupReceivers implements Claim {
 
     @Override
     public void deadLettered() {
-        allReceivers.wake(Objects.requireNonNull(deadLetters).groupId(), lastRequestAt);
+        allReceivers.wake(Objects.requireNonNull(deadLetters).consumerGroupId(), lastRequestAt);
     }
 
-    /** Fails all waiting receivers because the queue or the group no longer exists. */
+    /** Fails all waiting receivers because the queue or the consumer group no longer exists. */
     void close() {
         retire(receiver -> receiver.future().completeExceptionally(new QueueMissing()));
     }
@@ -490,10 +490,10 @@ final class ConsumerGroupReceivers implements Claim {
             lookedAhead = true;
             long until = lastRequestAt + LOOK_AHEAD_MILLIS;
             List<VisibilityWindow> windows =
-                    new ArrayList<>(List.of(new VisibilityWindow(queue, groupId, channel, lastRequestAt, until)));
-            // A message may move to a dead-letter group once its last visibility timeout in the group is over.
-            if (group.deadLettersOf() != null) {
-                queue.group(group.deadLettersOf())
+                    new ArrayList<>(List.of(new VisibilityWindow(queue, consumerGroupId, channel, lastRequestAt, until)));
+            // A message may move to a dead-letter group once its last visibility timeout in the consumer group is over.
+            if (consumerGroup.deadLettersOf() != null) {
+                queue.consumerGroup(consumerGroup.deadLettersOf())
                         .ifPresent(above ->
                                 windows.add(new VisibilityWindow(queue, above.id(), channel, lastRequestAt, until)));
             }

@@ -9,19 +9,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where to move messages that were received too often.
  *
- * @param groupId the group that they are moved to
+ * @param consumerGroupId the consumer group that they are moved to
  * @param maxReceiveCount deliveries allowed
- * @param source name of the queue that they come from, or null if the target is the group's own dead-letter group
+ * @param source name of the queue that they come from, or null if the target is the consumer group's own dead-letter group
  */
 public record DeadLetterTarget(
-        int groupId, int maxReceiveCount, @Nullable String source) {
+        int consumerGroupId, int maxReceiveCount, @Nullable String source) {
 
-    /** Null if a group keeps its messages. Blocks for a database round trip if the dead-letter queue is not cached. */
-    static @Nullable DeadLetterTarget of(Queue queue, ConsumerGroup group, QueueCache queues) {
+    /** Null if a consumer group keeps its messages. Blocks for a database round trip if the dead-letter queue is not cached. */
+    static @Nullable DeadLetterTarget of(Queue queue, ConsumerGroup consumerGroup, QueueCache queues) {
         Redrive redrive = queue.settings().redrive();
         if (redrive == null || redrive.deadLetterQueue() == null) {
-            int max = queue.maxReceiveCount(group);
-            return queue.deadLetterGroup(group)
+            int max = queue.maxReceiveCount(consumerGroup);
+            return queue.deadLetterGroup(consumerGroup)
                     .filter(target -> max > 0)
                     .map(target -> new DeadLetterTarget(target.id(), max, null))
                     .orElse(null);

@@ -110,8 +110,8 @@ public class MessageService {
 
     private void wakeReceivers(RoutedMessage routed, SentMessage sent) {
         if (!sent.duplicate()) {
-            for (ConsumerGroup group : routed.recipients()) {
-                receivers.expect(group.id(), routed.message().bucket(), sent.visibleAt());
+            for (ConsumerGroup consumerGroup : routed.recipients()) {
+                receivers.expect(consumerGroup.id(), routed.message().bucket(), sent.visibleAt());
             }
         }
     }
@@ -125,7 +125,7 @@ public class MessageService {
         if (attemptId == null) {
             return receivers.add(receive);
         }
-        return store.repeat(receive.queue(), receive.group(), attemptId, receive.visibilityTimeoutMillis())
+        return store.repeat(receive.queue(), receive.consumerGroup(), attemptId, receive.visibilityTimeoutMillis())
                 .thenCompose(attempt -> {
                     if (attempt instanceof Attempt.Repeated repeated) {
                         return CompletableFuture.completedFuture(repeated.deliveries());
@@ -142,7 +142,7 @@ public class MessageService {
             return CompletableFuture.completedFuture(deliveries);
         }
         List<Receipt> receipts = deliveries.stream().map(Delivery::receipt).toList();
-        return store.remember(receive.queue(), receive.group(), attemptId, receipts)
+        return store.remember(receive.queue(), receive.consumerGroup(), attemptId, receipts)
                 .thenApply(remembered -> deliveries);
     }
 
@@ -184,9 +184,9 @@ public class MessageService {
     }
 
     private void expect(Queue queue, Receipt receipt, long visibleAt) {
-        receivers.expect(receipt.groupId(), receipt.bucket(), visibleAt);
-        if (queue.groups().size() > 1) {
-            queue.group(receipt.groupId())
+        receivers.expect(receipt.consumerGroupId(), receipt.bucket(), visibleAt);
+        if (queue.allConsumerGroups().size() > 1) {
+            queue.consumerGroup(receipt.consumerGroupId())
                     .flatMap(queue::deadLetterGroup)
                     .ifPresent(deadLetterGroup -> receivers.expect(deadLetterGroup.id(), receipt.bucket(), visibleAt));
         }
@@ -233,8 +233,8 @@ public class MessageService {
         if (receipt.sentAt() <= sentAfter) {
             return false;
         }
-        for (ConsumerGroup group : queue.groups()) {
-            if (group.id() == receipt.groupId()) {
+        for (ConsumerGroup consumerGroup : queue.allConsumerGroups()) {
+            if (consumerGroup.id() == receipt.consumerGroupId()) {
                 return true;
             }
         }
@@ -248,68 +248,68 @@ public class MessageService {
     private CompletableFuture<?> deadLetterExhausted(Queue queue, List<Receipt> receipts) {
         long now = clocks.now(queue.account());
         return CompletableFuture.allOf(queue.consumerGroups().stream()
-                .filter(group -> receipts.stream()
-                        .anyMatch(receipt -> receipt.groupId() == group.id()
+                .filter(consumerGroup -> receipts.stream()
+                        .anyMatch(receipt -> receipt.consumerGroupId() == consumerGroup.id()
                                 && receipt.visibleAt() <= now
-                                && receipt.receiveCount() >= queue.maxReceiveCount(group)))
-                .map(group -> deadLetterExhausted(queue, group))
+                                && receipt.receiveCount() >= queue.maxReceiveCount(consumerGroup)))
+                .map(consumerGroup -> deadLetterExhausted(queue, consumerGroup))
                 .toArray(CompletableFuture[]::new));
     }
 
     /** Returns the messages that a receive would find first, in the same order, without changing anything. */
-    public CompletableFuture<List<Peeked>> peek(Queue queue, ConsumerGroup group, int limit) {
-        return store.peek(queue, group, limit);
+    public CompletableFuture<List<Peeked>> peek(Queue queue, ConsumerGroup consumerGroup, int limit) {
+        return store.peek(queue, consumerGroup, limit);
     }
 
     /** Returns the messages of a queue, on request including hidden ones, without changing anything. */
-    public CompletableFuture<List<Browsed>> browse(Queue queue, ConsumerGroup group, Browse browse) {
-        return store.browse(queue, group, browse);
+    public CompletableFuture<List<Browsed>> browse(Queue queue, ConsumerGroup consumerGroup, Browse browse) {
+        return store.browse(queue, consumerGroup, browse);
     }
 
-    public CompletableFuture<MessageCounts> counts(Queue queue, ConsumerGroup group) {
-        return store.count(queue, group, null);
+    public CompletableFuture<MessageCounts> counts(Queue queue, ConsumerGroup consumerGroup) {
+        return store.count(queue, consumerGroup, null);
     }
 
     /** Counts the messages of a channel, or of the whole group if null. */
-    public CompletableFuture<MessageCounts> counts(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
-        return store.count(queue, group, channel);
+    public CompletableFuture<MessageCounts> counts(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
+        return store.count(queue, consumerGroup, channel);
     }
 
     /** Counts the messages in flight. Unlike {@link #counts}, the result is never cached, even for a large queue. */
-    public CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup group) {
-        return store.countInFlight(queue, group);
+    public CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup consumerGroup) {
+        return store.countInFlight(queue, consumerGroup);
     }
 
     /**
      * The size of a channel, or of the whole group if null: the bytes of message bodies and of the names and values of
      * user attributes.
      */
-    public CompletableFuture<Long> size(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
-        return store.size(queue, group, channel);
+    public CompletableFuture<Long> size(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
+        return store.size(queue, consumerGroup, channel);
     }
 
-    /** The names of the channels that have messages in the group, in code point order. */
-    public CompletableFuture<List<String>> channels(Queue queue, ConsumerGroup group) {
-        return store.channels(queue, group);
+    /** The names of the channels that have messages in the consumer group, in code point order. */
+    public CompletableFuture<List<String>> channels(Queue queue, ConsumerGroup consumerGroup) {
+        return store.channels(queue, consumerGroup);
     }
 
     /** Deletes the messages of the given channels from the given groups. */
-    public CompletableFuture<Boolean> purge(Queue queue, List<ConsumerGroup> groups, List<Channel> channels) {
-        return store.purge(queue, groups, channels);
+    public CompletableFuture<Boolean> purge(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels) {
+        return store.purge(queue, consumerGroups, channels);
     }
 
     /**
-     * Moves visible messages that have reached the group's maximum receive count to its dead-letter group, as the next
+     * Moves visible messages that have reached the consumer group's maximum receive count to its dead-letter group, as the next
      * receive would. Completes with the number of messages moved.
      */
-    public CompletableFuture<Integer> deadLetterExhausted(Queue queue, ConsumerGroup group) {
-        int maxReceiveCount = queue.maxReceiveCount(group);
-        Optional<ConsumerGroup> deadLetterGroup = queue.deadLetterGroup(group);
+    public CompletableFuture<Integer> deadLetterExhausted(Queue queue, ConsumerGroup consumerGroup) {
+        int maxReceiveCount = queue.maxReceiveCount(consumerGroup);
+        Optional<ConsumerGroup> deadLetterGroup = queue.deadLetterGroup(consumerGroup);
         if (maxReceiveCount == 0 || deadLetterGroup.isEmpty()) {
             return CompletableFuture.completedFuture(0);
         }
         long startedAt = clocks.now(queue.account());
-        return store.deadLetter(queue, group, deadLetterGroup.get(), maxReceiveCount)
+        return store.deadLetter(queue, consumerGroup, deadLetterGroup.get(), maxReceiveCount)
                 .thenApply(moved -> {
                     if (moved > 0) {
                         receivers.wake(deadLetterGroup.get().id(), startedAt);

@@ -30,10 +30,10 @@ public interface MessageStore {
     void claim(Claim claim);
 
     /** Repeats an earlier receive of a FIFO queue if there was one with the same attempt id. */
-    CompletableFuture<Attempt> repeat(Queue queue, ConsumerGroup group, String attemptId, long timeoutMillis);
+    CompletableFuture<Attempt> repeat(Queue queue, ConsumerGroup consumerGroup, String attemptId, long timeoutMillis);
 
     /** Remembers for five minutes which messages a receive of a FIFO queue returned. */
-    CompletableFuture<Boolean> remember(Queue queue, ConsumerGroup group, String attemptId, List<Receipt> receipts);
+    CompletableFuture<Boolean> remember(Queue queue, ConsumerGroup consumerGroup, String attemptId, List<Receipt> receipts);
 
     CompletableFuture<List<Settled>> delete(
             Queue queue, List<Receipt> receipts, ReceiptRule rule, Consumer<List<Settled>> committed);
@@ -42,32 +42,32 @@ public interface MessageStore {
             Queue queue, List<VisibilityChange> changes, ReceiptRule rule, Consumer<List<Settled>> committed);
 
     /** The visible messages that a receive would find first, in the same order. Changes nothing. */
-    CompletableFuture<List<Peeked>> peek(Queue queue, ConsumerGroup group, int limit);
+    CompletableFuture<List<Peeked>> peek(Queue queue, ConsumerGroup consumerGroup, int limit);
 
-    /** The messages of a group, in the order of sending. */
-    CompletableFuture<List<Browsed>> browse(Queue queue, ConsumerGroup group, Browse browse);
+    /** The messages of a consumer group, in the order of sending. */
+    CompletableFuture<List<Browsed>> browse(Queue queue, ConsumerGroup consumerGroup, Browse browse);
 
     /** Counts the messages of a channel, or of the whole group if null. */
-    CompletableFuture<MessageCounts> count(Queue queue, ConsumerGroup group, @Nullable Channel channel);
+    CompletableFuture<MessageCounts> count(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel);
 
     /** As {@link MessageService#countInFlight}. */
-    CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup group);
+    CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup consumerGroup);
 
     /** The size of a channel, or of the whole group if null, as in {@link MessageService#size}. */
-    CompletableFuture<Long> size(Queue queue, ConsumerGroup group, @Nullable Channel channel);
+    CompletableFuture<Long> size(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel);
 
     /** The names of the channels that have messages, in code point order. */
-    CompletableFuture<List<String>> channels(Queue queue, ConsumerGroup group);
+    CompletableFuture<List<String>> channels(Queue queue, ConsumerGroup consumerGroup);
 
     /** Deletes the messages of the given channels from the given groups. */
-    CompletableFuture<Boolean> purge(Queue queue, List<ConsumerGroup> groups, List<Channel> channels);
+    CompletableFuture<Boolean> purge(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels);
 
     /**
      * Moves visible messages that have reached the maximum receive count to the dead-letter group; completes with their
      * number.
      */
     CompletableFuture<Integer> deadLetter(
-            Queue queue, ConsumerGroup group, ConsumerGroup deadLetterGroup, int maxReceiveCount);
+            Queue queue, ConsumerGroup consumerGroup, ConsumerGroup deadLetterGroup, int maxReceiveCount);
 
     /**
      * When the next delivery in each window becomes visible, in epoch milliseconds; {@link Long#MAX_VALUE} if none does.

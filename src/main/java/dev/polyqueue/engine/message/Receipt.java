@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * deleting or hiding it needs no search.
  *
  * @param queueId queue that it was received from
- * @param groupId storage id of the consumer group at that time
+ * @param consumerGroupId storage id of the consumer group at that time
  * @param visibleAt epoch milliseconds until which the receive hid it
  * @param id message id; the sequence number on a FIFO queue
  * @param receiveCount receive count including this receive; 0 for a delayed message
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Receipt(
         long queueId,
-        int groupId,
+        int consumerGroupId,
         int bucket,
         long visibleAt,
         long id,
@@ -44,6 +44,6 @@ public record Receipt(
 
     /** The receipt after a change of visibility. */
     public Receipt hiddenUntil(long newVisibleAt) {
-        return new Receipt(queueId, groupId, bucket, newVisibleAt, id, receiveCount, receivedAt, sentAt, messageGroup);
+        return new Receipt(queueId, consumerGroupId, bucket, newVisibleAt, id, receiveCount, receivedAt, sentAt, messageGroup);
     }
 }

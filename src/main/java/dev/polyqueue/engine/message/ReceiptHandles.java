@@ -38,7 +38,7 @@ public final class ReceiptHandles {
                 : receipt.messageGroup().getBytes(StandardCharsets.UTF_8);
         ByteBuffer out = ByteBuffer.allocate(FIXED_BYTES + group.length + MAC_BYTES);
         out.putLong(receipt.queueId());
-        out.putInt(receipt.groupId());
+        out.putInt(receipt.consumerGroupId());
         out.putInt(receipt.bucket());
         out.putLong(receipt.visibleAt());
         out.putLong(receipt.id());

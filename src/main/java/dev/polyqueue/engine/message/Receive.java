@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Receive(
         Queue queue,
-        ConsumerGroup group,
+        ConsumerGroup consumerGroup,
         @Nullable Channel channel,
         int limit,
         long visibilityTimeoutMillis,
@@ -28,12 +28,12 @@ public record Receive(
     /** A receive from any channel. */
     public Receive(
             Queue queue,
-            ConsumerGroup group,
+            ConsumerGroup consumerGroup,
             int limit,
             long visibilityTimeoutMillis,
             long waitMillis,
             Caller caller,
             @Nullable String attemptId) {
-        this(queue, group, null, limit, visibilityTimeoutMillis, waitMillis, caller, attemptId);
+        this(queue, consumerGroup, null, limit, visibilityTimeoutMillis, waitMillis, caller, attemptId);
     }
 }

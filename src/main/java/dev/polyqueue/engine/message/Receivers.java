@@ -33,7 +33,7 @@ public final class Receivers implements QueueListener {
     private static final long MAX_FULL_POLL_NANOS = TimeUnit.SECONDS.toNanos(20);
     private static final int FULL_POLL_PAUSE_FACTOR = 50;
 
-    private record ChannelKey(int groupId, Channel channel) {}
+    private record ChannelKey(int consumerGroupId, Channel channel) {}
 
     private final MessageStore store;
     private final QueueCache queues;
@@ -65,7 +65,7 @@ public final class Receivers implements QueueListener {
         clocks.onChange(changed -> all().filter(
                         receivers -> changed.test(receivers.queue().account()))
                 .forEach(ConsumerGroupReceivers::wake));
-        wakeups.onAnnounced(groupId -> receiversOf(groupId).forEach(ConsumerGroupReceivers::wake));
+        wakeups.onAnnounced(consumerGroupId -> receiversOf(consumerGroupId).forEach(ConsumerGroupReceivers::wake));
     }
 
     /**
@@ -77,7 +77,7 @@ public final class Receivers implements QueueListener {
         long now = clocks.now(receive.queue().account());
         boolean noRoom = receive.waitMillis() > 0 && !receive.caller().mayWait();
         Receiver receiver = new Receiver(receive, draining || noRoom ? 0 : receive.waitMillis(), now, realNow);
-        add(receiver, receive.queue(), receive.group());
+        add(receiver, receive.queue(), receive.consumerGroup());
         return noRoom ? receiver.future().thenApply(Receivers::throttleIfEmpty) : receiver.future();
     }
 
@@ -94,26 +94,26 @@ public final class Receivers implements QueueListener {
         all().forEach(ConsumerGroupReceivers::endAbandonedWaits);
     }
 
-    /** Reports that a delivery of the group is, or becomes, visible at the given time. */
-    public void expect(int groupId, int bucket, long visibleAt) {
-        ConsumerGroupReceivers group = groups.get(groupId);
+    /** Reports that a delivery of the consumer group is, or becomes, visible at the given time. */
+    public void expect(int consumerGroupId, int bucket, long visibleAt) {
+        ConsumerGroupReceivers group = groups.get(consumerGroupId);
         if (group != null) {
             group.expect(visibleAt);
         }
         if (!byChannel.isEmpty()) {
             byChannel.forEach((single, receivers) -> {
-                if (single.groupId == groupId && single.channel.bucket() == bucket) {
+                if (single.consumerGroupId == consumerGroupId && single.channel.bucket() == bucket) {
                     receivers.expect(visibleAt);
                 }
             });
         }
-        wakeups.announce(groupId);
+        wakeups.announce(consumerGroupId);
     }
 
-    /** Reports that deliveries of the group may have become visible at the given time or later. */
-    public void wake(int groupId, long since) {
-        receiversOf(groupId).forEach(receivers -> receivers.wake(since));
-        wakeups.announce(groupId);
+    /** Reports that deliveries of the consumer group may have become visible at the given time or later. */
+    public void wake(int consumerGroupId, long since) {
+        receiversOf(consumerGroupId).forEach(receivers -> receivers.wake(since));
+        wakeups.announce(consumerGroupId);
     }
 
     /** Completes when the receivers of an account that wait now have got the messages that are visible now. */
@@ -127,9 +127,9 @@ public final class Receivers implements QueueListener {
     /** Fails the waiting receivers of a deleted queue. */
     @Override
     public void deleted(Queue queue) {
-        for (ConsumerGroup group : queue.groups()) {
+        for (ConsumerGroup consumerGroup : queue.allConsumerGroups()) {
 
-            receiversOf(group.id()).forEach(gone -> {
+            receiversOf(consumerGroup.id()).forEach(gone -> {
                 forget(gone);
                 gone.close();
             });
@@ -139,9 +139,9 @@ public final class Receivers implements QueueListener {
     /** Passes a changed queue on to its waiting receivers. */
     @Override
     public void changed(Queue queue) {
-        for (ConsumerGroup group : queue.groups()) {
+        for (ConsumerGroup consumerGroup : queue.allConsumerGroups()) {
 
-            receiversOf(group.id()).forEach(receivers -> receivers.renew(queue));
+            receiversOf(consumerGroup.id()).forEach(receivers -> receivers.renew(queue));
         }
     }
 
@@ -150,12 +150,12 @@ public final class Receivers implements QueueListener {
      * longer exists.
      */
     @Override
-    public void groupsReplaced(Queue before, Queue after) {
-        for (ConsumerGroup group : before.groups()) {
-            Optional<ConsumerGroup> current = after.group(group.name());
-            if (current.isEmpty() || current.get().id() != group.id()) {
+    public void consumerGroupsReplaced(Queue before, Queue after) {
+        for (ConsumerGroup consumerGroup : before.allConsumerGroups()) {
+            Optional<ConsumerGroup> current = after.consumerGroup(consumerGroup.name());
+            if (current.isEmpty() || current.get().id() != consumerGroup.id()) {
 
-                receiversOf(group.id()).forEach(old -> {
+                receiversOf(consumerGroup.id()).forEach(old -> {
                     forget(old);
                     if (current.isPresent()) {
                         old.retire(receiver -> add(receiver, after, current.get()));
@@ -174,11 +174,11 @@ public final class Receivers implements QueueListener {
             Queue before = receivers.queue();
             Optional<Queue> current = queues.find(before.key()).filter(queue -> queue.id() == before.id());
             if (current.isEmpty()
-                    || current.get().group(receivers.group().name()).isEmpty()) {
+                    || current.get().consumerGroup(receivers.consumerGroup().name()).isEmpty()) {
                 forget(receivers);
                 receivers.close();
             } else {
-                groupsReplaced(before, current.get());
+                consumerGroupsReplaced(before, current.get());
                 if (current.get().version() > before.version()) {
                     changed(current.get());
                 }
@@ -187,7 +187,7 @@ public final class Receivers implements QueueListener {
     }
 
     /**
-     * Looks for deliveries that are visible, or will be within two seconds, in all groups with waiting receivers, and
+     * Looks for deliveries that are visible, or will be within two seconds, in all consumer groups with waiting receivers, and
      * forgets groups that have had no receivers for a minute. Most calls look
      * only for deliveries that became visible recently, because older parts of the index may be full of dead entries.
      */
@@ -195,7 +195,7 @@ public final class Receivers implements QueueListener {
     public void poll() {
         List<ConsumerGroupReceivers> waiting = new ArrayList<>();
         all().forEach(receivers -> {
-            if (receivers.waiting() > 0 && receivers.group().isDeadLetterGroup()) {
+            if (receivers.waiting() > 0 && receivers.consumerGroup().isDeadLetterGroup()) {
                 receivers.wake(); // messages move to a dead-letter group only during a claim on it
             } else if (receivers.waiting() > 0) {
                 waiting.add(receivers);
@@ -244,33 +244,33 @@ public final class Receivers implements QueueListener {
 
     /** The requests that wait for messages of a queue now. */
     public List<Receive> waiting(Queue queue) {
-        return queue.groups().stream()
-                .flatMap(group -> receiversOf(group.id()))
+        return queue.allConsumerGroups().stream()
+                .flatMap(consumerGroup -> receiversOf(consumerGroup.id()))
                 .flatMap(receivers -> receivers.requests().stream())
                 .toList();
     }
 
-    private void add(Receiver receiver, Queue queue, ConsumerGroup group) {
-        while (!receiversFor(queue, group, receiver.request().channel()).add(receiver, queue, group)) {
-            Thread.onSpinWait(); // the group receivers were just retired: look them up again
+    private void add(Receiver receiver, Queue queue, ConsumerGroup consumerGroup) {
+        while (!receiversFor(queue, consumerGroup, receiver.request().channel()).add(receiver, queue, consumerGroup)) {
+            Thread.onSpinWait(); // the consumer group receivers were just retired: look them up again
         }
     }
 
-    private ConsumerGroupReceivers receiversFor(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
+    private ConsumerGroupReceivers receiversFor(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
         if (channel != null) {
             return byChannel.computeIfAbsent(
-                    new ChannelKey(group.id(), channel), single -> create(queue, group, single.channel));
+                    new ChannelKey(consumerGroup.id(), channel), single -> create(queue, consumerGroup, single.channel));
         }
-        ConsumerGroupReceivers known = groups.get(group.id());
-        return known != null ? known : groups.computeIfAbsent(group.id(), id -> create(queue, group, null));
+        ConsumerGroupReceivers known = groups.get(consumerGroup.id());
+        return known != null ? known : groups.computeIfAbsent(consumerGroup.id(), id -> create(queue, consumerGroup, null));
     }
 
-    private ConsumerGroupReceivers create(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
-        return new ConsumerGroupReceivers(queue, group, channel, this, store, queues, alarms, clocks);
+    private ConsumerGroupReceivers create(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
+        return new ConsumerGroupReceivers(queue, consumerGroup, channel, this, store, queues, alarms, clocks);
     }
 
     private void forget(ConsumerGroupReceivers receivers) {
-        groups.remove(receivers.groupId(), receivers);
+        groups.remove(receivers.consumerGroupId(), receivers);
         byChannel.values().remove(receivers);
     }
 
@@ -278,11 +278,11 @@ public final class Receivers implements QueueListener {
         return Stream.concat(groups.values().stream(), byChannel.values().stream());
     }
 
-    private Stream<ConsumerGroupReceivers> receiversOf(int groupId) {
-        ConsumerGroupReceivers group = groups.get(groupId);
+    private Stream<ConsumerGroupReceivers> receiversOf(int consumerGroupId) {
+        ConsumerGroupReceivers group = groups.get(consumerGroupId);
         Stream<ConsumerGroupReceivers> any = group == null ? Stream.empty() : Stream.of(group);
         return byChannel.isEmpty()
                 ? any
-                : Stream.concat(any, byChannel.values().stream().filter(receivers -> receivers.groupId() == groupId));
+                : Stream.concat(any, byChannel.values().stream().filter(receivers -> receivers.consumerGroupId() == consumerGroupId));
     }
 }

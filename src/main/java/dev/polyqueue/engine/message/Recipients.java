@@ -29,26 +29,26 @@ final class Recipients {
                 .collect(Collectors.toUnmodifiableMap(AttributeFilter.Language::dialect, language -> language));
     }
 
-    /** The enabled groups whose filter selects the message, in the order of the queue's groups. */
+    /** The enabled consumer groups whose filter selects the message, in the order of the queue's consumer groups. */
     List<ConsumerGroup> of(Queue queue, NewMessage message) {
-        List<ConsumerGroup> groups = queue.groups();
-        if (groups.size() == 1 && groups.get(0).enabled() && groups.get(0).filter() == null) {
-            return groups;
+        List<ConsumerGroup> consumerGroups = queue.allConsumerGroups();
+        if (consumerGroups.size() == 1 && consumerGroups.get(0).enabled() && consumerGroups.get(0).filter() == null) {
+            return consumerGroups;
         }
-        List<ConsumerGroup> chosen = new ArrayList<>(groups.size());
-        for (ConsumerGroup group : groups) {
-            if (group.enabled() && filter(queue, group).selects(message.attributes())) {
-                chosen.add(group);
+        List<ConsumerGroup> chosen = new ArrayList<>(consumerGroups.size());
+        for (ConsumerGroup consumerGroup : consumerGroups) {
+            if (consumerGroup.enabled() && filter(queue, consumerGroup).selects(message.attributes())) {
+                chosen.add(consumerGroup);
             }
         }
         return chosen;
     }
 
-    private AttributeFilter filter(Queue queue, ConsumerGroup group) {
-        if (group.filter() == null) {
+    private AttributeFilter filter(Queue queue, ConsumerGroup consumerGroup) {
+        if (consumerGroup.filter() == null) {
             return AttributeFilter.ALL;
         }
-        return compiled.get(new Filter(queue.key().dialect(), group.filter()));
+        return compiled.get(new Filter(queue.key().dialect(), consumerGroup.filter()));
     }
 
     private AttributeFilter compile(Filter filter) {

@@ -11,4 +11,4 @@ import org.jspecify.annotations.Nullable;
  * @param until deliveries that become visible later than this are ignored
  */
 public record VisibilityWindow(
-        Queue queue, int groupId, @Nullable Channel channel, long after, long until) {}
+        Queue queue, int consumerGroupId, @Nullable Channel channel, long after, long until) {}

@@ -21,7 +21,7 @@ public class Watermarks {
     private static final int FULL_SCAN_PAUSE_FACTOR = 50;
     private static final int MAX_RANGES = 100_000;
 
-    private record Range(String account, int groupId, int bucket) {}
+    private record Range(String account, int consumerGroupId, int bucket) {}
 
     private record Mark(long visibleAt, long id, long fullScanDue) {
 
@@ -43,7 +43,7 @@ public class Watermarks {
 
     /** Where a claim starts to read a bucket. */
     public Scan begin(ClaimRequest request, int bucket) {
-        Range range = new Range(request.queue().account(), request.group().id(), bucket);
+        Range range = new Range(request.queue().account(), request.consumerGroup().id(), bucket);
         // Stored in the mark, because the claim may find enough messages before it reaches this range.
         Mark mark = marks.computeIfPresent(range, (any, known) -> known.notAfter(request.visibleSince()));
         return new Scan(range, mark == null || System.nanoTime() - mark.fullScanDue >= 0 ? null : mark);

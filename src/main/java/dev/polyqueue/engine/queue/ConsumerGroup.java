@@ -1,18 +1,18 @@
 package dev.polyqueue.engine.queue;
 
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An independent reader of a queue: it gets a delivery of every message that its filter selects. A group may have a
- * dead-letter group, which is itself a group: nothing is sent to it, but its messages are received and settled like any
+ * An independent reader of a queue: it gets a delivery of every message that its filter selects. A consumer group may have a
+ * dead-letter group, which is itself a consumer group: nothing is sent to it, but its messages are received and settled like any
  * others.
  *
- * @param id storage id of its deliveries; replaced when the group is purged
+ * @param id storage id of its deliveries; replaced when the consumer group is purged
  * @param name unique within the queue
- * @param primary whether it is the group that every queue has
- * @param deadLettersOf name of the group that this dead-letter group belongs to, or null if it is not a dead-letter group
+ * @param primary whether it is the consumer group that every queue has
+ * @param deadLettersOf name of the consumer group that this dead-letter group belongs to, or null if it is not a dead-letter group
  * @param createdAt epoch milliseconds
  * @param modifiedAt epoch milliseconds of the last change of the definition
  */
@@ -21,14 +21,14 @@ public record ConsumerGroup(
         String name,
         boolean primary,
         @Nullable String deadLettersOf,
-        GroupDefinition definition,
+        ConsumerGroupDefinition definition,
         long createdAt,
         long modifiedAt) {
 
-    /** Name of the primary group. */
+    /** Name of the primary consumer group. */
     public static final String PRIMARY = "primary";
 
-    /** The name of the dead-letter group of a group. */
+    /** The name of the dead-letter group of a consumer group. */
     public static String deadLetterGroup(String group) {
         return group + "-dlq";
     }
@@ -57,7 +57,7 @@ public record ConsumerGroup(
      * @param attributes values that only the dialect interprets, stored and returned unchanged
      * @param tags the owner's labels
      */
-    public record GroupDefinition(
+    public record ConsumerGroupDefinition(
             boolean enabled,
             @Nullable String filter,
             @Nullable Integer maxReceiveCount,
@@ -65,22 +65,22 @@ public record ConsumerGroup(
             Map<String, String> tags) {
 
         /** Accepts every message. */
-        public static final GroupDefinition ALL = new GroupDefinition(true, null, null, Map.of(), Map.of());
+        public static final ConsumerGroupDefinition ALL = new ConsumerGroupDefinition(true, null, null, Map.of(), Map.of());
 
         /** Accepts no message. */
-        public static final GroupDefinition DISABLED = ALL.withEnabled(false);
+        public static final ConsumerGroupDefinition DISABLED = ALL.withEnabled(false);
 
-        public GroupDefinition {
+        public ConsumerGroupDefinition {
             attributes = Map.copyOf(attributes);
             tags = Map.copyOf(tags);
         }
 
-        public GroupDefinition withEnabled(boolean value) {
-            return new GroupDefinition(value, filter, maxReceiveCount, attributes, tags);
+        public ConsumerGroupDefinition withEnabled(boolean value) {
+            return new ConsumerGroupDefinition(value, filter, maxReceiveCount, attributes, tags);
         }
 
-        public GroupDefinition withAttributes(Map<String, String> value) {
-            return new GroupDefinition(enabled, filter, maxReceiveCount, value, tags);
+        public ConsumerGroupDefinition withAttributes(Map<String, String> value) {
+            return new ConsumerGroupDefinition(enabled, filter, maxReceiveCount, value, tags);
         }
     }
 
@@ -90,9 +90,9 @@ public record ConsumerGroup(
      * @param name unique within the queue
      * @param deadLetters whether it gets a dead-letter group
      */
-    public record GroupDraft(String name, boolean deadLetters, GroupDefinition definition) {
+    public record ConsumerGroupDraft(String name, boolean deadLetters, ConsumerGroupDefinition definition) {
 
-        /** The only group of SQS and MNS queues. */
-        public static final GroupDraft PRIMARY = new GroupDraft(ConsumerGroup.PRIMARY, false, GroupDefinition.ALL);
+        /** The only consumer group of SQS and MNS queues. */
+        public static final ConsumerGroupDraft PRIMARY = new ConsumerGroupDraft(ConsumerGroup.PRIMARY, false, ConsumerGroupDefinition.ALL);
     }
 }

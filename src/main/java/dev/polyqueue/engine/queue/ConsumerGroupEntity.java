@@ -1,7 +1,7 @@
 package dev.polyqueue.engine.queue;
 
 import dev.polyqueue.engine.database.JsonMapConverter;
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import jakarta.persistence.Column;
 import jakarta.persistence.Convert;
 import jakarta.persistence.Entity;
@@ -56,7 +56,7 @@ class ConsumerGroupEntity {
             QueueEntity queue,
             String name,
             String deadLettersOf,
-            GroupDefinition definition,
+            ConsumerGroupDefinition definition,
             Instant createdAt,
             Instant modifiedAt) {
         this.queue = queue;
@@ -70,7 +70,7 @@ class ConsumerGroupEntity {
         return name;
     }
 
-    final void define(GroupDefinition definition, Instant now) {
+    final void define(ConsumerGroupDefinition definition, Instant now) {
         enabled = definition.enabled();
         filter = definition.filter();
         maxReceiveCount = definition.maxReceiveCount();
@@ -85,7 +85,7 @@ class ConsumerGroupEntity {
                 name,
                 name.equals(ConsumerGroup.PRIMARY),
                 deadLettersOf,
-                new GroupDefinition(enabled, filter, maxReceiveCount, attributes, tags),
+                new ConsumerGroupDefinition(enabled, filter, maxReceiveCount, attributes, tags),
                 createdAt.toEpochMilli(),
                 modifiedAt.toEpochMilli());
     }

@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.queue;
 
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDraft;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * @param id unique and never reused
  * @param definition settings, dialect attributes and tags
- * @param groups its consumer groups, the primary group first, and their dead-letter groups
+ * @param allConsumerGroups its consumer groups, the primary consumer group first, and their dead-letter groups
  * @param createdAt epoch milliseconds
  * @param modifiedAt epoch milliseconds of the last change of the definition
  * @param version increases with every change
@@ -23,13 +23,13 @@ public record Queue(
         QueueKey key,
         QueueKind kind,
         QueueDefinition definition,
-        List<ConsumerGroup> groups,
+        List<ConsumerGroup> allConsumerGroups,
         long createdAt,
         long modifiedAt,
         long version) {
 
     public Queue {
-        groups = List.copyOf(groups);
+        allConsumerGroups = List.copyOf(allConsumerGroups);
     }
 
     public QueueSettings settings() {
@@ -43,33 +43,33 @@ public record Queue(
 
     /** The primary consumer group, which every queue has. Dialects without consumer groups use only this one. */
     public ConsumerGroup primary() {
-        return groups.get(0);
+        return allConsumerGroups.get(0);
     }
 
-    public Optional<ConsumerGroup> group(String name) {
-        return groups.stream().filter(group -> group.name().equals(name)).findFirst();
+    public Optional<ConsumerGroup> consumerGroup(String name) {
+        return allConsumerGroups.stream().filter(consumerGroup -> consumerGroup.name().equals(name)).findFirst();
     }
 
-    /** The group with the given storage id, which may be a dead-letter group. */
-    public Optional<ConsumerGroup> group(int id) {
-        return groups.stream().filter(group -> group.id() == id).findFirst();
+    /** The consumer group with the given storage id, which may be a dead-letter group. */
+    public Optional<ConsumerGroup> consumerGroup(int id) {
+        return allConsumerGroups.stream().filter(consumerGroup -> consumerGroup.id() == id).findFirst();
     }
 
     /** The consumer groups without the dead-letter groups. */
     public List<ConsumerGroup> consumerGroups() {
-        return groups.stream().filter(group -> !group.isDeadLetterGroup()).toList();
+        return allConsumerGroups.stream().filter(consumerGroup -> !consumerGroup.isDeadLetterGroup()).toList();
     }
 
-    /** The dead-letter group of a group, if it has one. */
-    public Optional<ConsumerGroup> deadLetterGroup(ConsumerGroup group) {
-        return groups.stream()
-                .filter(candidate -> group.name().equals(candidate.deadLettersOf()))
+    /** The dead-letter group of a consumer group, if it has one. */
+    public Optional<ConsumerGroup> deadLetterGroup(ConsumerGroup consumerGroup) {
+        return allConsumerGroups.stream()
+                .filter(candidate -> consumerGroup.name().equals(candidate.deadLettersOf()))
                 .findFirst();
     }
 
-    /** How often a message may be delivered to a group with a dead-letter group; 0 for no limit. */
-    public int maxReceiveCount(ConsumerGroup group) {
-        Integer own = group.definition().maxReceiveCount();
+    /** How often a message may be delivered to a consumer group with a dead-letter group; 0 for no limit. */
+    public int maxReceiveCount(ConsumerGroup consumerGroup) {
+        Integer own = consumerGroup.definition().maxReceiveCount();
         Redrive redrive = settings().redrive();
         return own != null ? own : redrive == null ? 0 : redrive.maxReceiveCount();
     }
@@ -121,13 +121,13 @@ public record Queue(
     /**
      * A queue to be created.
      *
-     * @param primary its primary group, named {@link dev.polyqueue.engine.queue.ConsumerGroup#PRIMARY}
+     * @param primary its primary consumer group, named {@link dev.polyqueue.engine.queue.ConsumerGroup#PRIMARY}
      */
-    public record QueueDraft(QueueKey key, QueueKind kind, QueueDefinition definition, GroupDraft primary) {
+    public record QueueDraft(QueueKey key, QueueKind kind, QueueDefinition definition, ConsumerGroupDraft primary) {
 
-        /** A queue whose only group accepts every message. */
+        /** A queue whose only consumer group accepts every message. */
         public QueueDraft(QueueKey key, QueueKind kind, QueueDefinition definition) {
-            this(key, kind, definition, GroupDraft.PRIMARY);
+            this(key, kind, definition, ConsumerGroupDraft.PRIMARY);
         }
     }
 }

@@ -1,8 +1,8 @@
 package dev.polyqueue.engine.queue;
 
 import dev.polyqueue.engine.database.JsonMapConverter;
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDraft;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueDraft;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.NullUnmarked;
 class QueueEntity {
 
     private static final Comparator<ConsumerGroup> PRIMARY_FIRST =
-            Comparator.comparing((ConsumerGroup group) -> !group.primary()).thenComparing(ConsumerGroup::name);
+            Comparator.comparing((ConsumerGroup consumerGroup) -> !consumerGroup.primary()).thenComparing(ConsumerGroup::name);
 
     @Id
     @GeneratedValue(generator = "queue_number")
@@ -111,11 +111,11 @@ class QueueEntity {
     }
 
     /** Adds a consumer group, and its dead-letter group if it has one. */
-    final void add(GroupDraft draft, Instant now) {
+    final void add(ConsumerGroupDraft draft, Instant now) {
         consumerGroups.add(new ConsumerGroupEntity(this, draft.name(), null, draft.definition(), now, now));
         if (draft.deadLetters()) {
             String name = ConsumerGroup.deadLetterGroup(draft.name());
-            consumerGroups.add(new ConsumerGroupEntity(this, name, draft.name(), GroupDefinition.DISABLED, now, now));
+            consumerGroups.add(new ConsumerGroupEntity(this, name, draft.name(), ConsumerGroupDefinition.DISABLED, now, now));
         }
     }
 
@@ -130,8 +130,8 @@ class QueueEntity {
                 Instant.ofEpochMilli(removed.modifiedAt())));
     }
 
-    void remove(ConsumerGroup group) {
-        consumerGroups.remove(consumerGroup(group.name()));
+    void remove(ConsumerGroup consumerGroup) {
+        consumerGroups.remove(consumerGroup(consumerGroup.name()));
     }
 
     /** @throws IllegalArgumentException if there is none with that name */

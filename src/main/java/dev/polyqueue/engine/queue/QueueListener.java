@@ -10,7 +10,7 @@ public interface QueueListener {
     default void deleted(Queue queue) {}
 
     /** Consumer groups were removed, or purged, which gives them new ids. */
-    default void groupsReplaced(Queue before, Queue after) {}
+    default void consumerGroupsReplaced(Queue before, Queue after) {}
 
     /** Other nodes have changed queues; it is not known which. */
     default void someChanged() {}

@@ -12,20 +12,20 @@ import org.springframework.stereotype.Repository;
 class QueueMessageRepository {
 
     private static final String DISCARD = """
-            INSERT INTO discarded_consumer_group (consumer_group_id, queue_id, since) SELECT unnest(:groupIds::int4[]), :queueId, :since
+            INSERT INTO discarded_consumer_group (consumer_group_id, queue_id, since) SELECT unnest(:consumerGroupIds::int4[]), :queueId, :since
             """;
 
     /** Locks in the same order as everywhere else to avoid deadlocks. */
     private static final String LOCK_MESSAGE_GROUPS = """
             SELECT message_group FROM fifo_message_group
-            WHERE consumer_group_id = :groupId
+            WHERE consumer_group_id = :consumerGroupId
             ORDER BY consumer_group_id, message_group
             FOR UPDATE
             """;
 
     private static final String DELAY_WAITING = """
             UPDATE fifo_delivery SET visible_at = sent_at + :delay
-            WHERE consumer_group_id = :groupId AND receive_count = 0
+            WHERE consumer_group_id = :consumerGroupId AND receive_count = 0
             """;
 
     private static final String READY_WAITING = """
@@ -36,7 +36,7 @@ class QueueMessageRepository {
                 AND fifo_delivery.message_group = fifo_message_group.message_group
               ORDER BY fifo_delivery.sequence
               LIMIT 1), fifo_message_group.ready_at)
-            WHERE fifo_message_group.consumer_group_id = :groupId
+            WHERE fifo_message_group.consumer_group_id = :consumerGroupId
             """;
 
     private final JdbcClient jdbc;
@@ -50,24 +50,24 @@ class QueueMessageRepository {
      *
      * @param since the time of the service, in epoch milliseconds
      */
-    void discard(Queue queue, List<ConsumerGroup> groups, long since) {
+    void discard(Queue queue, List<ConsumerGroup> consumerGroups, long since) {
         jdbc.sql(DISCARD)
-                .param("groupIds", ints(groups, ConsumerGroup::id))
+                .param("consumerGroupIds", ints(consumerGroups, ConsumerGroup::id))
                 .param("queueId", queue.id())
                 .param("since", since)
                 .update();
     }
 
     /** Applies a new delay, counted from sending, to the messages of a FIFO queue that were never received. */
-    void delayWaiting(int groupId, Duration delay) {
+    void delayWaiting(int consumerGroupId, Duration delay) {
         jdbc.sql(LOCK_MESSAGE_GROUPS)
-                .param("groupId", groupId)
+                .param("consumerGroupId", consumerGroupId)
                 .query(String.class)
                 .list();
         jdbc.sql(DELAY_WAITING)
-                .param("groupId", groupId)
+                .param("consumerGroupId", consumerGroupId)
                 .param("delay", delay.toMillis())
                 .update();
-        jdbc.sql(READY_WAITING).param("groupId", groupId).update();
+        jdbc.sql(READY_WAITING).param("consumerGroupId", consumerGroupId).update();
     }
 }

@@ -130,7 +130,7 @@ public class QueueService {
         Optional<QueueEntity> found = lock(key);
         found.ifPresent(entity -> {
             Queue queue = entity.toQueue();
-            messages.discard(queue, queue.groups(), clocks.service().now());
+            messages.discard(queue, queue.allConsumerGroups(), clocks.service().now());
             repository.delete(entity);
             repository.flush();
             changes.raise();
@@ -142,7 +142,7 @@ public class QueueService {
     /** Deletes all messages of the queue (visible, delayed and in flight) and its deduplication history. */
     @Transactional
     public Optional<Queue> purge(QueueKey key) {
-        return purge(key, group -> true);
+        return purge(key, consumerGroup -> true);
     }
 
     /** Purges only the chosen consumer groups and dead-letter groups; empty if the queue does not exist. */
@@ -150,42 +150,42 @@ public class QueueService {
     public Optional<Queue> purge(QueueKey key, Predicate<ConsumerGroup> chosen) {
         return lock(key).map(entity -> {
             Queue before = entity.toQueue();
-            List<ConsumerGroup> groups = before.groups().stream().filter(chosen).toList();
-            if (groups.isEmpty()) {
+            List<ConsumerGroup> consumerGroups = before.allConsumerGroups().stream().filter(chosen).toList();
+            if (consumerGroups.isEmpty()) {
                 return before;
             }
-            remove(entity, before, groups);
+            remove(entity, before, consumerGroups);
             repository.flush(); // Hibernate would insert first, while the names are still taken
-            groups.forEach(entity::addEmpty);
-            return saveWithNewGroups(entity, before);
+            consumerGroups.forEach(entity::addEmpty);
+            return saveWithNewConsumerGroups(entity, before);
         });
     }
 
     /** Removes a consumer group with its messages and its dead-letter group; empty if there is none or it is the primary one. */
     @Transactional
-    public Optional<Queue> removeGroup(QueueKey key, String name) {
+    public Optional<Queue> removeConsumerGroup(QueueKey key, String name) {
         return lock(key).flatMap(entity -> {
             Queue before = entity.toQueue();
-            return before.group(name).filter(group -> !group.primary()).map(group -> {
+            return before.consumerGroup(name).filter(consumerGroup -> !consumerGroup.primary()).map(consumerGroup -> {
                 remove(
                         entity,
                         before,
-                        Stream.concat(Stream.of(group), before.deadLetterGroup(group).stream())
+                        Stream.concat(Stream.of(consumerGroup), before.deadLetterGroup(consumerGroup).stream())
                                 .toList());
                 entity.define(before.definition(), now(key));
-                return saveWithNewGroups(entity, before);
+                return saveWithNewConsumerGroups(entity, before);
             });
         });
     }
 
-    private void remove(QueueEntity entity, Queue queue, List<ConsumerGroup> groups) {
-        messages.discard(queue, groups, clocks.service().now());
-        groups.forEach(entity::remove);
+    private void remove(QueueEntity entity, Queue queue, List<ConsumerGroup> consumerGroups) {
+        messages.discard(queue, consumerGroups, clocks.service().now());
+        consumerGroups.forEach(entity::remove);
     }
 
-    private Queue saveWithNewGroups(QueueEntity entity, Queue before) {
+    private Queue saveWithNewConsumerGroups(QueueEntity entity, Queue before) {
         Queue after = save(entity);
-        afterCommit(listener -> listener.groupsReplaced(before, after));
+        afterCommit(listener -> listener.consumerGroupsReplaced(before, after));
         return after;
     }
 
@@ -229,7 +229,7 @@ public class QueueService {
                 if (now == null) {
                     listener.deleted(queue);
                 } else {
-                    listener.groupsReplaced(queue, now);
+                    listener.consumerGroupsReplaced(queue, now);
                 }
             });
         }

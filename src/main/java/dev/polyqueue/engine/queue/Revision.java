@@ -1,7 +1,7 @@
 package dev.polyqueue.engine.queue;
 
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDraft;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,7 +14,7 @@ import java.util.Map;
  * @param changed new definitions of existing consumer groups, by name
  * @param added new consumer groups, whose names must not be taken
  */
-public record Revision(QueueDefinition definition, Map<String, GroupDefinition> changed, List<GroupDraft> added) {
+public record Revision(QueueDefinition definition, Map<String, ConsumerGroupDefinition> changed, List<ConsumerGroupDraft> added) {
 
     public Revision {
         changed = Map.copyOf(changed);
@@ -30,14 +30,14 @@ public record Revision(QueueDefinition definition, Map<String, GroupDefinition> 
         return new Revision(value, changed, added);
     }
 
-    public Revision withGroup(String name, GroupDefinition value) {
-        Map<String, GroupDefinition> more = new HashMap<>(changed);
+    public Revision withConsumerGroup(String name, ConsumerGroupDefinition value) {
+        Map<String, ConsumerGroupDefinition> more = new HashMap<>(changed);
         more.put(name, value);
         return new Revision(definition, more, added);
     }
 
-    public Revision withNewGroup(GroupDraft group) {
-        List<GroupDraft> more = new ArrayList<>(added);
+    public Revision withNewConsumerGroup(ConsumerGroupDraft group) {
+        List<ConsumerGroupDraft> more = new ArrayList<>(added);
         more.add(group);
         return new Revision(definition, changed, more);
     }

@@ -11,10 +11,10 @@ public interface Wakeups {
     /** Sends and receives no announcements. */
     Wakeups NONE = new Wakeups() {};
 
-    /** Announces that a group has messages to receive. Returns immediately; announcements are sent in batches. */
-    default void announce(int groupId) {}
+    /** Announces that a consumer group has messages to receive. Returns immediately; announcements are sent in batches. */
+    default void announce(int consumerGroupId) {}
 
-    /** Registers a listener for groups announced by other nodes. */
+    /** Registers a listener for consumer groups announced by other nodes. */
     default void onAnnounced(IntConsumer listener) {}
 
     /** Announces that a queue has changed. Returns immediately. */

@@ -44,7 +44,7 @@ public class MessageTransfer {
     private static final String SEEN = """
             SELECT '', delivery.visible_at, delivery.id, delivery.sent_at, delivery.source,
                    coalesce(octet_length(delivery.attributes), 0) + coalesce(octet_length(delivery.body), 0), delivery.bucket
-            FROM unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
+            FROM unnest(:consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
                  AS seen(consumer_group_id, bucket, visible_at, id)
             JOIN delivery ON delivery.consumer_group_id = seen.consumer_group_id AND delivery.bucket = seen.bucket
               AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
@@ -54,7 +54,7 @@ public class MessageTransfer {
     private static final String SEEN_FIFO = """
             SELECT message.message_group, message.visible_at, message.sequence, message.sent_at, message.source,
                    coalesce(octet_length(message.attributes), 0) + octet_length(message.body), 0
-            FROM unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[]) AS seen(consumer_group_id, message_group, sequence)
+            FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[]) AS seen(consumer_group_id, message_group, sequence)
             JOIN fifo_delivery AS message ON message.consumer_group_id = seen.consumer_group_id AND message.message_group = seen.message_group
               AND message.sequence = seen.sequence
             WHERE NOT EXISTS (
@@ -66,7 +66,7 @@ public class MessageTransfer {
     private static final String REMOVE = """
             DELETE FROM delivery WHERE ctid = ANY (ARRAY(
               SELECT delivery.ctid
-              FROM unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
+              FROM unnest(:consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
                    AS wanted(consumer_group_id, bucket, visible_at, id)
               JOIN delivery ON delivery.consumer_group_id = wanted.consumer_group_id AND delivery.bucket = wanted.bucket
                 AND delivery.visible_at = wanted.visible_at AND delivery.id = wanted.id
@@ -76,8 +76,8 @@ public class MessageTransfer {
             """;
 
     private static final String ORIGINS = """
-            SELECT source FROM delivery WHERE consumer_group_id = :groupId AND source IS NOT NULL
-            UNION SELECT source FROM fifo_delivery WHERE consumer_group_id = :groupId AND source IS NOT NULL
+            SELECT source FROM delivery WHERE consumer_group_id = :consumerGroupId AND source IS NOT NULL
+            UNION SELECT source FROM fifo_delivery WHERE consumer_group_id = :consumerGroupId AND source IS NOT NULL
             """;
 
     private final JdbcClient jdbc;
@@ -101,10 +101,10 @@ public class MessageTransfer {
 
     /** The messages that are still where somebody has seen them and can be moved. */
     public List<MoveCandidate> seen(Queue source, List<MessagePosition> messages, long now) {
-        int groupId = source.primary().id();
+        int consumerGroupId = source.primary().id();
         if (source.isFifo()) {
             return jdbc.sql(SEEN_FIFO)
-                    .param("groupId", ints(messages, message -> groupId))
+                    .param("consumerGroupId", ints(messages, message -> consumerGroupId))
                     .param("messageGroup", texts(messages, MessagePosition::messageGroup))
                     .param("sequence", longs(messages, MessagePosition::sequence))
                     .param("now", now)
@@ -114,7 +114,7 @@ public class MessageTransfer {
         List<MessagePosition> visible =
                 messages.stream().filter(message -> message.visibleAt() <= now).toList();
         return jdbc.sql(SEEN)
-                .param("groupId", ints(visible, message -> groupId))
+                .param("consumerGroupId", ints(visible, message -> consumerGroupId))
                 .param("bucket", ints(visible, MessagePosition::bucket))
                 .param("visibleAt", longs(visible, MessagePosition::visibleAt))
                 .param("id", longs(visible, MessagePosition::id))
@@ -175,9 +175,9 @@ public class MessageTransfer {
      * the order of their key.
      */
     private List<DeliveryRow> remove(Queue source, List<MoveCandidate> messages) {
-        int groupId = source.primary().id();
+        int consumerGroupId = source.primary().id();
         List<DeliveryRow> removed = jdbc.sql(REMOVE)
-                .param("groupId", ints(messages, message -> groupId))
+                .param("consumerGroupId", ints(messages, message -> consumerGroupId))
                 .param("bucket", ints(messages, MoveCandidate::bucket))
                 .param("visibleAt", longs(messages, message -> message.key().visibleAt()))
                 .param("id", longs(messages, message -> message.key().id()))
@@ -188,16 +188,16 @@ public class MessageTransfer {
     }
 
     private List<Moved> moveFifo(Queue source, List<MoveCandidate> messages, Destinations destinations, long now) {
-        int groupId = source.primary().id();
+        int consumerGroupId = source.primary().id();
         List<FifoKey> keys = messages.stream()
                 .map(message -> new FifoKey(
-                        groupId, message.key().messageGroup(), message.key().id()))
+                        consumerGroupId, message.key().messageGroup(), message.key().id()))
                 .toList();
         List<NewFifoDelivery> rows = new ArrayList<>();
         List<Moved> moved = new ArrayList<>();
         List<MessageGroupKey> left = new ArrayList<>();
         for (FifoRow row : fifo.remove(keys)) {
-            left.add(new MessageGroupKey(groupId, row.messageGroup()));
+            left.add(new MessageGroupKey(consumerGroupId, row.messageGroup()));
             Moved message = new Moved(
                     row.id(), ids.next(), destinations.find(row.source()).orElseThrow());
             moved.add(message);
@@ -212,6 +212,6 @@ public class MessageTransfer {
 
     /** The names of the queues that the messages of a queue were dead-lettered from. Reads all its messages. */
     List<String> origins(Queue queue) {
-        return jdbc.sql(ORIGINS).param("groupId", queue.primary().id()).query((row, n) -> row.getString(1)).list();
+        return jdbc.sql(ORIGINS).param("consumerGroupId", queue.primary().id()).query((row, n) -> row.getString(1)).list();
     }
 }

@@ -64,10 +64,10 @@ final class InFlightPushes {
         return Math.max(0, granted);
     }
 
-    /** Releases reserved places. */
-    synchronized void release(String address, int places) {
-        total -= places;
-        reserved.computeIfPresent(address, (endpoint, used) -> used > places ? used - places : null);
+    /** Releases reserved slots. */
+    synchronized void release(String address, int slots) {
+        total -= slots;
+        reserved.computeIfPresent(address, (endpoint, used) -> used > slots ? used - slots : null);
     }
 
     /** Registers a push in progress. False if it was already registered; only its lease is then renewed. */

@@ -27,7 +27,7 @@ import org.springframework.transaction.support.TransactionOperations;
 
 /**
  * Wake-ups through LISTEN and NOTIFY. A notifying transaction holds a lock on the whole database server while it
- * commits. There is therefore at most one NOTIFY every 10 ms, for all groups announced since the last one.
+ * commits. There is therefore at most one NOTIFY every 10 ms, for all consumer groups announced since the last one.
  *
  * <p>The listener is the only part of the server that keeps a connection, and the only one that needs a session of its own.
  */
@@ -76,8 +76,8 @@ final class NotifiedWakeups implements Wakeups, AutoCloseable {
     }
 
     @Override
-    public void announce(int groupId) {
-        if (announced.add(groupId)) {
+    public void announce(int consumerGroupId) {
+        if (announced.add(consumerGroupId)) {
             pending.release();
         }
     }

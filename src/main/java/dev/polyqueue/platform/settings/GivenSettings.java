@@ -66,21 +66,21 @@ final class GivenSettings {
     /**
      * Checks a setting, unless it belongs to Spring Boot or another program.
      *
-     * @param place where it was set, for the message; only called for an error, because finding out is slow
+     * @param origin where it was set, for the message; only called for an error, because finding out is slow
      * @param prefix what precedes the name where it was set, such as {@code --}
      * @throws BadSetting if it does not exist
      */
-    void refuseUnknown(String name, Supplier<String> place, String prefix) {
+    void refuseUnknown(String name, Supplier<String> origin, String prefix) {
         if (isOurs(name)) {
             ConfigurationPropertyName given = ConfigurationPropertyName.adapt(name, '.');
             if (known.get().stream().noneMatch(setting -> setting.matches(given))) {
-                throw unknown(prefix + name, place.get(), prefix + nearest(name));
+                throw unknown(prefix + name, origin.get(), prefix + nearest(name));
             }
         }
     }
 
-    private static BadSetting unknown(String name, String place, String nearest) {
-        return new BadSetting("Unknown setting " + name + " (" + place + "). Did you mean " + nearest
+    private static BadSetting unknown(String name, String origin, String nearest) {
+        return new BadSetting("Unknown setting " + name + " (" + origin + "). Did you mean " + nearest
                 + "? --help lists all settings.");
     }
 

@@ -82,16 +82,16 @@ public final class Settings {
             given.refuseUnknownVariables(variables.getSource());
         } else if (source instanceof EnumerablePropertySource<?> others) {
             for (String name : others.getPropertyNames()) {
-                given.refuseUnknown(name, () -> place(name, others), "");
+                given.refuseUnknown(name, () -> origin(name, others), "");
             }
         }
     }
 
-    private static String place(String name, PropertySource<?> source) {
+    private static String origin(String name, PropertySource<?> source) {
         if (source.getSource() == System.getProperties()) {
             return SYSTEM_PROPERTY;
         }
-        Origin origin = OriginLookup.getOrigin(source, name);
-        return origin != null ? origin.toString() : source.getName();
+        Origin known = OriginLookup.getOrigin(source, name);
+        return known != null ? known.toString() : source.getName();
     }
 }

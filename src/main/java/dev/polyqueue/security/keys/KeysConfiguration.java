@@ -2,7 +2,7 @@ package dev.polyqueue.security.keys;
 
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.platform.metrics.DepthCache;
-import dev.polyqueue.platform.web.ApiDescription;
+import dev.polyqueue.api.ApiDescription;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;

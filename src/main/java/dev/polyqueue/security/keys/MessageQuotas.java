@@ -4,7 +4,7 @@ import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.platform.metrics.DepthCache;
-import dev.polyqueue.platform.web.ApiDescription;
+import dev.polyqueue.api.ApiDescription;
 import java.time.Duration;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;

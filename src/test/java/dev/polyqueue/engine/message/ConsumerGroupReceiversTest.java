@@ -8,7 +8,7 @@ import static org.mockito.Mockito.when;
 import dev.polyqueue.engine.EngineException.QueueMissing;
 import dev.polyqueue.engine.EngineException.StoreUnavailable;
 import dev.polyqueue.engine.queue.ConsumerGroup;
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
@@ -56,7 +56,7 @@ class ConsumerGroupReceiversTest {
             new Receivers(store, queues, Wakeups.NONE, clock.alarms(), clocks, new MessageObserver() {});
     private final MessageService messages =
             new MessageService(store, receivers, List.of(), queues, clocks, new MessageObserver() {});
-    private final Queue queue = queue(1, PlainQueue.SETTINGS, group(GROUP));
+    private final Queue queue = queue(1, PlainQueue.SETTINGS, consumerGroup(GROUP));
 
     @Nested
     class Claims {
@@ -445,23 +445,23 @@ class ConsumerGroupReceiversTest {
 
         @Test
         void aLongPollOfTheDeadLetterSideIsWokenWhenAMessageCanMoveThere() {
-            Queue strict = queue(1, PlainQueue.withRedrive(new Redrive(null, 1)), group(GROUP), side(SIDE));
-            ConsumerGroup side = strict.groups().get(1);
+            Queue strict = queue(1, PlainQueue.withRedrive(new Redrive(null, 1)), consumerGroup(GROUP), side(SIDE));
+            ConsumerGroup side = strict.allConsumerGroups().get(1);
             messages.send(strict, List.of(message("a")));
             receivers.add(new Receive(strict, side, 1, TIMEOUT, WAIT, () -> true, null));
             receivers.add(new Receive(strict, strict.primary(), 1, 1_000, 0, () -> true, null));
             store.runClaims();
 
             clock.pass(1_000);
-            assertThat(store.beginClaim().request().group()).isEqualTo(side);
+            assertThat(store.beginClaim().request().consumerGroup()).isEqualTo(side);
         }
 
         @Test
         void aLongPollOfADeadLetterQueueGetsAMessageWhenItMovesThere() {
             QueueKey key = KEY.sibling("dead");
-            Queue dead = new Queue(2, key, QueueKind.STANDARD, queue.definition(), List.of(group(SIDE)), 0, 0, 1);
+            Queue dead = new Queue(2, key, QueueKind.STANDARD, queue.definition(), List.of(consumerGroup(SIDE)), 0, 0, 1);
             when(queueStore.find(key)).thenReturn(Optional.of(dead));
-            Queue strict = queue(1, PlainQueue.withRedrive(new Redrive("dead", 1)), group(GROUP));
+            Queue strict = queue(1, PlainQueue.withRedrive(new Redrive("dead", 1)), consumerGroup(GROUP));
             messages.send(strict, List.of(message("a")));
             var poll = receivers.add(new Receive(dead, dead.primary(), 1, TIMEOUT, WAIT, () -> true, null));
             receivers.add(new Receive(strict, strict.primary(), 1, 1_000, 0, () -> true, null));
@@ -560,8 +560,8 @@ class ConsumerGroupReceiversTest {
             store.runClaims();
             var served = receive(1, WAIT);
             RunningClaim claim = store.beginClaim();
-            Queue purged = queue(2, PlainQueue.SETTINGS, group(11));
-            receivers.groupsReplaced(queue, purged);
+            Queue purged = queue(2, PlainQueue.SETTINGS, consumerGroup(11));
+            receivers.consumerGroupsReplaced(queue, purged);
             claim.succeed();
             store.runClaims();
 
@@ -575,10 +575,10 @@ class ConsumerGroupReceiversTest {
         void receiversOfAPurgedQueueGetMessagesSentRightAfterThePurge() {
             var waiting = receive(1, WAIT);
             store.runClaims();
-            Queue purged = queue(2, PlainQueue.SETTINGS, group(11));
+            Queue purged = queue(2, PlainQueue.SETTINGS, consumerGroup(11));
             messages.send(purged, List.of(message("a")));
 
-            receivers.groupsReplaced(queue, purged);
+            receivers.consumerGroupsReplaced(queue, purged);
             store.runClaims();
             assertThat(bodies(waiting)).containsExactly("a");
         }
@@ -587,7 +587,7 @@ class ConsumerGroupReceiversTest {
         void aLongPollOfAPurgedQueueEndsAtItsDeadline() {
             var waiting = receive(1, WAIT);
             store.runClaims();
-            receivers.groupsReplaced(queue, queue(2, PlainQueue.SETTINGS, group(11)));
+            receivers.consumerGroupsReplaced(queue, queue(2, PlainQueue.SETTINGS, consumerGroup(11)));
             store.runClaims();
 
             clock.pass(WAIT);
@@ -598,7 +598,7 @@ class ConsumerGroupReceiversTest {
         void claimsUseTheNewSettingsOfAChangedQueue() {
             var waiting = receive(1, WAIT);
             store.runClaims();
-            Queue changed = queue(2, PlainQueue.SETTINGS.withRetention(Duration.ofHours(1)), group(GROUP));
+            Queue changed = queue(2, PlainQueue.SETTINGS.withRetention(Duration.ofHours(1)), consumerGroup(GROUP));
             sendElsewhere("a", 0);
 
             receivers.changed(changed);
@@ -622,7 +622,7 @@ class ConsumerGroupReceiversTest {
         void receiversLearnThatAnotherNodeHasPurgedTheirQueue() {
             var waiting = receive(1, WAIT);
             store.runClaims();
-            Queue purged = queue(2, PlainQueue.SETTINGS, group(11));
+            Queue purged = queue(2, PlainQueue.SETTINGS, consumerGroup(11));
             when(queueStore.find(any())).thenReturn(Optional.of(purged));
 
             receivers.someChanged();
@@ -689,7 +689,7 @@ class ConsumerGroupReceiversTest {
 
     /** Stores a message without telling the receivers, like another node. */
     private void sendElsewhere(String body, long delayMillis) {
-        RoutedMessage routed = new RoutedMessage(queue, message(body).withDelay(delayMillis), queue.groups());
+        RoutedMessage routed = new RoutedMessage(queue, message(body).withDelay(delayMillis), queue.allConsumerGroups());
         store.send(List.of(queue), List.of(routed), sent -> {});
     }
 
@@ -719,12 +719,12 @@ class ConsumerGroupReceiversTest {
         return new Queue(1, KEY, QueueKind.STANDARD, definition, List.of(groups), 0, 0, version);
     }
 
-    private static ConsumerGroup group(int id) {
-        return new ConsumerGroup(id, ConsumerGroup.PRIMARY, true, null, GroupDefinition.ALL, 0, 0);
+    private static ConsumerGroup consumerGroup(int id) {
+        return new ConsumerGroup(id, ConsumerGroup.PRIMARY, true, null, ConsumerGroupDefinition.ALL, 0, 0);
     }
 
     private static ConsumerGroup side(int id) {
         String name = ConsumerGroup.deadLetterGroup(ConsumerGroup.PRIMARY);
-        return new ConsumerGroup(id, name, false, ConsumerGroup.PRIMARY, GroupDefinition.DISABLED, 0, 0);
+        return new ConsumerGroup(id, name, false, ConsumerGroup.PRIMARY, ConsumerGroupDefinition.DISABLED, 0, 0);
     }
 }

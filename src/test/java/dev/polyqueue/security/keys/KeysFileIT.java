@@ -7,7 +7,7 @@ import dev.polyqueue.api.aws.sqs.SqsKeys;
 import dev.polyqueue.api.mns.MnsKeys;
 import dev.polyqueue.api.oci.OciKeys;
 import dev.polyqueue.platform.settings.BadSetting;
-import dev.polyqueue.platform.web.ApiDescription;
+import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.TestUsers;
 import java.io.IOException;

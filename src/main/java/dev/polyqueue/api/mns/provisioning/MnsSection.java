@@ -20,7 +20,7 @@ import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.engine.topic.TopicService;
-import dev.polyqueue.provisioning.DialectPart;
+import dev.polyqueue.provisioning.DialectSection;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.provisioning.Report;
@@ -44,7 +44,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
 
 /** The section {@code mns} of a file: queues, and topics with their subscriptions, in the terms of the API. */
-public final class MnsSection implements DialectPart {
+public final class MnsSection implements DialectSection {
 
     private static final String KEY = "mns";
     private static final String QUEUES = "queues";
@@ -95,7 +95,7 @@ public final class MnsSection implements DialectPart {
             implements Declarations {
 
         @Override
-        public void check(EngineParts engine, Problems problems) {
+        public void check(EngineServices engine, Problems problems) {
             checkSizes(
                     key -> engine.queues().find(key).map(Queue::definition),
                     key -> engine.topics().find(key).map(Topic::definition),
@@ -141,7 +141,7 @@ public final class MnsSection implements DialectPart {
         }
 
         @Override
-        public void apply(EngineParts engine, Report report, Problems problems) {
+        public void apply(EngineServices engine, Report report, Problems problems) {
             for (DeclaredQueue queue : queues.values()) {
                 problems.check(queue.location, MnsException.class, () -> queue.apply(engine.queues(), report));
             }

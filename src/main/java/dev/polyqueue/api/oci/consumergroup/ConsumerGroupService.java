@@ -95,7 +95,7 @@ public class ConsumerGroupService {
             OciQueue queue, CreateConsumerGroupDetails details, Ocid ocid, Work work) {
         Revision unchanged = Revision.of(queue.engineQueue());
         Optional<OciConsumerGroup> existing =
-                queue.engineQueue().group(ocid.unique()).map(found -> new OciConsumerGroup(queue, found));
+                queue.engineQueue().consumerGroup(ocid.unique()).map(found -> new OciConsumerGroup(queue, found));
         if (existing.isPresent()) {
             if (existing.get().lifecycle().state() == LifecycleState.DELETING) {
                 throw OciErrors.invalidatedRetryToken();
@@ -111,7 +111,7 @@ public class ConsumerGroupService {
         }
         Precondition.NOT_BUSY.check(queue, now);
         checkNameIsFree(queue, details.displayName(), ocid.toString(), now);
-        return unchanged.withNewGroup(details.toDraft(ocid, work));
+        return unchanged.withNewConsumerGroup(details.toDraft(ocid, work));
     }
 
     private OciQueue relatedQueue(String queueId) {

@@ -9,8 +9,8 @@ import dev.polyqueue.api.oci.validation.DisplayName;
 import dev.polyqueue.api.oci.validation.FilterExpression;
 import dev.polyqueue.api.oci.validation.Identifier;
 import dev.polyqueue.api.oci.workrequest.Work;
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDraft;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;
 import jakarta.validation.constraints.NotNull;
 import java.util.Map;
 import org.hibernate.validator.constraints.Range;
@@ -42,9 +42,9 @@ public record CreateConsumerGroupDetails(
     }
 
     /** Returns the consumer group for the engine to create. Its name there is the unique part of its OCID. */
-    public GroupDraft toDraft(Ocid ocid, Work work) {
-        GroupDefinition definition = asUpdate().applyTo(GroupDefinition.ALL);
-        return new GroupDraft(
+    public ConsumerGroupDraft toDraft(Ocid ocid, Work work) {
+        ConsumerGroupDefinition definition = asUpdate().applyTo(ConsumerGroupDefinition.ALL);
+        return new ConsumerGroupDraft(
                 ocid.unique(),
                 true,
                 definition.withAttributes(ResourceAttributes.created(definition.attributes(), work)));

@@ -6,7 +6,7 @@ import dev.polyqueue.api.oci.resource.DefinedTags;
 import dev.polyqueue.api.oci.resource.ResourceAttributes;
 import dev.polyqueue.api.oci.validation.DisplayName;
 import dev.polyqueue.api.oci.validation.FilterExpression;
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -30,7 +30,7 @@ public record UpdateConsumerGroupDetails(
     private static final int COUNT_OF_THE_QUEUE = -1;
 
     /** Returns the definition of a consumer group with these attributes changed. */
-    public GroupDefinition applyTo(GroupDefinition before) {
+    public ConsumerGroupDefinition applyTo(ConsumerGroupDefinition before) {
         Map<String, String> attributes = new HashMap<>(before.attributes());
         if (displayName != null) {
             attributes.put(ResourceAttributes.DISPLAY_NAME, displayName);
@@ -38,7 +38,7 @@ public record UpdateConsumerGroupDetails(
         if (definedTags != null) {
             definedTags.addTo(attributes);
         }
-        return new GroupDefinition(
+        return new ConsumerGroupDefinition(
                 Objects.requireNonNullElse(isEnabled, before.enabled()),
                 filter == null ? before.filter() : filter.isBlank() ? null : filter,
                 maxReceiveCount(before.maxReceiveCount()),

@@ -28,11 +28,11 @@ import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.platform.web.ApiDescription;
-import dev.polyqueue.platform.web.ApiDescription.GroupActions;
+import dev.polyqueue.api.ApiDescription;
+import dev.polyqueue.api.ApiDescription.ConsumerGroupActions;
 import dev.polyqueue.platform.web.InvalidRequest;
-import dev.polyqueue.platform.web.OutgoingMessage;
-import dev.polyqueue.platform.web.OutgoingMessage.Field;
+import dev.polyqueue.api.OutgoingMessage;
+import dev.polyqueue.api.OutgoingMessage.Field;
 import dev.polyqueue.security.keys.Keys;
 import jakarta.validation.Validator;
 import java.security.PublicKey;
@@ -49,7 +49,7 @@ import org.springframework.util.StringUtils;
 
 /** Describes the API to the test tools and the console. */
 @Component
-final class OciDescription extends ApiDescription implements GroupActions {
+final class OciDescription extends ApiDescription implements ConsumerGroupActions {
 
     /** The statuses of the errors that a test can ask for, by code. */
     private static final Map<String, Integer> STATUSES = Map.ofEntries(

@@ -186,7 +186,7 @@ class OciMessageService {
     private Receipt decode(OciConsumerGroup source, String text) {
         return receipts.decode(text)
                 .filter(receipt -> receipt.queueId() == source.engineQueue().id()
-                        && receipt.groupId() == source.engineConsumerGroup().id())
+                        && receipt.consumerGroupId() == source.engineConsumerGroup().id())
                 .orElseThrow(OciMessageService::unknownReceipt);
     }
 

@@ -3,7 +3,7 @@ package dev.polyqueue.api.oci.provisioning;
 import dev.polyqueue.api.oci.Ocid;
 import dev.polyqueue.api.oci.queue.CreateQueueDetails;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
-import dev.polyqueue.provisioning.DialectPart.Declared;
+import dev.polyqueue.provisioning.DialectSection.Declared;
 import dev.polyqueue.platform.yaml.Location;
 import java.util.List;
 import java.util.Map;

@@ -157,11 +157,11 @@ class OciProvisioner {
         Work work = accept(OperationType.CREATE_CONSUMER_GROUP);
         Ocid ocid = Ocid.deriveConsumerGroup(queue.ocid(), declared.displayName());
         Optional<Queue> revised = queues.revise(queue.key(), current -> {
-            boolean exists = current.group(ocid.unique()).isPresent()
+            boolean exists = current.consumerGroup(ocid.unique()).isPresent()
                     || named(declared, new OciQueue(current).consumerGroups(work.acceptedAt())).isPresent();
             return exists
                     ? Optional.empty()
-                    : Optional.of(Revision.of(current).withNewGroup(declared.details().toDraft(ocid, work)));
+                    : Optional.of(Revision.of(current).withNewConsumerGroup(declared.details().toDraft(ocid, work)));
         });
         revised.ifPresent(after -> workRequests.record(work, queue.compartment(), ocid.toString()));
         return revised.flatMap(after -> named(declared, new OciQueue(after).consumerGroups(work.acceptedAt())));

@@ -10,7 +10,7 @@ import dev.polyqueue.api.oci.queue.CreateQueueDetails;
 import dev.polyqueue.api.oci.resource.QueueCapability;
 import dev.polyqueue.api.oci.resource.ResourceAttributes;
 import dev.polyqueue.api.oci.validation.DetailsReader;
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
@@ -82,7 +82,6 @@ final class QueueReader {
                 consumerGroups(section, Capabilities.of(queue.capabilities())));
     }
 
-
     /** @param capabilities null if the queue is invalid, so that they are unknown */
     private List<DeclaredConsumerGroup> consumerGroups(Section section, @Nullable Capabilities capabilities) {
         Capabilities known = Objects.requireNonNullElse(capabilities, Capabilities.of(null));
@@ -108,7 +107,7 @@ final class QueueReader {
         Section section = new Section(value, "an OCI consumer group", CONSUMER_GROUP_KEYS, problems);
         String name = section.requiredText(ResourceAttributes.DISPLAY_NAME);
         int before = problems.count();
-        Map<String, UnaryOperator<GroupDefinition>> byKey =
+        Map<String, UnaryOperator<ConsumerGroupDefinition>> byKey =
                 readEach(section, CONSUMER_GROUP_KEYS, field -> reader.readPart(field, CreateConsumerGroupDetails.class).asUpdate()::applyTo);
         if (name == null || problems.count() > before) {
             return null;

@@ -3,7 +3,7 @@ package dev.polyqueue.api.oci.queue;
 import dev.polyqueue.api.oci.resource.QueueCapability;
 import dev.polyqueue.api.oci.resource.ResourceAttributes;
 import dev.polyqueue.api.oci.workrequest.Work;
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,11 +54,11 @@ public record Capabilities(Set<QueueCapability> types, boolean primaryEnabled, S
     }
 
     /** The initial definition of the primary consumer group, which the engine has even without the capability. */
-    GroupDefinition primaryConsumerGroup(Work work) {
+    ConsumerGroupDefinition primaryConsumerGroup(Work work) {
         if (!supportsConsumerGroups()) {
-            return GroupDefinition.ALL;
+            return ConsumerGroupDefinition.ALL;
         }
-        return GroupDefinition.ALL
+        return ConsumerGroupDefinition.ALL
                 .withEnabled(primaryEnabled)
                 .withAttributes(ResourceAttributes.created(Map.of(ResourceAttributes.DISPLAY_NAME, primaryName), work));
     }

@@ -9,7 +9,7 @@ import dev.polyqueue.api.oci.validation.DisplayName;
 import dev.polyqueue.api.oci.validation.Identifier;
 import dev.polyqueue.api.oci.workrequest.Work;
 import dev.polyqueue.engine.queue.ConsumerGroup;
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDraft;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueDraft;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
@@ -77,7 +77,7 @@ public record CreateQueueDetails(
 
     /** Returns the queue for the engine to create. */
     public QueueDraft toDraft(Ocid ocid, Work work) {
-        GroupDraft primary = new GroupDraft(
+        ConsumerGroupDraft primary = new ConsumerGroupDraft(
                 ConsumerGroup.PRIMARY, true, Capabilities.of(capabilities).primaryConsumerGroup(work));
         Map<String, String> attributes =
                 ResourceAttributes.created(Map.of(ResourceAttributes.COMPARTMENT, compartmentId), work);

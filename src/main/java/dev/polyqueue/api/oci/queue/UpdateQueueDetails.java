@@ -60,7 +60,7 @@ public record UpdateQueueDetails(
             throw OciErrors.conflict(
                     "The queue still has consumer groups other than the primary one; delete them first");
         }
-        return revision.withGroup(ConsumerGroup.PRIMARY, requested.primaryConsumerGroup(work));
+        return revision.withConsumerGroup(ConsumerGroup.PRIMARY, requested.primaryConsumerGroup(work));
     }
 
     /** Returns a queue definition with these attributes changed. */

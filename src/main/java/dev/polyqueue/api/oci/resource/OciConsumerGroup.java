@@ -2,7 +2,7 @@ package dev.polyqueue.api.oci.resource;
 
 import dev.polyqueue.api.oci.Ocid;
 import dev.polyqueue.engine.queue.ConsumerGroup;
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import dev.polyqueue.engine.queue.Queue;
 import java.util.Map;
 
@@ -13,7 +13,7 @@ public record OciConsumerGroup(OciQueue queue, ConsumerGroup engineConsumerGroup
         return queue.engineQueue();
     }
 
-    public GroupDefinition definition() {
+    public ConsumerGroupDefinition definition() {
         return engineConsumerGroup.definition();
     }
 

@@ -99,7 +99,7 @@ public record OciQueue(Queue engineQueue) implements OciResource {
         }
         return Optional.ofNullable(Ocid.parse(Ocid.CONSUMER_GROUP, id))
                 .filter(ocid -> ocid.region().equals(key().region()))
-                .flatMap(ocid -> engineQueue.group(ocid.unique()))
+                .flatMap(ocid -> engineQueue.consumerGroup(ocid.unique()))
                 .map(consumerGroup -> new OciConsumerGroup(this, consumerGroup))
                 .filter(consumerGroup -> !consumerGroup.lifecycle().isDeleted(now));
     }

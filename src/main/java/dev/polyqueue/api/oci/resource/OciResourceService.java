@@ -4,7 +4,7 @@ import dev.polyqueue.api.oci.OciErrors;
 import dev.polyqueue.api.oci.OciException;
 import dev.polyqueue.api.oci.workrequest.OciWorkRequestService;
 import dev.polyqueue.api.oci.workrequest.Work;
-import dev.polyqueue.engine.queue.ConsumerGroup.GroupDefinition;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.Revision;
@@ -64,7 +64,7 @@ public class OciResourceService {
             OciConsumerGroup target,
             Work work,
             Precondition precondition,
-            Function<OciConsumerGroup, GroupDefinition> change) {
+            Function<OciConsumerGroup, ConsumerGroupDefinition> change) {
         OciQueue after = queues.revise(target.queue().key(), current -> new OciQueue(current)
                         .consumerGroups(work.acceptedAt()).stream()
                                 .filter(candidate -> candidate.id().equals(target.id()))
@@ -78,9 +78,9 @@ public class OciResourceService {
         workRequests.record(work, after.compartment(), target.id());
     }
 
-    private static Revision revision(OciConsumerGroup before, GroupDefinition changed, Work work) {
+    private static Revision revision(OciConsumerGroup before, ConsumerGroupDefinition changed, Work work) {
         return Revision.of(before.engineQueue())
-                .withGroup(
+                .withConsumerGroup(
                         before.engineConsumerGroup().name(),
                         changed.withAttributes(ResourceAttributes.changed(changed.attributes(), work)));
     }
@@ -93,7 +93,7 @@ public class OciResourceService {
 
     /** Removes a consumer group permanently and invalidates the retry token that it was created with. */
     public void remove(OciConsumerGroup consumerGroup) {
-        queues.removeGroup(consumerGroup.queue().key(), consumerGroup.engineConsumerGroup().name());
+        queues.removeConsumerGroup(consumerGroup.queue().key(), consumerGroup.engineConsumerGroup().name());
         invalidateRetryToken(consumerGroup);
     }
 

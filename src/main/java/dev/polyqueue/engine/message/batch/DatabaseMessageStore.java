@@ -79,16 +79,16 @@ class DatabaseMessageStore implements MessageStore {
     /** Before a claim on a dead-letter group, moves the messages there that have reached the maximum receive count. */
     @Override
     public void claim(Claim claim) {
-        ConsumerGroup group = claim.group();
+        ConsumerGroup consumerGroup = claim.consumerGroup();
         Queue queue = claim.queue();
-        ConsumerGroup source = group.deadLettersOf() == null
+        ConsumerGroup source = consumerGroup.deadLettersOf() == null
                 ? null
-                : queue.group(group.deadLettersOf()).orElse(null);
+                : queue.consumerGroup(consumerGroup.deadLettersOf()).orElse(null);
         if (source == null || queue.maxReceiveCount(source) == 0) {
             writer.claim(claim);
             return;
         }
-        deadLetterSome(queue, source, group, queue.maxReceiveCount(source)).whenComplete((moved, failure) -> {
+        deadLetterSome(queue, source, consumerGroup, queue.maxReceiveCount(source)).whenComplete((moved, failure) -> {
             if (failure == null) {
                 writer.claim(claim);
             } else {
@@ -98,11 +98,11 @@ class DatabaseMessageStore implements MessageStore {
     }
 
     @Override
-    public CompletableFuture<Attempt> repeat(Queue queue, ConsumerGroup group, String attemptId, long timeoutMillis) {
+    public CompletableFuture<Attempt> repeat(Queue queue, ConsumerGroup consumerGroup, String attemptId, long timeoutMillis) {
         return writer.submit(new CallbackJob<Attempt>(
                 queue.id(),
                 job -> attempts.repeat(
-                        group.id(),
+                        consumerGroup.id(),
                         attemptId,
                         timeoutMillis,
                         clocks.now(queue.account()),
@@ -111,9 +111,9 @@ class DatabaseMessageStore implements MessageStore {
 
     @Override
     public CompletableFuture<Boolean> remember(
-            Queue queue, ConsumerGroup group, String attemptId, List<Receipt> receipts) {
+            Queue queue, ConsumerGroup consumerGroup, String attemptId, List<Receipt> receipts) {
         return writer.submit(new CallbackJob<>(queue.id(), job -> {
-            attempts.remember(group.id(), attemptId, receipts, clocks.now(queue.account()));
+            attempts.remember(consumerGroup.id(), attemptId, receipts, clocks.now(queue.account()));
             return true;
         }));
     }
@@ -134,25 +134,25 @@ class DatabaseMessageStore implements MessageStore {
     }
 
     @Override
-    public CompletableFuture<Boolean> purge(Queue queue, List<ConsumerGroup> groups, List<Channel> channels) {
-        return longTransactions.submit(() -> deliveries.purge(groups, channels) > 0);
+    public CompletableFuture<Boolean> purge(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels) {
+        return longTransactions.submit(() -> deliveries.purge(consumerGroups, channels) > 0);
     }
 
     @Override
     public CompletableFuture<Integer> deadLetter(
-            Queue queue, ConsumerGroup group, ConsumerGroup deadLetterGroup, int maxReceiveCount) {
-        return deadLetterSome(queue, group, deadLetterGroup, maxReceiveCount)
+            Queue queue, ConsumerGroup consumerGroup, ConsumerGroup deadLetterGroup, int maxReceiveCount) {
+        return deadLetterSome(queue, consumerGroup, deadLetterGroup, maxReceiveCount)
                 .thenCompose(moved -> moved < MAX_DEAD_LETTERS_PER_STEP
                         ? CompletableFuture.completedFuture(moved)
-                        : deadLetter(queue, group, deadLetterGroup, maxReceiveCount)
+                        : deadLetter(queue, consumerGroup, deadLetterGroup, maxReceiveCount)
                                 .thenApply(more -> moved + more));
     }
 
     private CompletableFuture<Integer> deadLetterSome(
-            Queue queue, ConsumerGroup group, ConsumerGroup deadLetterGroup, int maxReceiveCount) {
+            Queue queue, ConsumerGroup consumerGroup, ConsumerGroup deadLetterGroup, int maxReceiveCount) {
         return longTransactions.submit(() -> {
             List<Long> moved = deliveries.moveExhausted(
-                    group.id(),
+                    consumerGroup.id(),
                     deadLetterGroup.id(),
                     maxReceiveCount,
                     clocks.now(queue.account()),
@@ -165,33 +165,33 @@ class DatabaseMessageStore implements MessageStore {
     }
 
     @Override
-    public CompletableFuture<List<Peeked>> peek(Queue queue, ConsumerGroup group, int limit) {
-        return queries.peek(queue, group, limit);
+    public CompletableFuture<List<Peeked>> peek(Queue queue, ConsumerGroup consumerGroup, int limit) {
+        return queries.peek(queue, consumerGroup, limit);
     }
 
     @Override
-    public CompletableFuture<List<Browsed>> browse(Queue queue, ConsumerGroup group, Browse browse) {
-        return queries.browse(queue, group, browse);
+    public CompletableFuture<List<Browsed>> browse(Queue queue, ConsumerGroup consumerGroup, Browse browse) {
+        return queries.browse(queue, consumerGroup, browse);
     }
 
     @Override
-    public CompletableFuture<MessageCounts> count(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
-        return queries.count(queue, group, channel);
+    public CompletableFuture<MessageCounts> count(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
+        return queries.count(queue, consumerGroup, channel);
     }
 
     @Override
-    public CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup group) {
-        return queries.countInFlight(queue, group);
+    public CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup consumerGroup) {
+        return queries.countInFlight(queue, consumerGroup);
     }
 
     @Override
-    public CompletableFuture<Long> size(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
-        return queries.size(queue, group, channel);
+    public CompletableFuture<Long> size(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
+        return queries.size(queue, consumerGroup, channel);
     }
 
     @Override
-    public CompletableFuture<List<String>> channels(Queue queue, ConsumerGroup group) {
-        return queries.channels(queue, group);
+    public CompletableFuture<List<String>> channels(Queue queue, ConsumerGroup consumerGroup) {
+        return queries.channels(queue, consumerGroup);
     }
 
     @Override

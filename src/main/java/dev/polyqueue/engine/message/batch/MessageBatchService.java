@@ -105,7 +105,7 @@ class MessageBatchService {
      */
     private long claim(ClaimJob job, long claimedBytes) {
         ClaimRequest request = job.request();
-        if (request == null || !request.group().enabled() && !request.group().isDeadLetterGroup()) {
+        if (request == null || !request.consumerGroup().enabled() && !request.consumerGroup().isDeadLetterGroup()) {
             job.setResult(ClaimResult.empty(request == null ? 0 : request.limits().length));
             return 0;
         }

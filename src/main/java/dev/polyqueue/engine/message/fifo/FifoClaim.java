@@ -31,7 +31,7 @@ final class FifoClaim {
     private final FifoDeliveryRepository deliveries;
     private final MessageGroupRepository messageGroups;
     private final ClaimRequest request;
-    private final int groupId;
+    private final int consumerGroupId;
     private final long now;
     private final long maxBytes;
     private @Nullable DeadLetterTarget target;
@@ -46,24 +46,24 @@ final class FifoClaim {
         this.deliveries = deliveries;
         this.messageGroups = messageGroups;
         this.request = request;
-        this.groupId = request.group().id();
+        this.consumerGroupId = request.consumerGroup().id();
         this.now = now;
         this.maxBytes = maxBytes;
         this.target = request.deadLetters().get();
     }
 
     ClaimResult run(Scan scan) {
-        List<Ready> ready = messageGroups.lockReady(groupId, scan, now, Math.min(MAX_MESSAGE_GROUPS, request.total()));
+        List<Ready> ready = messageGroups.lockReady(consumerGroupId, scan, now, Math.min(MAX_MESSAGE_GROUPS, request.total()));
         if (ready.isEmpty()) {
             scan.foundNothing(now);
             return ClaimResult.empty(request.limits().length);
         }
         scan.found(ready.get(0).readyAt(), ready.get(0).firstSequence(), now);
         int perMessageGroup = Arrays.stream(request.limits()).max().orElseThrow();
-        List<Head> heads = deliveries.heads(groupId, ready, perMessageGroup);
+        List<Head> heads = deliveries.heads(consumerGroupId, ready, perMessageGroup);
         if (heads.stream().anyMatch(head -> isExpired(head) || isExhausted(head))) { // there may be many more
-            ready = messageGroups.lockReady(groupId, scan, now, MAX_MESSAGE_GROUPS);
-            heads = deliveries.heads(groupId, ready, perMessageGroup + ClaimResult.MAX_REMOVALS / ready.size());
+            ready = messageGroups.lockReady(consumerGroupId, scan, now, MAX_MESSAGE_GROUPS);
+            heads = deliveries.heads(consumerGroupId, ready, perMessageGroup + ClaimResult.MAX_REMOVALS / ready.size());
         }
         lockTarget(heads);
         Plan plan = new Plan(ready, heads);
@@ -158,7 +158,7 @@ final class FifoClaim {
             List<Head> share = new ArrayList<>();
             for (int i = 0; i < ready.size() && shares.size() < limits.length && !full; i++) {
                 String name = ready.get(i).name();
-                visited.add(new MessageGroupKey(groupId, name));
+                visited.add(new MessageGroupKey(consumerGroupId, name));
                 take(byGroup.getOrDefault(name, List.of()), share, limits[shares.size()]);
                 if (share.size() == limits[shares.size()]) {
                     shares.add(share);

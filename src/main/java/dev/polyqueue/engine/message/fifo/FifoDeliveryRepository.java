@@ -42,7 +42,7 @@ public class FifoDeliveryRepository {
                           ELSE greatest(last.sequence, latest.last_sequence) + message.number END AS sequence
               FROM (
                 SELECT *, first_value(proposed) OVER same_group AS first_proposed, row_number() OVER same_group AS number
-                FROM unnest(:groupId::int4[], :messageGroup::text[], :scope::text[], :deduplication::text[], :visibleAt::int8[],
+                FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :scope::text[], :deduplication::text[], :visibleAt::int8[],
                             :id::int8[], :proposedSequence::int8[], :sentAt::int8[], :receives::int4[],
                             :firstReceivedAt::int8[], :source::text[], :attributes::bytea[], :body::bytea[])
                      WITH ORDINALITY AS sent(consumer_group_id, message_group, scope, deduplication, visible_at, id, proposed,
@@ -93,7 +93,7 @@ public class FifoDeliveryRepository {
 
     private static final String ORIGINALS = """
             SELECT original.consumer_group_id, original.scope, original.deduplication, original.id, original.sequence
-            FROM unnest(:groupId::int4[], :scope::text[], :deduplication::text[]) AS duplicate(consumer_group_id, scope, deduplication)
+            FROM unnest(:consumerGroupId::int4[], :scope::text[], :deduplication::text[]) AS duplicate(consumer_group_id, scope, deduplication)
             JOIN fifo_deduplication AS original ON original.consumer_group_id = duplicate.consumer_group_id
               AND original.scope = duplicate.scope AND original.deduplication = duplicate.deduplication
             """;
@@ -104,7 +104,7 @@ public class FifoDeliveryRepository {
             FROM unnest(:messageGroup::text[], :firstSequence::int8[]) WITH ORDINALITY AS ready(message_group, first_sequence, position)
             CROSS JOIN LATERAL (
               SELECT * FROM fifo_delivery
-              WHERE consumer_group_id = :groupId AND message_group = ready.message_group AND sequence >= ready.first_sequence
+              WHERE consumer_group_id = :consumerGroupId AND message_group = ready.message_group AND sequence >= ready.first_sequence
               ORDER BY sequence LIMIT :perGroup) AS head
             ORDER BY ready.position, head.sequence
             """;
@@ -112,7 +112,7 @@ public class FifoDeliveryRepository {
     private static final String CLAIM = """
             UPDATE fifo_delivery AS message
             SET visible_at = :hiddenUntil, receive_count = receive_count + 1, first_received_at = coalesce(first_received_at, :now)
-            FROM unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[]) AS key(consumer_group_id, message_group, sequence)
+            FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[]) AS key(consumer_group_id, message_group, sequence)
             WHERE message.consumer_group_id = key.consumer_group_id AND message.message_group = key.message_group
               AND message.sequence = key.sequence
             RETURNING message.message_group, message.sequence, message.id, message.receive_count,
@@ -121,7 +121,7 @@ public class FifoDeliveryRepository {
 
     private static final String DELETE_IN_FLIGHT = """
             DELETE FROM fifo_delivery AS message
-            USING unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[], :receives::int4[], :now::int8[])
+            USING unnest(:consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[], :receives::int4[], :now::int8[])
                   AS key(consumer_group_id, message_group, sequence, receives, now)
             WHERE message.consumer_group_id = key.consumer_group_id AND message.message_group = key.message_group
               AND message.sequence = key.sequence AND message.receive_count = key.receives AND message.visible_at > key.now
@@ -130,7 +130,7 @@ public class FifoDeliveryRepository {
 
     private static final String HIDE_IN_FLIGHT = """
             UPDATE fifo_delivery AS message SET visible_at = key.hidden_until
-            FROM unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[], :receives::int4[], :now::int8[],
+            FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[], :receives::int4[], :now::int8[],
                         :hiddenUntil::int8[]) AS key(consumer_group_id, message_group, sequence, receives, now, hidden_until)
             WHERE message.consumer_group_id = key.consumer_group_id AND message.message_group = key.message_group
               AND message.sequence = key.sequence AND message.receive_count = key.receives AND message.visible_at > key.now
@@ -139,7 +139,7 @@ public class FifoDeliveryRepository {
 
     private static final String REMOVE = """
             DELETE FROM fifo_delivery AS message
-            USING unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[]) AS key(consumer_group_id, message_group, sequence)
+            USING unnest(:consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[]) AS key(consumer_group_id, message_group, sequence)
             WHERE message.consumer_group_id = key.consumer_group_id AND message.message_group = key.message_group
               AND message.sequence = key.sequence
             RETURNING message.message_group, message.sequence, message.id, message.receive_count,
@@ -148,7 +148,7 @@ public class FifoDeliveryRepository {
 
     private static final String EXISTING = """
             SELECT message.consumer_group_id, message.message_group, message.sequence
-            FROM unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[]) AS key(consumer_group_id, message_group, sequence)
+            FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[]) AS key(consumer_group_id, message_group, sequence)
             JOIN fifo_delivery AS message ON message.consumer_group_id = key.consumer_group_id AND message.message_group = key.message_group
               AND message.sequence = key.sequence
             """;
@@ -188,7 +188,7 @@ public class FifoDeliveryRepository {
     public Map<Long, Long> append(Collection<Queue> queues, Collection<NewFifoDelivery> rows) {
         Map<Long, Long> sequences = new HashMap<>();
         jdbc.sql(APPEND)
-                .param("groupId", ints(rows, row -> row.group().groupId()))
+                .param("consumerGroupId", ints(rows, row -> row.group().consumerGroupId()))
                 .param("messageGroup", texts(rows, row -> row.group().name()))
                 .param("scope", texts(rows, NewFifoDelivery::scope))
                 .param("deduplication", texts(rows, NewFifoDelivery::deduplicationId))
@@ -219,7 +219,7 @@ public class FifoDeliveryRepository {
     Map<DeduplicationKey, Original> originals(List<DeduplicationKey> keys) {
         Map<DeduplicationKey, Original> originals = new HashMap<>();
         jdbc.sql(ORIGINALS)
-                .param("groupId", ints(keys, DeduplicationKey::groupId))
+                .param("consumerGroupId", ints(keys, DeduplicationKey::consumerGroupId))
                 .param("scope", texts(keys, DeduplicationKey::scope))
                 .param("deduplication", texts(keys, DeduplicationKey::deduplicationId))
                 .query(row -> {
@@ -231,14 +231,14 @@ public class FifoDeliveryRepository {
     }
 
     /** The first messages of each message group, in the order of the groups. */
-    List<Head> heads(int groupId, List<Ready> groups, int perGroup) {
+    List<Head> heads(int consumerGroupId, List<Ready> groups, int perGroup) {
         return jdbc.sql(HEADS)
                 .param("messageGroup", texts(groups, Ready::name))
                 .param("firstSequence", longs(groups, Ready::firstSequence))
-                .param("groupId", groupId)
+                .param("consumerGroupId", consumerGroupId)
                 .param("perGroup", perGroup)
                 .query((row, n) -> new Head(
-                        new FifoKey(groupId, row.getString(1), row.getLong(2)),
+                        new FifoKey(consumerGroupId, row.getString(1), row.getLong(2)),
                         row.getLong(3),
                         row.getLong(4),
                         row.getLong(5),
@@ -296,7 +296,7 @@ public class FifoDeliveryRepository {
 
     private StatementSpec withKeys(String sql, List<FifoKey> keys) {
         return jdbc.sql(sql)
-                .param("groupId", ints(keys, FifoKey::groupId))
+                .param("consumerGroupId", ints(keys, FifoKey::consumerGroupId))
                 .param("messageGroup", texts(keys, FifoKey::messageGroup))
                 .param("sequence", longs(keys, FifoKey::sequence));
     }

@@ -4,9 +4,9 @@ import dev.polyqueue.engine.message.Receipt;
 import java.util.Objects;
 
 /** The primary key of a message of a FIFO queue. */
-public record FifoKey(int groupId, String messageGroup, long sequence) {
+public record FifoKey(int consumerGroupId, String messageGroup, long sequence) {
 
     static FifoKey of(Receipt receipt) {
-        return new FifoKey(receipt.groupId(), Objects.requireNonNullElse(receipt.messageGroup(), ""), receipt.id());
+        return new FifoKey(receipt.consumerGroupId(), Objects.requireNonNullElse(receipt.messageGroup(), ""), receipt.id());
     }
 }

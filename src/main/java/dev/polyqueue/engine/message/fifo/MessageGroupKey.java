@@ -6,13 +6,13 @@ import java.util.Comparator;
 import java.util.Objects;
 
 /** A message group of a consumer group. */
-public record MessageGroupKey(int groupId, String name) {
+public record MessageGroupKey(int consumerGroupId, String name) {
 
     static final Comparator<MessageGroupKey> ORDER =
-            Comparator.comparingInt(MessageGroupKey::groupId).thenComparing(MessageGroupKey::name);
+            Comparator.comparingInt(MessageGroupKey::consumerGroupId).thenComparing(MessageGroupKey::name);
 
     public static MessageGroupKey of(Receipt receipt) {
-        return new MessageGroupKey(receipt.groupId(), Objects.requireNonNullElse(receipt.messageGroup(), ""));
+        return new MessageGroupKey(receipt.consumerGroupId(), Objects.requireNonNullElse(receipt.messageGroup(), ""));
     }
 
     public static MessageGroupKey of(RoutedMessage routed) {

@@ -26,33 +26,33 @@ import org.springframework.stereotype.Repository;
 public class MessageGroupRepository {
 
     private static final String LOCK_CONSUMER_GROUPS = """
-            SELECT consumer_group_id FROM consumer_group WHERE consumer_group_id = ANY (:groupId::int4[]) ORDER BY consumer_group_id FOR NO KEY UPDATE
+            SELECT consumer_group_id FROM consumer_group WHERE consumer_group_id = ANY (:consumerGroupId::int4[]) ORDER BY consumer_group_id FOR NO KEY UPDATE
             """;
 
     private static final String LOCK = """
-            SELECT count(*) FROM unnest(:groupId::int4[], :messageGroup::text[]) AS wanted(consumer_group_id, message_group)
+            SELECT count(*) FROM unnest(:consumerGroupId::int4[], :messageGroup::text[]) AS wanted(consumer_group_id, message_group)
             CROSS JOIN LATERAL (
               SELECT 1 FROM fifo_message_group WHERE consumer_group_id = wanted.consumer_group_id AND message_group = wanted.message_group
               ORDER BY version DESC LIMIT 1 FOR UPDATE) AS latest
             """;
 
     private static final String TRY_LOCK_CONSUMER_GROUP = """
-            SELECT EXISTS (SELECT 1 FROM consumer_group WHERE consumer_group_id = :groupId FOR NO KEY UPDATE SKIP LOCKED),
-                   EXISTS (SELECT 1 FROM consumer_group WHERE consumer_group_id = :groupId)
+            SELECT EXISTS (SELECT 1 FROM consumer_group WHERE consumer_group_id = :consumerGroupId FOR NO KEY UPDATE SKIP LOCKED),
+                   EXISTS (SELECT 1 FROM consumer_group WHERE consumer_group_id = :consumerGroupId)
             """;
 
     private static final String TRY_LOCK = """
             SELECT bool_and(
-                     EXISTS (SELECT 1 FROM fifo_message_group WHERE consumer_group_id = :groupId AND message_group = wanted.name FOR UPDATE SKIP LOCKED)
-                     OR NOT EXISTS (SELECT 1 FROM fifo_message_group WHERE consumer_group_id = :groupId AND message_group = wanted.name)), true
+                     EXISTS (SELECT 1 FROM fifo_message_group WHERE consumer_group_id = :consumerGroupId AND message_group = wanted.name FOR UPDATE SKIP LOCKED)
+                     OR NOT EXISTS (SELECT 1 FROM fifo_message_group WHERE consumer_group_id = :consumerGroupId AND message_group = wanted.name)), true
             FROM unnest(:messageGroup::text[]) AS wanted(name)
             """;
 
     private static final String LOCK_READY = """
             SELECT message_group, ready_at, first_sequence FROM fifo_message_group
-            WHERE consumer_group_id = :groupId AND (ready_at, first_sequence) >= (:startReadyAt, :startSequence) AND ready_at <= :now
+            WHERE consumer_group_id = :consumerGroupId AND (ready_at, first_sequence) >= (:startReadyAt, :startSequence) AND ready_at <= :now
               AND ready_at < 9000000000000000000
-              AND EXISTS (SELECT 1 FROM consumer_group WHERE consumer_group_id = :groupId)
+              AND EXISTS (SELECT 1 FROM consumer_group WHERE consumer_group_id = :consumerGroupId)
             ORDER BY ready_at, first_sequence LIMIT :limit FOR UPDATE SKIP LOCKED
             """;
 
@@ -71,7 +71,7 @@ public class MessageGroupRepository {
                        SELECT max(sequence) FROM fifo_delivery
                        WHERE :received AND consumer_group_id = latest.consumer_group_id AND message_group = latest.message_group
                          AND sequence >= latest.first_sequence)) AS last_sequence
-              FROM unnest(:groupId::int4[], :messageGroup::text[], :now::int8[])
+              FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :now::int8[])
                    AS changed(consumer_group_id, message_group, now)
               CROSS JOIN LATERAL (
                 SELECT * FROM fifo_message_group
@@ -115,7 +115,7 @@ public class MessageGroupRepository {
         List<MessageGroupKey> sorted =
                 messageGroups.stream().distinct().sorted(MessageGroupKey.ORDER).toList();
         jdbc.sql(LOCK_CONSUMER_GROUPS)
-                .param("groupId", ints(sorted, MessageGroupKey::groupId))
+                .param("consumerGroupId", ints(sorted, MessageGroupKey::consumerGroupId))
                 .query(row -> {});
         withGroups(LOCK, sorted).query(row -> {});
     }
@@ -123,22 +123,22 @@ public class MessageGroupRepository {
     /** Like {@link #lock} for message groups of a dead-letter queue, but does not wait. */
     LockResult tryLock(DeadLetterTarget target, Collection<String> names) {
         LockResult queue = jdbc.sql(TRY_LOCK_CONSUMER_GROUP)
-                .param("groupId", target.groupId())
+                .param("consumerGroupId", target.consumerGroupId())
                 .query(LockResult::read)
                 .single();
         return queue != LockResult.LOCKED
                 ? queue
                 : jdbc.sql(TRY_LOCK)
-                        .param("groupId", target.groupId())
+                        .param("consumerGroupId", target.consumerGroupId())
                         .param("messageGroup", texts(names, name -> name))
                         .query(LockResult::read)
                         .single();
     }
 
     /** Locks message groups whose first message is visible and that nobody else has locked, the longest waiting first. */
-    List<Ready> lockReady(int groupId, Scan scan, long now, int limit) {
+    List<Ready> lockReady(int consumerGroupId, Scan scan, long now, int limit) {
         return jdbc.sql(LOCK_READY)
-                .param("groupId", groupId)
+                .param("consumerGroupId", consumerGroupId)
                 .param("startReadyAt", scan.startVisibleAt())
                 .param("startSequence", scan.startId())
                 .param("now", now)
@@ -166,7 +166,7 @@ public class MessageGroupRepository {
 
     private StatementSpec withGroups(String sql, List<MessageGroupKey> groups) {
         return jdbc.sql(sql)
-                .param("groupId", ints(groups, MessageGroupKey::groupId))
+                .param("consumerGroupId", ints(groups, MessageGroupKey::consumerGroupId))
                 .param("messageGroup", texts(groups, MessageGroupKey::name));
     }
 }

@@ -30,15 +30,15 @@ public record NewFifoDelivery(
         byte[] body) {
 
     /** A message that returns from a dead-letter queue, as a new one. */
-    public static NewFifoDelivery redriven(FifoRow row, int groupId, long id, long now) {
-        MessageGroupKey group = new MessageGroupKey(groupId, row.messageGroup());
+    public static NewFifoDelivery redriven(FifoRow row, int consumerGroupId, long id, long now) {
+        MessageGroupKey group = new MessageGroupKey(consumerGroupId, row.messageGroup());
         return new NewFifoDelivery(group, "", null, now, id, id, now, 0, 0, null, row.attributes(), row.body());
     }
 
     /** A message in the dead-letter queue, where it is visible at once and counts as newly sent. */
     static NewFifoDelivery deadLetter(FifoRow row, DeadLetterTarget target, long now) {
         return new NewFifoDelivery(
-                new MessageGroupKey(target.groupId(), row.messageGroup()),
+                new MessageGroupKey(target.consumerGroupId(), row.messageGroup()),
                 "",
                 null,
                 now,
@@ -53,6 +53,6 @@ public record NewFifoDelivery(
     }
 
     DeduplicationKey deduplicationKey() {
-        return new DeduplicationKey(group.groupId(), scope, Objects.requireNonNull(deduplicationId));
+        return new DeduplicationKey(group.consumerGroupId(), scope, Objects.requireNonNull(deduplicationId));
     }
 }

@@ -27,11 +27,11 @@ class ReceiveAttemptRepository {
 
     private static final String FIND = """
             SELECT receipts FROM receive_attempt
-            WHERE consumer_group_id = :groupId AND attempt_id = :attemptId AND expires_at > :now FOR UPDATE
+            WHERE consumer_group_id = :consumerGroupId AND attempt_id = :attemptId AND expires_at > :now FOR UPDATE
             """;
 
     private static final String SAVE = """
-            INSERT INTO receive_attempt (consumer_group_id, attempt_id, expires_at, receipts) VALUES (:groupId, :attemptId, :expiresAt, :receipts)
+            INSERT INTO receive_attempt (consumer_group_id, attempt_id, expires_at, receipts) VALUES (:consumerGroupId, :attemptId, :expiresAt, :receipts)
             ON CONFLICT (consumer_group_id, attempt_id) DO UPDATE
               SET expires_at = EXCLUDED.expires_at, receipts = EXCLUDED.receipts
             """;
@@ -44,7 +44,7 @@ class ReceiveAttemptRepository {
             FROM (
               SELECT message.*, receipt.position,
                      sum(octet_length(message.body) + coalesce(octet_length(message.attributes), 0)) OVER () AS bytes
-              FROM unnest(:groupId::int4[], :messageGroup::text[], :sequence::int8[], :receives::int4[]) WITH ORDINALITY
+              FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[], :receives::int4[]) WITH ORDINALITY
                    AS receipt(consumer_group_id, message_group, sequence, receives, position)
               JOIN fifo_delivery AS message ON message.consumer_group_id = receipt.consumer_group_id
                 AND message.message_group = receipt.message_group AND message.sequence = receipt.sequence
@@ -66,18 +66,18 @@ class ReceiveAttemptRepository {
         this.jdbc = jdbc;
     }
 
-    Optional<Stored> lock(int groupId, String attemptId, long now) {
+    Optional<Stored> lock(int consumerGroupId, String attemptId, long now) {
         return jdbc.sql(FIND)
-                .param("groupId", groupId)
+                .param("consumerGroupId", consumerGroupId)
                 .param("attemptId", attemptId)
                 .param("now", now)
                 .query((row, n) -> unpack(row.getBytes(1)))
                 .optional();
     }
 
-    void save(int groupId, String attemptId, Stored attempt, long now) {
+    void save(int consumerGroupId, String attemptId, Stored attempt, long now) {
         jdbc.sql(SAVE)
-                .param("groupId", groupId)
+                .param("consumerGroupId", consumerGroupId)
                 .param("attemptId", attemptId)
                 .param("expiresAt", now + KEPT_MILLIS)
                 .param("receipts", pack(attempt))
@@ -92,7 +92,7 @@ class ReceiveAttemptRepository {
     List<FifoRow> untouched(Stored attempt, long maxBytes) {
         List<Receipt> receipts = attempt.receipts();
         return jdbc.sql(READ)
-                .param("groupId", ints(receipts, Receipt::groupId))
+                .param("consumerGroupId", ints(receipts, Receipt::consumerGroupId))
                 .param("messageGroup", texts(receipts, Receipt::messageGroup))
                 .param("sequence", longs(receipts, Receipt::id))
                 .param("receives", ints(receipts, Receipt::receiveCount))
@@ -114,7 +114,7 @@ class ReceiveAttemptRepository {
             out.writeInt(attempt.receipts().size());
             for (Receipt receipt : attempt.receipts()) {
                 out.writeLong(receipt.queueId());
-                out.writeInt(receipt.groupId());
+                out.writeInt(receipt.consumerGroupId());
                 out.writeLong(receipt.visibleAt());
                 out.writeLong(receipt.id());
                 out.writeInt(receipt.receiveCount());

@@ -73,8 +73,8 @@ class MessageMaintenanceRepository {
             WITH gone AS (
               DELETE FROM fifo_delivery
               USING consumer_group, queue
-              WHERE fifo_delivery.consumer_group_id = :groupId AND fifo_delivery.message_group = :messageGroup
-                AND consumer_group.consumer_group_id = :groupId AND queue.id = consumer_group.queue_id
+              WHERE fifo_delivery.consumer_group_id = :consumerGroupId AND fifo_delivery.message_group = :messageGroup
+                AND consumer_group.consumer_group_id = :consumerGroupId AND queue.id = consumer_group.queue_id
                 AND fifo_delivery.sent_at <= :now - queue.retention_ms
               RETURNING queue.id AS queue_id, fifo_delivery.id)
             SELECT queue_id, array_agg(id) FROM gone GROUP BY queue_id
@@ -104,17 +104,17 @@ class MessageMaintenanceRepository {
     /** Each deletes some rows of a discarded group. */
     private static final List<String> DISCARDED_ROWS = List.of(
             "DELETE FROM delivery WHERE ctid = ANY (ARRAY("
-                    + "SELECT ctid FROM delivery WHERE consumer_group_id = :groupId LIMIT :limit))",
+                    + "SELECT ctid FROM delivery WHERE consumer_group_id = :consumerGroupId LIMIT :limit))",
             "DELETE FROM fifo_delivery WHERE ctid = ANY (ARRAY("
-                    + "SELECT ctid FROM fifo_delivery WHERE consumer_group_id = :groupId LIMIT :limit))",
+                    + "SELECT ctid FROM fifo_delivery WHERE consumer_group_id = :consumerGroupId LIMIT :limit))",
             "DELETE FROM fifo_message_group WHERE ctid = ANY (ARRAY("
-                    + "SELECT ctid FROM fifo_message_group WHERE consumer_group_id = :groupId LIMIT :limit))",
+                    + "SELECT ctid FROM fifo_message_group WHERE consumer_group_id = :consumerGroupId LIMIT :limit))",
             "DELETE FROM fifo_deduplication WHERE ctid = ANY (ARRAY("
-                    + "SELECT ctid FROM fifo_deduplication WHERE consumer_group_id = :groupId LIMIT :limit))",
+                    + "SELECT ctid FROM fifo_deduplication WHERE consumer_group_id = :consumerGroupId LIMIT :limit))",
             "DELETE FROM moved_delivery WHERE ctid = ANY (ARRAY("
-                    + "SELECT ctid FROM moved_delivery WHERE consumer_group_id = :groupId LIMIT :limit))",
+                    + "SELECT ctid FROM moved_delivery WHERE consumer_group_id = :consumerGroupId LIMIT :limit))",
             "DELETE FROM receive_attempt WHERE ctid = ANY (ARRAY("
-                    + "SELECT ctid FROM receive_attempt WHERE consumer_group_id = :groupId LIMIT :limit))");
+                    + "SELECT ctid FROM receive_attempt WHERE consumer_group_id = :consumerGroupId LIMIT :limit))");
 
     /** Deletes some payloads of a deleted queue. */
     private static final String DISCARDED_PAYLOADS = """
@@ -123,7 +123,7 @@ class MessageMaintenanceRepository {
               SELECT ctid FROM payload WHERE queue_id = :queueId LIMIT :limit))
             """;
 
-    private static final String FORGET_GROUP = "DELETE FROM discarded_consumer_group WHERE consumer_group_id = :groupId";
+    private static final String FORGET_GROUP = "DELETE FROM discarded_consumer_group WHERE consumer_group_id = :consumerGroupId";
 
     private static final String OLD_DEDUPLICATION = """
             DELETE FROM fifo_deduplication WHERE ctid = ANY (ARRAY(
@@ -143,13 +143,13 @@ class MessageMaintenanceRepository {
               SELECT 1 FROM delivery
               WHERE delivery.consumer_group_id = moved_delivery.consumer_group_id AND delivery.bucket = moved_delivery.bucket
                 AND delivery.visible_at = moved_delivery.visible_at AND delivery.id = moved_delivery.id)
-            FROM moved_delivery WHERE (consumer_group_id, id) > (:groupId, :id) ORDER BY consumer_group_id, id LIMIT :limit
+            FROM moved_delivery WHERE (consumer_group_id, id) > (:consumerGroupId, :id) ORDER BY consumer_group_id, id LIMIT :limit
             """;
 
     /** Deletes an entry of moved_delivery if its delivery is still not at that position. */
     private static final String OLD_MOVE = """
             DELETE FROM moved_delivery
-            WHERE consumer_group_id = :groupId AND id = :id AND NOT EXISTS (
+            WHERE consumer_group_id = :consumerGroupId AND id = :id AND NOT EXISTS (
               SELECT 1 FROM delivery
               WHERE delivery.consumer_group_id = moved_delivery.consumer_group_id AND delivery.bucket = moved_delivery.bucket
                 AND delivery.visible_at = moved_delivery.visible_at AND delivery.id = moved_delivery.id)
@@ -173,10 +173,10 @@ class MessageMaintenanceRepository {
     record LockedMessageGroup(MessageGroupKey key, long now) {}
 
     /** A consumer group that was purged or deleted. */
-    record Discarded(int groupId, long queueId) {}
+    record Discarded(int consumerGroupId, long queueId) {}
 
     /** @param current whether the delivery is still where the entry says */
-    record Move(int groupId, long id, boolean current) {}
+    record Move(int consumerGroupId, long id, boolean current) {}
 
     private final JdbcClient jdbc;
 
@@ -199,7 +199,7 @@ class MessageMaintenanceRepository {
 
     List<Expired> deleteExpired(LockedMessageGroup group) {
         return expired(jdbc.sql(EXPIRED_FIFO)
-                .param("groupId", group.key().groupId())
+                .param("consumerGroupId", group.key().consumerGroupId())
                 .param("messageGroup", group.key().name())
                 .param("now", group.now()));
     }
@@ -222,7 +222,7 @@ class MessageMaintenanceRepository {
     int deleteSomeRows(Discarded discarded) {
         for (String statement : DISCARDED_ROWS) {
             int rows = jdbc.sql(statement)
-                    .param("groupId", discarded.groupId())
+                    .param("consumerGroupId", discarded.consumerGroupId())
                     .param("limit", ROWS)
                     .update();
             if (rows > 0) {
@@ -235,7 +235,7 @@ class MessageMaintenanceRepository {
                 .update();
         return payloads > 0
                 ? payloads
-                : jdbc.sql(FORGET_GROUP).param("groupId", discarded.groupId()).update();
+                : jdbc.sql(FORGET_GROUP).param("consumerGroupId", discarded.consumerGroupId()).update();
     }
 
     int deleteDeduplicationIds(long expiredFrom, long until) {
@@ -260,7 +260,7 @@ class MessageMaintenanceRepository {
 
     List<Move> movesAfter(Move last) {
         return jdbc.sql(MOVES)
-                .param("groupId", last.groupId())
+                .param("consumerGroupId", last.consumerGroupId())
                 .param("id", last.id())
                 .param("limit", ROWS)
                 .query((row, n) -> new Move(row.getInt(1), row.getLong(2), row.getBoolean(3)))
@@ -269,7 +269,7 @@ class MessageMaintenanceRepository {
 
     int deleteIfOutdated(Move move) {
         return jdbc.sql(OLD_MOVE)
-                .param("groupId", move.groupId())
+                .param("consumerGroupId", move.consumerGroupId())
                 .param("id", move.id())
                 .update();
     }

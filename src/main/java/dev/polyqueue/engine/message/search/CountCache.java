@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Counts the deliveries of a group and their size. A small group is counted on every request, so that changes show
+ * Counts the deliveries of a consumer group and their size. A small consumer group is counted on every request, so that changes show
  * immediately. The count of a large one is cached for 50 times as long as it took, at least a second, so that counting
  * takes no more than 2% of a processor. Simultaneous requests share one count.
  */
@@ -34,7 +34,7 @@ class CountCache {
         ALL_WITH_SIZE
     }
 
-    private record Key(int groupId, @Nullable Channel channel, Scope scope) {}
+    private record Key(int consumerGroupId, @Nullable Channel channel, Scope scope) {}
 
     /** @param size bytes, -1 if not asked for */
     private record Count(String account, MessageCounts counts, long size, long validUntil) {
@@ -60,19 +60,19 @@ class CountCache {
         clocks.onChange(changed -> counts.values().removeIf(count -> changed.test(count.account)));
     }
 
-    CompletableFuture<MessageCounts> count(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
-        return find(queue, new Key(group.id(), channel, Scope.ALL)).thenApply(Count::counts);
+    CompletableFuture<MessageCounts> count(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
+        return find(queue, new Key(consumerGroup.id(), channel, Scope.ALL)).thenApply(Count::counts);
     }
 
     /** Never cached: an old count would hide the messages that were received since. */
-    CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup group) {
+    CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup consumerGroup) {
         boolean ownBucket = !queue.isFifo() && queue.settings().bucketing() == Bucketing.NONE;
-        return recount(queue, new Key(group.id(), null, ownBucket ? Scope.IN_FLIGHT : Scope.ALL))
+        return recount(queue, new Key(consumerGroup.id(), null, ownBucket ? Scope.IN_FLIGHT : Scope.ALL))
                 .thenApply(count -> count.counts.inFlight());
     }
 
-    CompletableFuture<Long> size(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
-        return find(queue, new Key(group.id(), channel, Scope.ALL_WITH_SIZE)).thenApply(Count::size);
+    CompletableFuture<Long> size(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
+        return find(queue, new Key(consumerGroup.id(), channel, Scope.ALL_WITH_SIZE)).thenApply(Count::size);
     }
 
     private CompletableFuture<Count> find(Queue queue, Key key) {
@@ -102,13 +102,13 @@ class CountCache {
         long startedAt = System.nanoTime();
         long now = clocks.now(queue.account());
         long expired = Math.max(1, queue.expiredUntil(now));
-        // Excluding expired messages needs more than the index, so it is done for small groups only.
+        // Excluding expired messages needs more than the index, so it is done for small consumer groups only.
         boolean exact = before == null || !before.large();
         MessageCounts counted = key.scope == Scope.IN_FLIGHT
-                ? new MessageCounts(0, repository.countInFlight(key.groupId, now, expired), 0)
-                : repository.count(queue.isFifo(), key.groupId, key.channel, now, exact ? expired : 0);
+                ? new MessageCounts(0, repository.countInFlight(key.consumerGroupId, now, expired), 0)
+                : repository.count(queue.isFifo(), key.consumerGroupId, key.channel, now, exact ? expired : 0);
         long size =
-                key.scope == Scope.ALL_WITH_SIZE ? repository.size(queue.id(), key.groupId, key.channel, expired) : -1;
+                key.scope == Scope.ALL_WITH_SIZE ? repository.size(queue.id(), key.consumerGroupId, key.channel, expired) : -1;
         long cost = System.nanoTime() - startedAt;
         long validUntil = startedAt + cost + Math.max(MIN_NANOS, CACHE_FACTOR * cost);
         Count count = new Count(queue.account(), counted, size, validUntil);

@@ -33,7 +33,7 @@ class MessageQueryRepository {
 
     private static final String NEXT_VISIBLE = """
             SELECT waiting.position, min(next.visible_at)
-            FROM unnest(:groupId::int4[], :bucketing::text[], :bucket::int4[], :after::int8[], :until::int8[])
+            FROM unnest(:consumerGroupId::int4[], :bucketing::text[], :bucket::int4[], :after::int8[], :until::int8[])
                  WITH ORDINALITY AS waiting(consumer_group_id, bucketing, bucket, after, until, position)
             CROSS JOIN LATERAL (
               (SELECT ready_at AS visible_at FROM fifo_message_group
@@ -68,16 +68,16 @@ class MessageQueryRepository {
     private static final String CHANNELS = """
             SELECT next.channel FROM (
               WITH RECURSIVE walk AS (
-                (SELECT bucket FROM delivery WHERE consumer_group_id = :groupId ORDER BY consumer_group_id, bucket LIMIT 1)
+                (SELECT bucket FROM delivery WHERE consumer_group_id = :consumerGroupId ORDER BY consumer_group_id, bucket LIMIT 1)
                 UNION ALL
                 SELECT (SELECT delivery.bucket FROM delivery
-                        WHERE delivery.consumer_group_id = :groupId AND delivery.bucket > walk.bucket
+                        WHERE delivery.consumer_group_id = :consumerGroupId AND delivery.bucket > walk.bucket
                         ORDER BY delivery.consumer_group_id, delivery.bucket LIMIT 1)
                 FROM walk WHERE walk.bucket IS NOT NULL)
               SELECT bucket FROM walk WHERE bucket IS NOT NULL) AS used(bucket)
             CROSS JOIN LATERAL (
               SELECT channel FROM delivery
-              WHERE consumer_group_id = :groupId AND bucket = used.bucket AND sent_at > :sentAfter
+              WHERE consumer_group_id = :consumerGroupId AND bucket = used.bucket AND sent_at > :sentAfter
               ORDER BY visible_at, id LIMIT 1) AS next
             WHERE next.channel IS NOT NULL ORDER BY next.channel
             """;
@@ -88,16 +88,16 @@ class MessageQueryRepository {
                    coalesce(next.body, payload.body)
             FROM (
               WITH RECURSIVE walk AS (
-                (SELECT bucket FROM delivery WHERE consumer_group_id = :groupId ORDER BY consumer_group_id, bucket LIMIT 1)
+                (SELECT bucket FROM delivery WHERE consumer_group_id = :consumerGroupId ORDER BY consumer_group_id, bucket LIMIT 1)
                 UNION ALL
                 SELECT (SELECT delivery.bucket FROM delivery
-                        WHERE delivery.consumer_group_id = :groupId AND delivery.bucket > walk.bucket
+                        WHERE delivery.consumer_group_id = :consumerGroupId AND delivery.bucket > walk.bucket
                         ORDER BY delivery.consumer_group_id, delivery.bucket LIMIT 1)
                 FROM walk WHERE walk.bucket IS NOT NULL)
               SELECT bucket FROM walk WHERE bucket IS NOT NULL) AS used(bucket)
             CROSS JOIN LATERAL (
               SELECT * FROM delivery
-              WHERE consumer_group_id = :groupId AND bucket = used.bucket AND visible_at <= :now AND sent_at > :sentAfter
+              WHERE consumer_group_id = :consumerGroupId AND bucket = used.bucket AND visible_at <= :now AND sent_at > :sentAfter
               ORDER BY visible_at, id LIMIT :limit) AS next
             LEFT JOIN payload ON next.body IS NULL AND payload.queue_id = :queueId AND payload.id = next.id
             ORDER BY next.bucket, next.visible_at, next.id LIMIT :limit
@@ -108,11 +108,11 @@ class MessageQueryRepository {
                    head.sent_at, head.source, head.attributes, head.body
             FROM (
               SELECT message_group, ready_at, first_sequence FROM fifo_message_group
-              WHERE consumer_group_id = :groupId AND ready_at <= :now AND ready_at < 9000000000000000000
+              WHERE consumer_group_id = :consumerGroupId AND ready_at <= :now AND ready_at < 9000000000000000000
               ORDER BY ready_at, first_sequence LIMIT :limit) AS ready
             CROSS JOIN LATERAL (
               SELECT *, bool_and(visible_at <= :now) OVER (ORDER BY sequence) AS deliverable FROM fifo_delivery
-              WHERE consumer_group_id = :groupId AND message_group = ready.message_group AND sequence >= ready.first_sequence
+              WHERE consumer_group_id = :consumerGroupId AND message_group = ready.message_group AND sequence >= ready.first_sequence
               ORDER BY sequence LIMIT :limit) AS head
             WHERE head.deliverable ORDER BY ready.ready_at, ready.first_sequence, head.sequence LIMIT :limit
             """;
@@ -131,7 +131,7 @@ class MessageQueryRepository {
                 FROM delivery
                 LEFT JOIN payload
                   ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
-                WHERE delivery.consumer_group_id = :groupId AND delivery.sent_at > :sentAfter
+                WHERE delivery.consumer_group_id = :consumerGroupId AND delivery.sent_at > :sentAfter
                   AND (delivery.visible_at <= :now
                        OR CASE WHEN delivery.receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END)
                 ORDER BY delivery.consumer_group_id, delivery.bucket, delivery.visible_at, delivery.id LIMIT :limit) AS found)
@@ -149,7 +149,7 @@ class MessageQueryRepository {
                 SELECT message_group, sequence, id, receive_count, coalesce(first_received_at, 0) AS first_received_at,
                        sent_at, source, attributes, body, visible_at
                 FROM fifo_delivery
-                WHERE consumer_group_id = :groupId AND sent_at > :sentAfter
+                WHERE consumer_group_id = :consumerGroupId AND sent_at > :sentAfter
                   AND (visible_at <= :now OR CASE WHEN receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END)
                 ORDER BY sequence LIMIT :limit) AS found) AS measured
             WHERE before < :bytes ORDER BY sequence
@@ -160,26 +160,26 @@ class MessageQueryRepository {
             SELECT count(*) FILTER (WHERE visible_at <= :now),
                    count(*) FILTER (WHERE visible_at > :now AND receive_count > 0),
                    count(*) FILTER (WHERE visible_at > :now AND receive_count = 0)
-            FROM delivery WHERE consumer_group_id = :groupId
+            FROM delivery WHERE consumer_group_id = :consumerGroupId
             """;
 
     private static final String COUNT_UNEXPIRED = """
             SELECT count(*) FILTER (WHERE visible_at <= :now),
                    count(*) FILTER (WHERE visible_at > :now AND receive_count > 0),
                    count(*) FILTER (WHERE visible_at > :now AND receive_count = 0)
-            FROM delivery WHERE consumer_group_id = :groupId AND sent_at > :sentAfter
+            FROM delivery WHERE consumer_group_id = :consumerGroupId AND sent_at > :sentAfter
             """;
 
     private static final String COUNT_IN_FLIGHT = """
             SELECT count(*) FROM delivery
-            WHERE consumer_group_id = :groupId AND bucket = -1 AND visible_at > :now AND sent_at > :sentAfter
+            WHERE consumer_group_id = :consumerGroupId AND bucket = -1 AND visible_at > :now AND sent_at > :sentAfter
             """;
 
     private static final String COUNT_CHANNEL = """
             SELECT count(*) FILTER (WHERE visible_at <= :now),
                    count(*) FILTER (WHERE visible_at > :now AND receive_count > 0),
                    count(*) FILTER (WHERE visible_at > :now AND receive_count = 0)
-            FROM delivery WHERE consumer_group_id = :groupId AND sent_at > :sentAfter
+            FROM delivery WHERE consumer_group_id = :consumerGroupId AND sent_at > :sentAfter
               AND bucket = :bucket AND channel = :channel
             """;
 
@@ -187,7 +187,7 @@ class MessageQueryRepository {
             SELECT count(*) FILTER (WHERE visible_at <= :now),
                    count(*) FILTER (WHERE visible_at > :now AND receive_count > 0),
                    count(*) FILTER (WHERE visible_at > :now AND receive_count = 0)
-            FROM fifo_delivery WHERE consumer_group_id = :groupId AND sent_at > :sentAfter
+            FROM fifo_delivery WHERE consumer_group_id = :consumerGroupId AND sent_at > :sentAfter
             """;
 
     // The four bytes after the first hold the size of the user attributes, see PackedAttributes.
@@ -199,7 +199,7 @@ class MessageQueryRepository {
                      coalesce(delivery.attributes, payload.attributes) AS attributes
               FROM delivery
               LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
-              WHERE delivery.consumer_group_id = :groupId AND delivery.sent_at > :sentAfter
+              WHERE delivery.consumer_group_id = :consumerGroupId AND delivery.sent_at > :sentAfter
                 AND (:channel::text IS NULL OR delivery.bucket = :bucket AND delivery.channel = :channel)) AS message
             """;
 
@@ -215,7 +215,7 @@ class MessageQueryRepository {
     List<Long> nextVisible(List<VisibilityWindow> windows) {
         List<Long> next = new ArrayList<>(Collections.nCopies(windows.size(), Long.MAX_VALUE));
         jdbc.sql(NEXT_VISIBLE)
-                .param("groupId", ints(windows, VisibilityWindow::groupId))
+                .param("consumerGroupId", ints(windows, VisibilityWindow::consumerGroupId))
                 .param("bucketing", texts(windows, MessageQueryRepository::bucketing))
                 .param(
                         "bucket",
@@ -242,9 +242,9 @@ class MessageQueryRepository {
     }
 
     /** The names of the channels that have messages sent after the given time, in code point order. */
-    List<String> channels(int groupId, long sentAfter) {
+    List<String> channels(int consumerGroupId, long sentAfter) {
         return jdbc.sql(CHANNELS)
-                .param("groupId", groupId)
+                .param("consumerGroupId", consumerGroupId)
                 .param("sentAfter", sentAfter)
                 .query((row, n) -> row.getString(1))
                 .list();
@@ -255,11 +255,11 @@ class MessageQueryRepository {
      *
      * @param sentAfter messages of standard queues that were sent at this time or earlier have expired
      */
-    List<Peeked> peek(Queue queue, int groupId, long now, long sentAfter, int limit) {
+    List<Peeked> peek(Queue queue, int consumerGroupId, long now, long sentAfter, int limit) {
         StatementSpec peek = queue.isFifo()
                 ? jdbc.sql(PEEK_FIFO)
                 : jdbc.sql(PEEK).param("queueId", queue.id()).param("sentAfter", sentAfter);
-        return peek.param("groupId", groupId)
+        return peek.param("consumerGroupId", consumerGroupId)
                 .param("now", now)
                 .param("limit", limit)
                 .query((row, n) -> queue.isFifo() ? fifoMessage(row) : standardMessage(row))
@@ -272,10 +272,10 @@ class MessageQueryRepository {
      *
      * @param sentAfter messages sent at this time or earlier have expired
      */
-    List<Browsed> browse(Queue queue, int groupId, Browse browse, long now, long sentAfter) {
+    List<Browsed> browse(Queue queue, int consumerGroupId, Browse browse, long now, long sentAfter) {
         StatementSpec select =
                 queue.isFifo() ? jdbc.sql(BROWSE_FIFO) : jdbc.sql(BROWSE).param("queueId", queue.id());
-        return select.param("groupId", groupId)
+        return select.param("consumerGroupId", consumerGroupId)
                 .param("sentAfter", sentAfter)
                 .param("now", now)
                 .param("inFlight", browse.inFlight())
@@ -305,7 +305,7 @@ class MessageQueryRepository {
      * @param sentAfter messages sent at this time or earlier have expired and are not counted; 0 counts all messages,
      *     using only the index unless a channel is given
      */
-    MessageCounts count(boolean fifo, int groupId, @Nullable Channel channel, long now, long sentAfter) {
+    MessageCounts count(boolean fifo, int consumerGroupId, @Nullable Channel channel, long now, long sentAfter) {
         StatementSpec count;
         if (fifo) {
             count = jdbc.sql(COUNT_FIFO).param("sentAfter", sentAfter);
@@ -317,7 +317,7 @@ class MessageQueryRepository {
         } else {
             count = sentAfter > 0 ? jdbc.sql(COUNT_UNEXPIRED).param("sentAfter", sentAfter) : jdbc.sql(COUNT);
         }
-        return count.param("groupId", groupId)
+        return count.param("consumerGroupId", consumerGroupId)
                 .param("now", now)
                 .query((row, n) -> new MessageCounts(row.getLong(1), row.getLong(2), row.getLong(3)))
                 .list()
@@ -325,9 +325,9 @@ class MessageQueryRepository {
     }
 
     /** Counts the messages in flight without reading others. Only for standard queues without priorities or channels. */
-    long countInFlight(int groupId, long now, long sentAfter) {
+    long countInFlight(int consumerGroupId, long now, long sentAfter) {
         return jdbc.sql(COUNT_IN_FLIGHT)
-                .param("groupId", groupId)
+                .param("consumerGroupId", consumerGroupId)
                 .param("now", now)
                 .param("sentAfter", sentAfter)
                 .query((row, n) -> row.getLong(1))
@@ -336,10 +336,10 @@ class MessageQueryRepository {
     }
 
     /** The size in bytes of the bodies and user attributes of messages sent after the given time. */
-    long size(long queueId, int groupId, @Nullable Channel channel, long sentAfter) {
+    long size(long queueId, int consumerGroupId, @Nullable Channel channel, long sentAfter) {
         return jdbc.sql(SIZE)
                 .param("queueId", queueId)
-                .param("groupId", groupId)
+                .param("consumerGroupId", consumerGroupId)
                 .param("sentAfter", sentAfter)
                 .param("bucket", channel == null ? 0 : channel.bucket())
                 .param("channel", channel == null ? null : channel.name())

@@ -49,14 +49,14 @@ public class MessageQueryService {
         this.clocks = clocks;
     }
 
-    public CompletableFuture<List<Peeked>> peek(Queue queue, ConsumerGroup group, int limit) {
+    public CompletableFuture<List<Peeked>> peek(Queue queue, ConsumerGroup consumerGroup, int limit) {
         return shortTransactions.submit(() -> {
             long now = clocks.now(queue.account());
-            return repository.peek(queue, group.id(), now, queue.expiredUntil(now), limit);
+            return repository.peek(queue, consumerGroup.id(), now, queue.expiredUntil(now), limit);
         });
     }
 
-    public CompletableFuture<List<Browsed>> browse(Queue queue, ConsumerGroup group, Browse browse) {
+    public CompletableFuture<List<Browsed>> browse(Queue queue, ConsumerGroup consumerGroup, Browse browse) {
         return longTransactions.submit(() -> {
             long now = clocks.now(queue.account());
             long readable = memory.readable();
@@ -65,25 +65,25 @@ public class MessageQueryService {
             }
             long bytes = Math.min(browse.bytes(), readable / BROWSE_SHARES);
             Browse affordable = new Browse(browse.inFlight(), browse.delayed(), browse.limit(), bytes);
-            return repository.browse(queue, group.id(), affordable, now, queue.expiredUntil(now));
+            return repository.browse(queue, consumerGroup.id(), affordable, now, queue.expiredUntil(now));
         });
     }
 
-    public CompletableFuture<MessageCounts> count(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
-        return counts.count(queue, group, channel);
+    public CompletableFuture<MessageCounts> count(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
+        return counts.count(queue, consumerGroup, channel);
     }
 
-    public CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup group) {
-        return counts.countInFlight(queue, group);
+    public CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup consumerGroup) {
+        return counts.countInFlight(queue, consumerGroup);
     }
 
-    public CompletableFuture<Long> size(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
-        return counts.size(queue, group, channel);
+    public CompletableFuture<Long> size(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
+        return counts.size(queue, consumerGroup, channel);
     }
 
-    public CompletableFuture<List<String>> channels(Queue queue, ConsumerGroup group) {
+    public CompletableFuture<List<String>> channels(Queue queue, ConsumerGroup consumerGroup) {
         return shortTransactions.submit(
-                () -> repository.channels(group.id(), queue.expiredUntil(clocks.now(queue.account()))));
+                () -> repository.channels(consumerGroup.id(), queue.expiredUntil(clocks.now(queue.account()))));
     }
 
     public CompletableFuture<List<Long>> nextVisible(List<VisibilityWindow> windows) {

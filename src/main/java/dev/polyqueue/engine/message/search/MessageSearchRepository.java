@@ -64,7 +64,7 @@ class MessageSearchRepository {
                     FROM delivery
                     LEFT JOIN payload
                       ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
-                    WHERE delivery.consumer_group_id = :groupId AND delivery.bucket = :bucket
+                    WHERE delivery.consumer_group_id = :consumerGroupId AND delivery.bucket = :bucket
                       AND (delivery.visible_at, delivery.id) > (:visibleAt, :id) AND delivery.visible_at <= :last
                     ORDER BY delivery.visible_at, delivery.id LIMIT :rows) AS next) AS step
                 WHERE coalesce(bytes_before, 0) < :maxBytes) AS marked
@@ -99,7 +99,7 @@ class MessageSearchRepository {
                     FROM delivery
                     LEFT JOIN payload
                       ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
-                    WHERE delivery.consumer_group_id = :groupId AND delivery.bucket = :bucket
+                    WHERE delivery.consumer_group_id = :consumerGroupId AND delivery.bucket = :bucket
                       AND (delivery.visible_at, delivery.id) < (:visibleAt, :id) AND delivery.visible_at > :last
                     ORDER BY delivery.visible_at DESC, delivery.id DESC LIMIT :rows) AS next) AS step
                 WHERE coalesce(bytes_before, 0) < :maxBytes) AS marked
@@ -129,7 +129,7 @@ class MessageSearchRepository {
                   SELECT *, sum(octet_length(body)) OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS bytes_before
                   FROM (
                     SELECT * FROM fifo_delivery
-                    WHERE consumer_group_id = :groupId AND (message_group, sequence) > (:messageGroup, :sequence)
+                    WHERE consumer_group_id = :consumerGroupId AND (message_group, sequence) > (:messageGroup, :sequence)
                       AND message_group <= :lastGroup
                     ORDER BY message_group, sequence LIMIT :rows) AS next) AS step
                 WHERE coalesce(bytes_before, 0) < :maxBytes) AS marked
@@ -138,12 +138,12 @@ class MessageSearchRepository {
             """;
 
     private static final String NEXT_BUCKET = """
-            SELECT bucket FROM delivery WHERE consumer_group_id = :groupId AND bucket > :bucket
+            SELECT bucket FROM delivery WHERE consumer_group_id = :consumerGroupId AND bucket > :bucket
             ORDER BY consumer_group_id, bucket LIMIT 1
             """;
 
     private static final String PREVIOUS_BUCKET = """
-            SELECT bucket FROM delivery WHERE consumer_group_id = :groupId AND bucket < :bucket
+            SELECT bucket FROM delivery WHERE consumer_group_id = :consumerGroupId AND bucket < :bucket
             ORDER BY consumer_group_id DESC, bucket DESC LIMIT 1
             """;
 
@@ -155,26 +155,26 @@ class MessageSearchRepository {
                    octet_length(coalesce(delivery.body, payload.body))
             FROM delivery
             LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
-            WHERE delivery.consumer_group_id = :groupId AND delivery.bucket = :bucket AND delivery.visible_at = :visibleAt
+            WHERE delivery.consumer_group_id = :consumerGroupId AND delivery.bucket = :bucket AND delivery.visible_at = :visibleAt
               AND delivery.id = :id
             """;
 
     // Reads the index of the whole group, but no row except the right one.
     private static final String FIND_POSITION = """
-            SELECT bucket, visible_at, id FROM delivery WHERE consumer_group_id = :groupId AND id = ANY (:ids::int8[]) LIMIT 1
+            SELECT bucket, visible_at, id FROM delivery WHERE consumer_group_id = :consumerGroupId AND id = ANY (:ids::int8[]) LIMIT 1
             """;
 
     // The first sequence number of a message is its id, unless that of its message group was higher.
     private static final String FIND_SEQUENCE = """
             SELECT message_group, sequence FROM fifo_delivery
-            WHERE consumer_group_id = :groupId AND sequence = ANY (:ids::int8[]) LIMIT 1
+            WHERE consumer_group_id = :consumerGroupId AND sequence = ANY (:ids::int8[]) LIMIT 1
             """;
 
     private static final String FIND_FIFO = """
             SELECT 0, visible_at, id, message_group, sequence, receive_count, first_received_at, sent_at, source, NULL,
                    attributes, CASE WHEN :withBody::boolean THEN body END, octet_length(body)
             FROM fifo_delivery
-            WHERE consumer_group_id = :groupId AND message_group = :messageGroup AND sequence = :sequence
+            WHERE consumer_group_id = :consumerGroupId AND message_group = :messageGroup AND sequence = :sequence
             """;
 
     private static final String GROUPS = """
@@ -184,18 +184,18 @@ class MessageSearchRepository {
                    chosen.first_sequence
             FROM (
               SELECT message_group, first_sequence FROM fifo_message_group
-              WHERE consumer_group_id = :groupId AND ready_at > :readyAfter AND ready_at < 9000000000000000000
+              WHERE consumer_group_id = :consumerGroupId AND ready_at > :readyAfter AND ready_at < 9000000000000000000
                 AND first_sequence > :after AND (:pattern = '' OR message_group ~ :pattern)
                 AND position(:exact IN message_group) > 0
               ORDER BY first_sequence LIMIT :limit) AS chosen
             CROSS JOIN LATERAL (
               SELECT * FROM fifo_delivery
-              WHERE consumer_group_id = :groupId AND message_group = chosen.message_group AND sequence >= chosen.first_sequence
+              WHERE consumer_group_id = :consumerGroupId AND message_group = chosen.message_group AND sequence >= chosen.first_sequence
               ORDER BY sequence LIMIT 1) AS first
             CROSS JOIN LATERAL (
               SELECT count(*) AS messages FROM (
                 SELECT 1 FROM fifo_delivery
-                WHERE consumer_group_id = :groupId AND message_group = chosen.message_group AND sequence >= chosen.first_sequence
+                WHERE consumer_group_id = :consumerGroupId AND message_group = chosen.message_group AND sequence >= chosen.first_sequence
                 LIMIT :maxCounted) AS few) AS counted
             ORDER BY chosen.first_sequence
             """;
@@ -209,23 +209,23 @@ class MessageSearchRepository {
               SELECT first.* FROM fifo_message_group
               CROSS JOIN LATERAL (
                 SELECT * FROM fifo_delivery
-                WHERE consumer_group_id = :groupId AND message_group = fifo_message_group.message_group AND sequence >= fifo_message_group.first_sequence
+                WHERE consumer_group_id = :consumerGroupId AND message_group = fifo_message_group.message_group AND sequence >= fifo_message_group.first_sequence
                 ORDER BY sequence LIMIT 1) AS first
-              WHERE fifo_message_group.consumer_group_id = :groupId AND ready_at > :readyAfter AND ready_at < 9000000000000000000
+              WHERE fifo_message_group.consumer_group_id = :consumerGroupId AND ready_at > :readyAfter AND ready_at < 9000000000000000000
                 AND first.receive_count > 0 AND (:pattern = '' OR fifo_message_group.message_group ~ :pattern)
                 AND position(:exact IN fifo_message_group.message_group) > 0
               ORDER BY first.receive_count DESC, first.sequence LIMIT :limit) AS first
             CROSS JOIN LATERAL (
               SELECT count(*) AS messages FROM (
                 SELECT 1 FROM fifo_delivery
-                WHERE consumer_group_id = :groupId AND message_group = first.message_group AND sequence >= first.sequence
+                WHERE consumer_group_id = :consumerGroupId AND message_group = first.message_group AND sequence >= first.sequence
                 LIMIT :maxCounted) AS few) AS counted
             ORDER BY first.receive_count DESC, first.sequence
             """;
 
     private static final String COUNT_GROUPS = """
             SELECT count(*), count(*) FILTER (WHERE ready_at > :now) FROM fifo_message_group
-            WHERE consumer_group_id = :groupId AND ready_at < 9000000000000000000
+            WHERE consumer_group_id = :consumerGroupId AND ready_at < 9000000000000000000
             """;
 
     private final JdbcClient jdbc;
@@ -247,7 +247,7 @@ class MessageSearchRepository {
      *
      * @param sentAfter messages sent at this time or earlier have expired
      */
-    record Search(Queue queue, int groupId, SearchCriteria criteria, long now, long sentAfter) {}
+    record Search(Queue queue, int consumerGroupId, SearchCriteria criteria, long now, long sentAfter) {}
 
     /**
      * Reads messages of one bucket.
@@ -303,7 +303,7 @@ class MessageSearchRepository {
         SearchCriteria criteria = search.criteria;
         MessageState state = criteria.state();
         CaselessText text = CaselessText.of(criteria.text());
-        return select.param("groupId", search.groupId)
+        return select.param("consumerGroupId", search.consumerGroupId)
                 .param("now", search.now)
                 .param("sentAfter", search.sentAfter)
                 .param("inFlight", state == MessageState.ANY || state == MessageState.IN_FLIGHT)
@@ -328,12 +328,12 @@ class MessageSearchRepository {
 
     /** Reads message groups, see {@link dev.polyqueue.engine.message.search.MessageSearchService#groups}. */
     List<MessageGroup> groups(
-            int groupId, String search, long readyAfter, MessageGroupOrder order, long after, int limit) {
+            int consumerGroupId, String search, long readyAfter, MessageGroupOrder order, long after, int limit) {
         CaselessText text = CaselessText.of(search);
         StatementSpec select = order == MessageGroupOrder.OLDEST_FIRST
                 ? jdbc.sql(GROUPS).param("after", after)
                 : jdbc.sql(MOST_RECEIVED_GROUPS);
-        return select.param("groupId", groupId)
+        return select.param("consumerGroupId", consumerGroupId)
                 .param("readyAfter", readyAfter)
                 .param("pattern", text.pattern())
                 .param("exact", text.exact())
@@ -345,9 +345,9 @@ class MessageSearchRepository {
     }
 
     /** Counts message groups, and adds those that were read. */
-    MessageGroups withCounts(int groupId, List<MessageGroup> groups, long now) {
+    MessageGroups withCounts(int consumerGroupId, List<MessageGroup> groups, long now) {
         return jdbc.sql(COUNT_GROUPS)
-                .param("groupId", groupId)
+                .param("consumerGroupId", consumerGroupId)
                 .param("now", now)
                 .query((row, n) -> new MessageGroups(groups, row.getLong(1), row.getLong(2)))
                 .optional()
@@ -355,61 +355,61 @@ class MessageSearchRepository {
     }
 
     /** The bucket that is read after the given one; empty if it is the last. */
-    Optional<Integer> nextBucket(int groupId, long bucket, boolean descending) {
+    Optional<Integer> nextBucket(int consumerGroupId, long bucket, boolean descending) {
         return jdbc.sql(descending ? PREVIOUS_BUCKET : NEXT_BUCKET)
-                .param("groupId", groupId)
+                .param("consumerGroupId", consumerGroupId)
                 .param("bucket", bucket)
                 .query((row, n) -> row.getInt(1))
                 .optional();
     }
 
     /** Finds a message, with its whole body or without. */
-    Optional<FoundMessage> find(Queue queue, int groupId, MessagePosition position, boolean withBody) {
+    Optional<FoundMessage> find(Queue queue, int consumerGroupId, MessagePosition position, boolean withBody) {
         if (queue.isFifo()) {
             return jdbc.sql(FIND_FIFO)
                     .param("withBody", withBody)
-                    .param("groupId", groupId)
+                    .param("consumerGroupId", consumerGroupId)
                     .param("messageGroup", position.messageGroup())
                     .param("sequence", position.sequence())
                     .query((row, n) -> found(row))
                     .optional();
         }
-        Optional<FoundMessage> unmoved = findAt(queue, groupId, position, withBody);
+        Optional<FoundMessage> unmoved = findAt(queue, consumerGroupId, position, withBody);
         if (unmoved.isPresent()) {
             return unmoved;
         }
-        Optional<MessagePosition> moved = position(groupId, List.of(position.id()));
-        return moved.isEmpty() ? Optional.empty() : findAt(queue, groupId, moved.get(), withBody);
+        Optional<MessagePosition> moved = position(consumerGroupId, List.of(position.id()));
+        return moved.isEmpty() ? Optional.empty() : findAt(queue, consumerGroupId, moved.get(), withBody);
     }
 
-    private Optional<MessagePosition> position(int groupId, List<Long> ids) {
+    private Optional<MessagePosition> position(int consumerGroupId, List<Long> ids) {
         return jdbc.sql(FIND_POSITION)
-                .param("groupId", groupId)
+                .param("consumerGroupId", consumerGroupId)
                 .param("ids", longs(ids, Long::longValue))
                 .query((row, n) -> MessagePosition.standard(row.getInt(1), row.getLong(2), row.getLong(3)))
                 .optional();
     }
 
     /** Finds the message with one of the given ids, which may be missing in a FIFO queue even if it is there. */
-    Optional<FoundMessage> findById(Queue queue, int groupId, List<Long> ids) {
+    Optional<FoundMessage> findById(Queue queue, int consumerGroupId, List<Long> ids) {
         Optional<MessagePosition> position = queue.isFifo()
                 ? jdbc.sql(FIND_SEQUENCE)
-                        .param("groupId", groupId)
+                        .param("consumerGroupId", consumerGroupId)
                         .param("ids", longs(ids, Long::longValue))
                         .query((row, n) -> new MessagePosition(0, 0, 0, row.getLong(2), row.getString(1)))
                         .optional()
-                : position(groupId, ids);
+                : position(consumerGroupId, ids);
         return position.isEmpty()
                 ? Optional.empty()
-                : find(queue, groupId, position.get(), true)
+                : find(queue, consumerGroupId, position.get(), true)
                         .filter(found -> ids.contains(found.message().id()));
     }
 
-    private Optional<FoundMessage> findAt(Queue queue, int groupId, MessagePosition position, boolean withBody) {
+    private Optional<FoundMessage> findAt(Queue queue, int consumerGroupId, MessagePosition position, boolean withBody) {
         return jdbc.sql(FIND)
                 .param("withBody", withBody)
                 .param("queueId", queue.id())
-                .param("groupId", groupId)
+                .param("consumerGroupId", consumerGroupId)
                 .param("bucket", position.bucket())
                 .param("visibleAt", position.visibleAt())
                 .param("id", position.id())

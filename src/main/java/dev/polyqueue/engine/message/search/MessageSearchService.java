@@ -42,17 +42,17 @@ public class MessageSearchService {
      * @param after the end of the previous step, or null to begin
      */
     public CompletableFuture<SearchPage> next(
-            Queue queue, ConsumerGroup group, SearchCriteria criteria, @Nullable MessagePosition after, int limit) {
+            Queue queue, ConsumerGroup consumerGroup, SearchCriteria criteria, @Nullable MessagePosition after, int limit) {
         return longTransactions.submit(() -> {
             long now = clocks.now(queue.account());
             long sentAfter = queue.expiredUntil(now);
             if (!criteria.ids().isEmpty() && after == null) {
-                Optional<FoundMessage> found = repository.findById(queue, group.id(), criteria.ids());
+                Optional<FoundMessage> found = repository.findById(queue, consumerGroup.id(), criteria.ids());
                 if (found.isPresent()) {
                     return new SearchPage(List.of(found.get()), null, 1);
                 }
             }
-            Search search = new Search(queue, group.id(), criteria, now, sentAfter);
+            Search search = new Search(queue, consumerGroup.id(), criteria, now, sentAfter);
             return queue.isFifo() ? fifo(search, after, limit) : standard(search, after, limit);
         });
     }
@@ -80,7 +80,7 @@ public class MessageSearchService {
                     : repository.standard(search, position, MAX_ROWS - read, limit - found.size());
             if (rows.isEmpty()) {
                 long bucket = position != null ? position.bucket() : descending ? Long.MAX_VALUE : Long.MIN_VALUE;
-                Optional<Integer> next = repository.nextBucket(search.groupId(), bucket, descending);
+                Optional<Integer> next = repository.nextBucket(search.consumerGroupId(), bucket, descending);
                 if (next.isEmpty()) {
                     return new SearchPage(found, null, read);
                 }
@@ -111,8 +111,8 @@ public class MessageSearchService {
      * @param withBody whether to return the body, which may be large
      */
     public CompletableFuture<Optional<FoundMessage>> find(
-            Queue queue, ConsumerGroup group, MessagePosition position, boolean withBody) {
-        return longTransactions.submit(() -> repository.find(queue, group.id(), position, withBody));
+            Queue queue, ConsumerGroup consumerGroup, MessagePosition position, boolean withBody) {
+        return longTransactions.submit(() -> repository.find(queue, consumerGroup.id(), position, withBody));
     }
 
     /**
@@ -124,7 +124,7 @@ public class MessageSearchService {
      */
     public CompletableFuture<MessageGroups> groups(
             Queue queue,
-            ConsumerGroup group,
+            ConsumerGroup consumerGroup,
             String text,
             boolean blocked,
             MessageGroupOrder order,
@@ -133,8 +133,8 @@ public class MessageSearchService {
         return longTransactions.submit(() -> {
             long now = clocks.now(queue.account());
             List<MessageGroup> groups =
-                    repository.groups(group.id(), text, blocked ? now : Long.MIN_VALUE, order, after, limit);
-            return repository.withCounts(group.id(), groups, now);
+                    repository.groups(consumerGroup.id(), text, blocked ? now : Long.MIN_VALUE, order, after, limit);
+            return repository.withCounts(consumerGroup.id(), groups, now);
         });
     }
 }

@@ -19,7 +19,7 @@ import org.springframework.transaction.annotation.Transactional;
 class QueueDepthRepository implements QueueDepths {
 
     /**
-     * One row per queue: the counts of its groups, the count of their dead-letter groups, and the id of the oldest message.
+     * One row per queue: the counts of its consumer groups, the count of their dead-letter groups, and the id of the oldest message.
      * For standard queues the index alone is enough.
      */
     private static final String DEPTHS = """

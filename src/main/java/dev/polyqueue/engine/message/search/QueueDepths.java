@@ -18,7 +18,7 @@ public interface QueueDepths {
      * @param visible messages that can be received
      * @param inFlight messages that were received and are still hidden
      * @param delayed messages that were never received and are still hidden
-     * @param deadLetters messages in the dead-letter groups of its groups
+     * @param deadLetters messages in the dead-letter groups of its consumer groups
      * @param oldestSentAt when the oldest message was sent, epoch milliseconds of the real clock of the node that
      *     accepted it; -1 if there is none
      */

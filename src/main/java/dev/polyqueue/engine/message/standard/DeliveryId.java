@@ -3,9 +3,9 @@ package dev.polyqueue.engine.message.standard;
 import dev.polyqueue.engine.message.Receipt;
 
 /** Identifies a delivery wherever it is in its consumer group. */
-record DeliveryId(int groupId, long id) {
+record DeliveryId(int consumerGroupId, long id) {
 
     static DeliveryId of(Receipt receipt) {
-        return new DeliveryId(receipt.groupId(), receipt.id());
+        return new DeliveryId(receipt.consumerGroupId(), receipt.id());
     }
 }

@@ -7,21 +7,21 @@ import java.util.Comparator;
  *
  * @param receiveCount the receive count that the delivery must have, or {@link #ANY_COUNT}
  */
-record DeliveryKey(int groupId, int bucket, long visibleAt, long id, int receiveCount) {
+record DeliveryKey(int consumerGroupId, int bucket, long visibleAt, long id, int receiveCount) {
 
     static final int ANY_COUNT = -1;
 
     /** Rows are locked in this order, so that batches of different servers seldom deadlock. */
-    static final Comparator<DeliveryKey> ORDER = Comparator.comparingInt(DeliveryKey::groupId)
+    static final Comparator<DeliveryKey> ORDER = Comparator.comparingInt(DeliveryKey::consumerGroupId)
             .thenComparingInt(DeliveryKey::bucket)
             .thenComparingLong(DeliveryKey::visibleAt)
             .thenComparingLong(DeliveryKey::id);
 
     DeliveryId deliveryId() {
-        return new DeliveryId(groupId, id);
+        return new DeliveryId(consumerGroupId, id);
     }
 
     DeliveryKey withReceiveCount(int count) {
-        return new DeliveryKey(groupId, bucket, visibleAt, id, count);
+        return new DeliveryKey(consumerGroupId, bucket, visibleAt, id, count);
     }
 }

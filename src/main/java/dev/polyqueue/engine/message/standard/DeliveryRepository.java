@@ -34,7 +34,7 @@ public class DeliveryRepository {
     private static final String INSERT = """
             WITH inserted AS (
               INSERT INTO delivery (consumer_group_id, bucket, visible_at, id, sent_at, channel, attributes, body)
-              SELECT * FROM unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[], :sentAt::int8[],
+              SELECT * FROM unnest(:consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[], :sentAt::int8[],
                                    :channel::text[], :attributes::bytea[], :body::bytea[]))
             SELECT count(*) FROM unnest(:queueId::int8[], :queueVersion::int8[]) AS known(id, version)
             JOIN queue ON queue.id = known.id AND queue.version = known.version
@@ -56,10 +56,10 @@ public class DeliveryRepository {
                               (SELECT octet_length(payload.body) + coalesce(octet_length(payload.attributes), 0)
                                FROM payload WHERE payload.queue_id = :queueId AND payload.id = delivery.id)) AS bytes
               FROM delivery
-              WHERE consumer_group_id = :groupId AND bucket = start.bucket AND (visible_at, id) >= (start.visible_at, start.id)
+              WHERE consumer_group_id = :consumerGroupId AND bucket = start.bucket AND (visible_at, id) >= (start.visible_at, start.id)
                 AND visible_at <= :now AND (:anyChannel OR channel = :channel)
               ORDER BY visible_at, id LIMIT :limit FOR UPDATE SKIP LOCKED) AS visible
-            WHERE EXISTS (SELECT 1 FROM consumer_group WHERE consumer_group_id = :groupId) LIMIT :limit
+            WHERE EXISTS (SELECT 1 FROM consumer_group WHERE consumer_group_id = :consumerGroupId) LIMIT :limit
             """;
 
     // Unless the buckets have a meaning, received messages move to one of their own. For a delivery that is
@@ -69,7 +69,7 @@ public class DeliveryRepository {
               UPDATE delivery
               SET bucket = CASE WHEN :receivedApart THEN -1 ELSE delivery.bucket END, visible_at = :hiddenUntil,
                   receive_count = receive_count + 1, first_received_at = coalesce(first_received_at, :now)
-              FROM unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[]) AS key(consumer_group_id, bucket, visible_at, id)
+              FROM unnest(:consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[]) AS key(consumer_group_id, bucket, visible_at, id)
               WHERE delivery.consumer_group_id = key.consumer_group_id AND delivery.bucket = key.bucket
                 AND delivery.visible_at = key.visible_at AND delivery.id = key.id
               RETURNING delivery.*),
@@ -87,7 +87,7 @@ public class DeliveryRepository {
     private static final String DELETE = """
             WITH deleted AS (
               DELETE FROM delivery
-              USING unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[], :receives::int4[])
+              USING unnest(:consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[], :receives::int4[])
                     AS key(consumer_group_id, bucket, visible_at, id, receives)
               WHERE delivery.consumer_group_id = key.consumer_group_id AND delivery.bucket = key.bucket
                 AND delivery.visible_at = key.visible_at AND delivery.id = key.id
@@ -102,7 +102,7 @@ public class DeliveryRepository {
     private static final String HIDE = """
             WITH hidden AS (
               UPDATE delivery SET visible_at = key.hidden_until
-              FROM unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[], :receives::int4[],
+              FROM unnest(:consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[], :receives::int4[],
                           :hiddenUntil::int8[]) AS key(consumer_group_id, bucket, visible_at, id, receives, hidden_until)
               WHERE delivery.consumer_group_id = key.consumer_group_id AND delivery.bucket = key.bucket
                 AND delivery.visible_at = key.visible_at AND delivery.id = key.id
@@ -117,35 +117,35 @@ public class DeliveryRepository {
 
     private static final String FIND_MOVED = """
             SELECT moved_delivery.consumer_group_id, moved_delivery.id, moved_delivery.bucket, moved_delivery.visible_at
-            FROM unnest(:groupId::int4[], :id::int8[]) AS wanted(consumer_group_id, id)
+            FROM unnest(:consumerGroupId::int4[], :id::int8[]) AS wanted(consumer_group_id, id)
             JOIN moved_delivery ON moved_delivery.consumer_group_id = wanted.consumer_group_id AND moved_delivery.id = wanted.id
             """;
 
     private static final String TRY_LOCK_TARGET = """
-            SELECT EXISTS (SELECT 1 FROM consumer_group WHERE consumer_group_id = :groupId FOR KEY SHARE SKIP LOCKED),
-                   EXISTS (SELECT 1 FROM consumer_group WHERE consumer_group_id = :groupId)
+            SELECT EXISTS (SELECT 1 FROM consumer_group WHERE consumer_group_id = :consumerGroupId FOR KEY SHARE SKIP LOCKED),
+                   EXISTS (SELECT 1 FROM consumer_group WHERE consumer_group_id = :consumerGroupId)
             """;
 
     private static final String DEAD_LETTER = """
             WITH removed AS (
               DELETE FROM delivery
-              USING unnest(:groupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[]) AS key(consumer_group_id, bucket, visible_at, id)
+              USING unnest(:consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[]) AS key(consumer_group_id, bucket, visible_at, id)
               WHERE delivery.consumer_group_id = key.consumer_group_id AND delivery.bucket = key.bucket
                 AND delivery.visible_at = key.visible_at AND delivery.id = key.id
               RETURNING delivery.*)
             INSERT INTO delivery (consumer_group_id, bucket, visible_at, id, sent_at, receive_count, previous_receives,
                                   first_received_at, source, channel, attributes, body)
-            SELECT :targetGroupId, removed.bucket, :now, removed.id, removed.sent_at, removed.receive_count,
+            SELECT :targetConsumerGroupId, removed.bucket, :now, removed.id, removed.sent_at, removed.receive_count,
                    removed.receive_count, removed.first_received_at, :source, removed.channel, removed.attributes, removed.body
             FROM removed
             """;
 
     // Locks the row of the dead-letter group, because messages moved there during a purge would be lost.
     private static final String MOVE_EXHAUSTED = """
-            WITH target AS (SELECT consumer_group_id FROM consumer_group WHERE consumer_group_id = :targetGroupId FOR SHARE),
+            WITH target AS (SELECT consumer_group_id FROM consumer_group WHERE consumer_group_id = :targetConsumerGroupId FOR SHARE),
             exhausted AS MATERIALIZED (
               SELECT ctid AS row_id FROM delivery
-              WHERE consumer_group_id = :groupId AND visible_at <= :now AND receive_count >= :maxReceiveCount
+              WHERE consumer_group_id = :consumerGroupId AND visible_at <= :now AND receive_count >= :maxReceiveCount
               LIMIT :limit FOR UPDATE SKIP LOCKED),
             removed AS (
               DELETE FROM delivery USING exhausted
@@ -161,7 +161,7 @@ public class DeliveryRepository {
 
     private static final String PURGE_CHANNEL = """
             DELETE FROM delivery
-            USING unnest(:groupId::int4[]) AS consumer_group(consumer_group_id),
+            USING unnest(:consumerGroupId::int4[]) AS consumer_group(consumer_group_id),
                   unnest(:bucket::int4[], :channel::text[]) AS channel(bucket, name)
             WHERE delivery.consumer_group_id = consumer_group.consumer_group_id AND delivery.bucket = channel.bucket
               AND delivery.channel = channel.name
@@ -171,15 +171,15 @@ public class DeliveryRepository {
     private static final String VISIBLE_BUCKETS = """
             SELECT used.bucket FROM (
               WITH RECURSIVE walk AS (
-                (SELECT bucket FROM delivery WHERE consumer_group_id = :groupId ORDER BY consumer_group_id, bucket LIMIT 1)
+                (SELECT bucket FROM delivery WHERE consumer_group_id = :consumerGroupId ORDER BY consumer_group_id, bucket LIMIT 1)
                 UNION ALL
                 SELECT (SELECT delivery.bucket FROM delivery
-                        WHERE delivery.consumer_group_id = :groupId AND delivery.bucket > walk.bucket
+                        WHERE delivery.consumer_group_id = :consumerGroupId AND delivery.bucket > walk.bucket
                         ORDER BY delivery.consumer_group_id, delivery.bucket LIMIT 1)
                 FROM walk WHERE walk.bucket IS NOT NULL)
               SELECT bucket FROM walk WHERE bucket IS NOT NULL) AS used(bucket)
             WHERE EXISTS (
-              SELECT 1 FROM delivery WHERE consumer_group_id = :groupId AND bucket = used.bucket AND visible_at <= :now)
+              SELECT 1 FROM delivery WHERE consumer_group_id = :consumerGroupId AND bucket = used.bucket AND visible_at <= :now)
             """;
 
     /** A message that went to two or more consumer groups, and is stored once. */
@@ -202,7 +202,7 @@ public class DeliveryRepository {
     /** @throws QueueChanged if one of the queues is outdated; the transaction must then roll back */
     public void insert(Collection<Queue> queues, List<NewDelivery> rows) {
         int current = jdbc.sql(INSERT)
-                .param("groupId", ints(rows, NewDelivery::groupId))
+                .param("consumerGroupId", ints(rows, NewDelivery::consumerGroupId))
                 .param("bucket", ints(rows, NewDelivery::bucket))
                 .param("visibleAt", longs(rows, NewDelivery::visibleAt))
                 .param("id", longs(rows, NewDelivery::id))
@@ -230,11 +230,11 @@ public class DeliveryRepository {
 
     /** Locks visible deliveries that nobody else has locked: the first bucket first, each in the order in which they became visible. */
     List<Locked> lockVisible(ClaimRequest request, List<Scan> scans, long now, int limit) {
-        int groupId = request.group().id();
+        int consumerGroupId = request.consumerGroup().id();
         Channel channel = request.channel();
         return jdbc.sql(LOCK_VISIBLE)
                 .param("queueId", request.queue().id())
-                .param("groupId", groupId)
+                .param("consumerGroupId", consumerGroupId)
                 .param("bucket", ints(scans, Scan::bucket))
                 .param("startVisibleAt", longs(scans, Scan::startVisibleAt))
                 .param("startId", longs(scans, Scan::startId))
@@ -243,7 +243,7 @@ public class DeliveryRepository {
                 .param("now", now)
                 .param("limit", limit)
                 .query((row, n) -> new Locked(
-                        new DeliveryKey(groupId, row.getInt(1), row.getLong(2), row.getLong(3), DeliveryKey.ANY_COUNT),
+                        new DeliveryKey(consumerGroupId, row.getInt(1), row.getLong(2), row.getLong(3), DeliveryKey.ANY_COUNT),
                         row.getLong(4),
                         row.getInt(5),
                         row.getLong(6)))
@@ -281,7 +281,7 @@ public class DeliveryRepository {
     /** Finds the current keys of deliveries that are no longer where their receipts say. */
     List<DeliveryKey> findMoved(Collection<DeliveryId> ids) {
         return jdbc.sql(FIND_MOVED)
-                .param("groupId", ints(ids, DeliveryId::groupId))
+                .param("consumerGroupId", ints(ids, DeliveryId::consumerGroupId))
                 .param("id", longs(ids, DeliveryId::id))
                 .query((row, n) -> new DeliveryKey(
                         row.getInt(1), row.getInt(3), row.getLong(4), row.getLong(2), DeliveryKey.ANY_COUNT))
@@ -291,7 +291,7 @@ public class DeliveryRepository {
     /** Keeps a dead-letter target from being purged until the end of the transaction, because messages moved there would be lost. */
     LockResult tryLock(DeadLetterTarget target) {
         return jdbc.sql(TRY_LOCK_TARGET)
-                .param("groupId", target.groupId())
+                .param("consumerGroupId", target.consumerGroupId())
                 .query(LockResult::read)
                 .single();
     }
@@ -299,7 +299,7 @@ public class DeliveryRepository {
     /** Moves locked deliveries to a locked dead-letter target, where they are visible at once. */
     void deadLetter(List<DeliveryKey> keys, DeadLetterTarget target, long now) {
         withKeys(DEAD_LETTER, keys)
-                .param("targetGroupId", target.groupId())
+                .param("targetConsumerGroupId", target.consumerGroupId())
                 .param("source", target.source(), Types.VARCHAR)
                 .param("now", now)
                 .update();
@@ -309,10 +309,10 @@ public class DeliveryRepository {
      * Moves visible deliveries that were received at least the given number of times to the dead-letter group of their consumer group,
      * and returns their IDs. May read all visible deliveries.
      */
-    public List<Long> moveExhausted(int groupId, int deadLetterGroupId, int maxReceiveCount, long now, int limit) {
+    public List<Long> moveExhausted(int consumerGroupId, int deadLetterGroupId, int maxReceiveCount, long now, int limit) {
         return jdbc.sql(MOVE_EXHAUSTED)
-                .param("targetGroupId", deadLetterGroupId)
-                .param("groupId", groupId)
+                .param("targetConsumerGroupId", deadLetterGroupId)
+                .param("consumerGroupId", consumerGroupId)
                 .param("now", now)
                 .param("maxReceiveCount", maxReceiveCount)
                 .param("limit", limit)
@@ -321,18 +321,18 @@ public class DeliveryRepository {
     }
 
     /** Deletes the deliveries of the given channels from the given consumer groups; returns how many. */
-    public int purge(List<ConsumerGroup> groups, List<Channel> channels) {
+    public int purge(List<ConsumerGroup> consumerGroups, List<Channel> channels) {
         return jdbc.sql(PURGE_CHANNEL)
-                .param("groupId", ints(groups, ConsumerGroup::id))
+                .param("consumerGroupId", ints(consumerGroups, ConsumerGroup::id))
                 .param("bucket", ints(channels, Channel::bucket))
                 .param("channel", texts(channels, Channel::name))
                 .update();
     }
 
     /** The buckets of a consumer group that have a visible delivery. */
-    List<Integer> visibleBuckets(int groupId, long now) {
+    List<Integer> visibleBuckets(int consumerGroupId, long now) {
         return jdbc.sql(VISIBLE_BUCKETS)
-                .param("groupId", groupId)
+                .param("consumerGroupId", consumerGroupId)
                 .param("now", now)
                 .query((row, n) -> row.getInt(1))
                 .list();
@@ -340,7 +340,7 @@ public class DeliveryRepository {
 
     private StatementSpec withKeys(String sql, Collection<DeliveryKey> keys) {
         return jdbc.sql(sql)
-                .param("groupId", ints(keys, DeliveryKey::groupId))
+                .param("consumerGroupId", ints(keys, DeliveryKey::consumerGroupId))
                 .param("bucket", ints(keys, DeliveryKey::bucket))
                 .param("visibleAt", longs(keys, DeliveryKey::visibleAt))
                 .param("id", longs(keys, DeliveryKey::id));

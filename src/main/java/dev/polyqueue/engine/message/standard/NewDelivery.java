@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param body null if the message is in {@code payload}
  */
 public record NewDelivery(
-        int groupId,
+        int consumerGroupId,
         int bucket,
         long visibleAt,
         long id,

@@ -48,9 +48,9 @@ public class StandardMessages {
             if (shared) {
                 payloads.add(new Payload(routed.queue().id(), id, attributes, message.body()));
             }
-            for (ConsumerGroup group : routed.recipients()) {
+            for (ConsumerGroup consumerGroup : routed.recipients()) {
                 rows.add(new NewDelivery(
-                        group.id(),
+                        consumerGroup.id(),
                         message.bucket(),
                         visibleAt,
                         id,

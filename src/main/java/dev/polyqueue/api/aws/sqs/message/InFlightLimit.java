@@ -56,7 +56,7 @@ class InFlightLimit {
      * {@code OverLimit}, and any other receive returns no messages.
      */
     CompletableFuture<List<Delivery>> receive(Receive receive) {
-        InFlightEstimate estimate = estimates.get(receive.group().id());
+        InFlightEstimate estimate = estimates.get(receive.consumerGroup().id());
         if (estimate.isDue()) {
             if (estimate.isNearLimit()) {
                 return count(receive, estimate).thenCompose(room -> receiveAfterCount(receive, estimate));
@@ -110,7 +110,7 @@ class InFlightLimit {
 
     private CompletableFuture<Long> countNow(Receive receive, InFlightEstimate estimate) {
         long start = System.nanoTime();
-        return messages.countInFlight(receive.queue(), receive.group()).thenApply(inFlight -> {
+        return messages.countInFlight(receive.queue(), receive.consumerGroup()).thenApply(inFlight -> {
             long end = System.nanoTime();
             estimate.backOffUntil(end + BACKOFF_FACTOR * (end - start));
             return estimate.restart(inFlight);
@@ -127,7 +127,7 @@ class InFlightLimit {
     private static Receive limited(Receive receive, int limit, long waitMillis) {
         return new Receive(
                 receive.queue(),
-                receive.group(),
+                receive.consumerGroup(),
                 limit,
                 receive.visibilityTimeoutMillis(),
                 waitMillis,

@@ -10,7 +10,7 @@ import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueDraft;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.provisioning.DialectPart.Declared;
+import dev.polyqueue.provisioning.DialectSection.Declared;
 import dev.polyqueue.platform.yaml.Location;
 import java.util.EnumMap;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package dev.polyqueue.platform.web;
+package dev.polyqueue.api;
 
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;

@@ -12,7 +12,7 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
-import dev.polyqueue.provisioning.DialectPart;
+import dev.polyqueue.provisioning.DialectSection;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.provisioning.Report;
 import dev.polyqueue.provisioning.Report.Change;
@@ -28,7 +28,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /** Reads the section {@code sqs}: queues with attributes, tags and dead-letter queues, named as in the API. */
-public final class SqsPart implements DialectPart {
+public final class SqsSection implements DialectSection {
 
     private static final String KEY = "sqs";
     private static final String QUEUES = "queues";
@@ -64,7 +64,7 @@ public final class SqsPart implements DialectPart {
     private record SqsDeclarations(List<DeclaredQueue> queues, References references) implements Declarations {
 
         @Override
-        public void check(EngineParts engine, Problems problems) {
+        public void check(EngineServices engine, Problems problems) {
             references.check(engine.queues(), problems);
             for (DeclaredQueue queue : queues) {
                 engine.queues()
@@ -77,7 +77,7 @@ public final class SqsPart implements DialectPart {
         }
 
         @Override
-        public void apply(EngineParts engine, Report report, Problems problems) {
+        public void apply(EngineServices engine, Report report, Problems problems) {
             for (DeclaredQueue queue : queues) {
                 problems.check(queue.location(), AwsException.class, () -> apply(queue, engine.queues(), report));
             }

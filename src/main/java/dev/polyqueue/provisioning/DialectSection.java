@@ -11,7 +11,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.env.Environment;
 
 /** A dialect's section of queue files. */
-public interface DialectPart {
+public interface DialectSection {
 
     /** The key of the section. */
     String key();
@@ -28,7 +28,7 @@ public interface DialectPart {
     interface Declarations {
 
         /** Checks the declarations against what exists on the server, without changing anything. */
-        void check(EngineParts engine, Problems problems);
+        void check(EngineServices engine, Problems problems);
 
         /**
          * Creates what is missing and changes what differs from its declaration. Leaves everything else as it is and deletes
@@ -36,7 +36,7 @@ public interface DialectPart {
          *
          * @param problems receives mistakes that are only found now; any of them prevents the start
          */
-        void apply(EngineParts engine, Report report, Problems problems);
+        void apply(EngineServices engine, Report report, Problems problems);
     }
 
     /** An object that a file declares, such as a queue. */
@@ -51,7 +51,7 @@ public interface DialectPart {
      *
      * @param beans provides a dialect's own services, which do not exist yet when the files are read
      */
-    record EngineParts(
+    record EngineServices(
             QueueService queues,
             TopicService topics,
             Clocks clocks,

@@ -1,5 +1,6 @@
-package dev.polyqueue.platform.web;
+package dev.polyqueue.api;
 
+import dev.polyqueue.platform.web.InvalidRequest;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.message.AttributeFilter;
 import dev.polyqueue.engine.message.NewMessage;
@@ -105,7 +106,7 @@ public abstract class ApiDescription {
      */
     public abstract NewMessage newMessage(Queue queue, OutgoingMessage message);
 
-    /** What to store where when valid messages are sent to a queue. The first shipment is what the sender is told about. */
+    /** What to store where when valid messages are sent to a queue. The first request is what the sender is told about. */
     public List<SendRequest> requests(Queue queue, List<OutgoingMessage> messages) {
         return List.of(new SendRequest(
                 queue,
@@ -135,16 +136,16 @@ public abstract class ApiDescription {
      * What clients of an API can do with consumer groups. Descriptions of APIs that have them implement it. Attributes are as
      * in a file of queues, and refusals are {@link InvalidRequest}s with the text of the API.
      */
-    public interface GroupActions {
+    public interface ConsumerGroupActions {
 
         /** The name of a group as its owner has chosen it. */
-        String groupName(Queue queue, ConsumerGroup group);
+        String groupName(Queue queue, ConsumerGroup consumerGroup);
 
         void createGroup(Queue queue, Map<String, ?> attributes);
 
-        void changeGroup(Queue queue, ConsumerGroup group, Map<String, ?> attributes);
+        void changeGroup(Queue queue, ConsumerGroup consumerGroup, Map<String, ?> attributes);
 
-        void deleteGroup(Queue queue, ConsumerGroup group);
+        void deleteGroup(Queue queue, ConsumerGroup consumerGroup);
 
         /** Compiles a filter that no group needs to have. */
         AttributeFilter filter(String text);

@@ -6,7 +6,7 @@ import dev.polyqueue.api.oci.Ocid;
 import dev.polyqueue.api.oci.queue.CreateQueueDetails;
 import dev.polyqueue.api.oci.resource.ResourceAttributes;
 import dev.polyqueue.api.oci.validation.DetailsReader;
-import dev.polyqueue.provisioning.DialectPart;
+import dev.polyqueue.provisioning.DialectSection;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.provisioning.Report;
 import dev.polyqueue.platform.yaml.Section;
@@ -20,7 +20,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /** The section {@code oci} of a file: queues with their consumer groups, in the terms of the API. */
-public final class OciPart implements DialectPart {
+public final class OciSection implements DialectSection {
 
     private static final String KEY = "oci";
     private static final String QUEUES = "queues";
@@ -67,17 +67,16 @@ public final class OciPart implements DialectPart {
         return List.copyOf(queues.values());
     }
 
-
     private record OciDeclarations(List<DeclaredQueue> queues) implements Declarations {
 
         @Override
-        public void check(EngineParts engine, Problems problems) {
+        public void check(EngineServices engine, Problems problems) {
             OciProvisioner provisioner = engine.beans().getBean(OciProvisioner.class);
             queues.forEach(queue -> problems.check(queue.location(), OciException.class, () -> provisioner.check(queue)));
         }
 
         @Override
-        public void apply(EngineParts engine, Report report, Problems problems) {
+        public void apply(EngineServices engine, Report report, Problems problems) {
             OciProvisioner provisioner = engine.beans().getBean(OciProvisioner.class);
             queues.forEach(
                     queue -> problems.check(queue.location(), OciException.class, () -> provisioner.apply(queue, report)));

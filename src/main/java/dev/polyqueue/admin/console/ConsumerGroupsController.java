@@ -10,8 +10,8 @@ import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.engine.message.search.SearchCriteria;
 import dev.polyqueue.engine.message.search.SearchOrder;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.platform.web.ApiDescription.GroupActions;
-import dev.polyqueue.platform.web.ApiNames;
+import dev.polyqueue.api.ApiDescription.ConsumerGroupActions;
+import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -36,7 +36,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @ConditionalOnConsole
 @RequestMapping(QueuesController.PATH + "/{queue}")
-class GroupsController {
+class ConsumerGroupsController {
 
     private static final int MAX_TRIED = 100;
     private static final String ATTRIBUTE = "attribute.";
@@ -57,14 +57,14 @@ class GroupsController {
     private final MessageSearchService search;
     private final ApiNames apis;
 
-    GroupsController(QueueCatalog catalog, MessageSearchService search, ApiNames apis) {
+    ConsumerGroupsController(QueueCatalog catalog, MessageSearchService search, ApiNames apis) {
         this.catalog = catalog;
         this.search = search;
         this.apis = apis;
     }
 
-    private GroupActions actions(Queue queue) {
-        if (apis.of(queue) instanceof GroupActions actions) {
+    private ConsumerGroupActions actions(Queue queue) {
+        if (apis.of(queue) instanceof ConsumerGroupActions actions) {
             return actions;
         }
         throw new InvalidRequest("Queues of " + queue.key().dialect() + " have no consumer groups, only those of OCI");
@@ -95,7 +95,7 @@ class GroupsController {
             @PathVariable String group,
             @RequestBody Map<String, @Nullable Object> attributes) {
         Queue queue = catalog.findToChange(reference);
-        actions(queue).changeGroup(queue, QueuesController.group(queue, group), attributes);
+        actions(queue).changeGroup(queue, QueuesController.consumerGroup(queue, group), attributes);
     }
 
     /**
@@ -105,9 +105,9 @@ class GroupsController {
      */
     @DeleteMapping("/groups/{group}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void removeGroup(QueueReference reference, @PathVariable String group) {
+    void removeConsumerGroup(QueueReference reference, @PathVariable String group) {
         Queue queue = catalog.findToChange(reference);
-        actions(queue).deleteGroup(queue, QueuesController.group(queue, group));
+        actions(queue).deleteGroup(queue, QueuesController.consumerGroup(queue, group));
     }
 
     /**

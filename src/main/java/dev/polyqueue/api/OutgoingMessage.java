@@ -1,4 +1,4 @@
-package dev.polyqueue.platform.web;
+package dev.polyqueue.api;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
