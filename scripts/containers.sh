@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Builds the image and tests it the way users run it, printing one line per check:
-#   scripts/containers.sh
+#   scripts/containers.sh [--all]
+# With --all, it also runs the slowest checks, as GitHub does every night.
 # Uses the running Docker engine. If there is none and this runs as root, installs Debian's packages and starts an engine for
 # the duration of the script. Images that cannot be pulled are replaced by stand-ins built from what is on this machine.
 # Exits with 0 if no engine is available, after saying why, and with 1 if a check fails. POLYQUEUE_TEST_IMAGE_KEEP=1 keeps
@@ -119,7 +120,6 @@ check "it has a cache for a faster start, which fits" fast_start
 check "the README's command for containers" compose_command
 check "the command in docs/moving-from-localstack.md" from_localstack
 check "the command in docs/moving-from-elasticmq.md, with its queues" from_elasticmq
-check "built for arm64, it has PostgreSQL for arm64" other_processor
 check "the tests are compiled" mvn -q -B test-compile
 # Testcontainers would otherwise pull its helper images, and look for a gateway if it takes this machine for a container
 if [[ -n $own_engine ]]; then
@@ -129,7 +129,10 @@ check "PolyqueueContainer is ready for the SDKs of Amazon, Oracle and Alibaba" t
 check "the recipes for JUnit in docs/testing.md" tests PagesIT#javaDoesWhatThePageSays
 check "both compose files: all SDKs, kill -9 of all containers, nothing lost, no delete undone, a clean stop" \
   tests KillContainersIT
-check "all dialects, the store and a restart on a PostgreSQL of Testcontainers" \
-  tests PostgresContainerIT,SendIT,LifecycleIT,SettleIT,StandardQueueIT,FifoQueueIT \
-  -Dpolyqueue.test.postgres=testcontainers
+if [[ ${1:-} == --all ]]; then
+  check "built for arm64, it has PostgreSQL for arm64" other_processor
+  check "all dialects, the store and a restart on a PostgreSQL of Testcontainers" \
+    tests PostgresContainerIT,SendIT,LifecycleIT,SettleIT,StandardQueueIT,FifoQueueIT \
+    -Dpolyqueue.test.postgres=testcontainers
+fi
 echo "containers: all checks passed in $((SECONDS - started)) s"

@@ -29,7 +29,7 @@ start() {
     kill -0 "$server" 2>/dev/null || { cat "$log"; echo 'The server has ended' >&2; exit 1; }
     sleep 0.2
   done
-  url=$(grep -o 'SQS http[^,]*' "$log" | cut -d ' ' -f 2)
+  url=$(grep -o 'MNS at http[^,]*' "$log" | cut -d ' ' -f 3)
 }
 
 stop() {
