@@ -15,25 +15,21 @@ import dev.polyqueue.engine.topic.Topic.TopicKey;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** What the test tools and the console need to know of an API to use its names and errors. Each dialect registers one as a bean. */
 public abstract class ApiDescription {
 
     private final Account defaultOwner;
-    private final BooleanSupplier requiresSignatures;
     private final Class<? extends RuntimeException> refusal;
 
     /**
      * @param defaultOwner the account and region of callers whose requests name none
-     * @param requiresSignatures whether requests must be signed with a known key, which can change
      * @param refusal the exceptions with which the API refuses requests
      */
     protected ApiDescription(
-            Account defaultOwner, BooleanSupplier requiresSignatures, Class<? extends RuntimeException> refusal) {
+            Account defaultOwner, Class<? extends RuntimeException> refusal) {
         this.defaultOwner = defaultOwner;
-        this.requiresSignatures = requiresSignatures;
         this.refusal = refusal;
     }
 
@@ -49,9 +45,6 @@ public abstract class ApiDescription {
         return defaultOwner.region();
     }
 
-    public final boolean requiresSignatures() {
-        return requiresSignatures.getAsBoolean();
-    }
 
     /** Runs an action for the console, whose errors are {@link InvalidRequest}s with the text of the API. */
     protected final <T> T answer(Supplier<T> action) {

@@ -1,6 +1,7 @@
 package dev.polyqueue.platform.settings;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
@@ -32,6 +33,9 @@ record SettingsRecord(String prefix, Class<?> type) {
                 found.add(new SettingsRecord(prefix(type), type));
             }
         }
+        found.sort(Comparator.comparing((SettingsRecord each) -> each.prefix()) // the general settings first, in --help and in the documents
+                .thenComparing(each -> each.type() != PolyqueueSettings.class)
+                .thenComparing(each -> each.type().getName()));
         return found;
     }
 

@@ -13,7 +13,7 @@ import org.springframework.context.annotation.Import;
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(KeysSettings.class)
 @Import(KeysJobs.class)
-public class KeysConfiguration {
+class KeysConfiguration {
 
     @Bean
     MessageQuotas messageQuotas(

@@ -28,7 +28,6 @@ class ConsoleAccessIT {
 
             assertThat(server.beans(Object.class))
                     .map(bean -> bean.getClass().getName())
-                    .filteredOn(type -> !type.endsWith(".TestToolsConfiguration")) // which then chooses no faults and no history
                     .noneMatch(type -> type.matches(".*\\.admin\\.(console|testtools)\\..*|.*LoginOptionsController"));
             assertThat(client.request("GET", LIST, user).body()).contains("ConsoleOff");
             assertThat(client.request("GET", "/_polyqueue/events", user).body()).contains("TestToolsOff");

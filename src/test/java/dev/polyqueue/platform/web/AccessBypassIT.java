@@ -251,7 +251,12 @@ class AccessBypassIT {
                     .method(method, BodyPublishers.noBody())
                     .timeout(TIMEOUT);
             headers.forEach(request::header);
-            HttpResponse<String> response = http.send(request.build(), BodyHandlers.ofString());
+            HttpResponse<String> response;
+            try {
+                response = http.send(request.build(), BodyHandlers.ofString());
+            } catch (IOException e) {
+                throw new AssertionError(method + " " + path + " over HTTP/2", e);
+            }
             assertThat(response.version()).isEqualTo(HttpClient.Version.HTTP_2);
             return new Response(response.statusCode(), response.body());
         }

@@ -30,7 +30,6 @@ import dev.polyqueue.api.ApiDescription.TopicActions;
 import dev.polyqueue.platform.web.InvalidRequest;
 import dev.polyqueue.api.OutgoingMessage;
 import dev.polyqueue.api.OutgoingMessage.Field;
-import dev.polyqueue.security.keys.Keys;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -40,7 +39,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 
 /** Describes the API to the test tools and the console. */
@@ -74,12 +72,11 @@ class MnsDescription extends ApiDescription implements TopicActions {
 
     MnsDescription(
             MnsSettings settings,
-            @Qualifier(MnsKeys.BEAN) Keys<String> keys,
             MnsQueueService queues,
             MnsTopicService topics,
             MnsSubscriptionService subscriptions,
             RequestReader requests) {
-        super(new Account(Dialect.MNS, settings.account(), settings.region()), keys::areRequired, MnsException.class);
+        super(new Account(Dialect.MNS, settings.account(), settings.region()), MnsException.class);
         this.queues = queues;
         this.topics = topics;
         this.subscriptions = subscriptions;

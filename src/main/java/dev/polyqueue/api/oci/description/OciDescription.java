@@ -1,7 +1,6 @@
 package dev.polyqueue.api.oci.description;
 
 import dev.polyqueue.api.oci.OciException;
-import dev.polyqueue.api.oci.OciKeys;
 import dev.polyqueue.api.oci.OciSettings;
 import dev.polyqueue.api.oci.Ocid;
 import dev.polyqueue.api.oci.consumergroup.ConsumerGroupService;
@@ -33,9 +32,7 @@ import dev.polyqueue.api.ApiDescription.ConsumerGroupActions;
 import dev.polyqueue.platform.web.InvalidRequest;
 import dev.polyqueue.api.OutgoingMessage;
 import dev.polyqueue.api.OutgoingMessage.Field;
-import dev.polyqueue.security.keys.Keys;
 import jakarta.validation.Validator;
-import java.security.PublicKey;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,7 +40,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
 
@@ -75,13 +71,12 @@ final class OciDescription extends ApiDescription implements ConsumerGroupAction
 
     OciDescription(
             OciSettings settings,
-            @Qualifier(OciKeys.BEAN) Keys<PublicKey> keys,
             OciQueueService queues,
             ConsumerGroupService consumerGroups,
             FilterLanguage filters,
             OciHandlerMapping mapping,
             Validator validator) {
-        super(new Account(Dialect.OCI, Ocid.account(), settings.region()), keys::areRequired, OciException.class);
+        super(new Account(Dialect.OCI, Ocid.account(), settings.region()), OciException.class);
         this.queues = queues;
         this.consumerGroups = consumerGroups;
         this.filters = filters;

@@ -1,12 +1,10 @@
 package dev.polyqueue.api.aws.sqs.console;
 
 import dev.polyqueue.api.aws.AwsActionHandlerMapping;
-import dev.polyqueue.api.aws.auth.SigningSecret;
 import dev.polyqueue.api.aws.error.AwsErrorShape;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.error.ErrorShape;
 import dev.polyqueue.api.aws.sqs.SqsErrorShape;
-import dev.polyqueue.api.aws.sqs.SqsKeys;
 import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.sqs.SqsValidator;
 import dev.polyqueue.api.aws.sqs.message.MessageIds;
@@ -26,7 +24,6 @@ import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.platform.web.InvalidRequest;
 import dev.polyqueue.api.OutgoingMessage;
 import dev.polyqueue.api.OutgoingMessage.Field;
-import dev.polyqueue.security.keys.Keys;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +33,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 
 /** Describes the API to the test tools and the console. */
@@ -60,12 +56,11 @@ class SqsDescription extends ApiDescription {
 
     SqsDescription(
             SqsSettings settings,
-            @Qualifier(SqsKeys.BEAN) Keys<SigningSecret> keys,
             SqsQueueService queues,
             SqsSendService sender,
             SqsValidator validator,
             AwsActionHandlerMapping sqsHandlerMapping) {
-        super(new Account(Dialect.SQS, settings.account(), settings.region()), keys::areRequired, AwsException.class);
+        super(new Account(Dialect.SQS, settings.account(), settings.region()), AwsException.class);
         this.queues = queues;
         this.sender = sender;
         this.validator = validator;
