@@ -1543,7 +1543,7 @@ paths:
       - Consumer groups
       summary: Creates a consumer group
       description: By the rules of OCI Queue. The body is as in a file of queues.
-      operationId: addGroup
+      operationId: addConsumerGroup
       parameters:
       - name: queue
         in: path
@@ -1608,7 +1608,7 @@ paths:
       tags:
       - Consumer groups
       summary: Deletes a consumer group with its messages
-      operationId: removeGroup
+      operationId: removeConsumerGroup
       parameters:
       - name: queue
         in: path
@@ -1660,8 +1660,8 @@ paths:
       tags:
       - Consumer groups
       summary: Changes a consumer group
-      description: As `addGroup`. Attributes that the body does not have stay as they are.
-      operationId: changeGroup
+      description: As `addConsumerGroup`. Attributes that the body does not have stay as they are.
+      operationId: changeConsumerGroup
       parameters:
       - name: queue
         in: path

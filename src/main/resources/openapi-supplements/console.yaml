@@ -209,7 +209,7 @@ operations:
     responses:
       '400': {$ref: '#/components/responses/InvalidRequest'}
       '404': {$ref: '#/components/responses/NoSuchQueue'}
-  addGroup:
+  addConsumerGroup:
     parameters: {queue: {example: grouped}, account: {example: oc1}}
     examples:
       group: {value: {displayName: large sums, filter: ':amount >= 1000'}}
@@ -217,7 +217,7 @@ operations:
     responses:
       '400': {$ref: '#/components/responses/InvalidRequest'}
       '404': {$ref: '#/components/responses/NoSuchQueue'}
-  changeGroup:
+  changeConsumerGroup:
     parameters:
       queue: {example: grouped}
       account: {example: oc1}
@@ -228,7 +228,7 @@ operations:
     responses:
       '400': {$ref: '#/components/responses/InvalidRequest'}
       '404': {$ref: '#/components/responses/NoSuchQueue'}
-  removeGroup:
+  removeConsumerGroup:
     parameters:
       queue: {example: grouped}
       account: {example: oc1}

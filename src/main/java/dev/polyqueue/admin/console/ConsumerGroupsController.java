@@ -77,20 +77,20 @@ class ConsumerGroupsController {
      */
     @PostMapping("/groups")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void addGroup(QueueReference reference, @RequestBody Map<String, @Nullable Object> attributes) {
+    void addConsumerGroup(QueueReference reference, @RequestBody Map<String, @Nullable Object> attributes) {
         Queue queue = catalog.findToChange(reference);
         actions(queue).createGroup(queue, attributes);
     }
 
     /**
-     * Changes a consumer group. As {@code addGroup}. Attributes that the body does not have stay as they are.
+     * Changes a consumer group. As {@code addConsumerGroup}. Attributes that the body does not have stay as they are.
      *
      * @param group the {@code name} of a consumer group from {@code showQueue}
      * @param attributes as in a file of queues. Those that are missing stay as they are
      */
     @PatchMapping("/groups/{group}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void changeGroup(
+    void changeConsumerGroup(
             QueueReference reference,
             @PathVariable String group,
             @RequestBody Map<String, @Nullable Object> attributes) {

@@ -37,7 +37,7 @@ final class AdminStory extends Story {
                         .stringValue()
                         .equals("selected"));
             }
-            case "addGroup" ->
+            case "addConsumerGroup" ->
                 caller.send(
                         find(ApiDocument.OCI_QUEUE, "CreateQueue"),
                         "{\"displayName\":\"grouped\",\"compartmentId\":\"any\",\"capabilities\":[{\"type\":\"CONSUMER_GROUPS\"}]}",
@@ -55,7 +55,7 @@ final class AdminStory extends Story {
     void learnFrom(Operation operation, Operation.Example example, Answer answer) {
         if (operation.id().equals("listMessages")) {
             know("0.1797740548791.1", answer.json().at("/messages/0/key").stringValue());
-        } else if (operation.id().equals("addGroup")) {
+        } else if (operation.id().equals("addConsumerGroup")) {
             Operation show = find(ApiDocument.CONSOLE, "showQueue");
             Answer queue = caller.send(show, show.examples().get(0), text -> text.replace("peeked", "grouped"));
             queue.json().at("/groups").forEach(group -> {
