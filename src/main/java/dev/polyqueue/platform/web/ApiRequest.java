@@ -23,7 +23,6 @@ public final class ApiRequest implements Caller {
 
     private final Exchange exchange;
     private final AllowedHosts hosts;
-    private final RequestSlots slots;
     private final String method;
     private final String contextPath;
     private final String path;
@@ -36,15 +35,15 @@ public final class ApiRequest implements Caller {
     private final byte[] body;
 
     private volatile boolean hasSlot;
+    private byte @Nullable [] decodedBody;
 
     /** Names and values in turn. */
     private final List<String> headers = new ArrayList<>(32);
 
-    ApiRequest(Exchange exchange, AllowedHosts hosts, RequestSlots slots) {
+    ApiRequest(Exchange exchange, AllowedHosts hosts) {
         HttpServletRequest request = exchange.request();
         this.exchange = exchange;
         this.hosts = hosts;
-        this.slots = slots;
         this.method = request.getMethod();
         this.contextPath = request.getContextPath();
         this.path = request.getRequestURI();
@@ -152,6 +151,14 @@ public final class ApiRequest implements Caller {
         return reservation.isPresent();
     }
 
+    /** The body in another form, such as the decompressed one. Calls the decoder only until it has succeeded once. */
+    public byte[] decodedBody(Function<ApiRequest, byte[]> decoder) {
+        if (decodedBody == null) {
+            decodedBody = decoder.apply(this);
+        }
+        return decodedBody;
+    }
+
     /** The body; empty if it is longer than {@link #MAX_BODY_BYTES}, or if the request {@link #isThrottled}. */
     public byte[] body() {
         return body;
@@ -212,7 +219,7 @@ public final class ApiRequest implements Caller {
     @Override
     public boolean mayWait() {
         if (!hasSlot) {
-            hasSlot = slots.tryLongPoll(exchange);
+            hasSlot = exchange.slots().tryLongPoll(exchange);
         }
         return hasSlot;
     }

@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.web;
 
+import java.util.regex.Pattern;
 import dev.polyqueue.engine.queue.Dialect;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.FilterChain;
@@ -19,21 +20,22 @@ import org.springframework.web.util.WebUtils;
 final class ApiRoutingFilter extends OncePerRequestFilter {
 
 
+    /** Needs no slot: it never waits long, and a busy server must not look dead. */
+    private static final Pattern HEALTH = Pattern.compile("/actuator/health(/\\w+)?");
+
     private final Supplier<ApiRouter> router;
     private final AllowedHosts hosts;
-    private final RequestSlots slots;
 
     /** @param router called at the first request, because Tomcat creates its filters before the database is ready */
-    ApiRoutingFilter(Supplier<ApiRouter> router, AllowedHosts hosts, RequestSlots slots) {
+    ApiRoutingFilter(Supplier<ApiRouter> router, AllowedHosts hosts) {
         this.router = router;
         this.hosts = hosts;
-        this.slots = slots;
     }
 
     @Override
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        ApiRequest wire = new ApiRequest(Exchange.of(request), hosts, slots);
+        ApiRequest wire = new ApiRequest(Exchange.of(request), hosts);
         request.setAttribute(ApiRequest.class.getName(), wire);
         ApiCall call = router.get().detect(wire);
         if (call == null ? admit(wire, response) : router.get().route(call, request)) {
@@ -45,7 +47,7 @@ final class ApiRoutingFilter extends OncePerRequestFilter {
 
 
     /** Makes the checks for requests to the server's own pages that the APIs make in their own formats. */
-    private boolean admit(ApiRequest request, HttpServletResponse response) throws IOException {
+    private static boolean admit(ApiRequest request, HttpServletResponse response) throws IOException {
         if (request.hasForeignHost()) {
             Problem.of(
                             403,
@@ -55,7 +57,7 @@ final class ApiRoutingFilter extends OncePerRequestFilter {
         } else if (request.isLongerThan(ApiRequest.MAX_BODY_BYTES)) {
             response.sendError(413);
         } else if (request.isThrottled()
-                || ServerPaths.contain(request.pathWithinApplication()) && !slots.tryServerRequest(request.exchange())) {
+                || !HEALTH.matcher(request.pathWithinApplication()).matches() && !request.exchange().slots().tryServerRequest(request.exchange())) {
             response.sendError(429);
         } else {
             return true;

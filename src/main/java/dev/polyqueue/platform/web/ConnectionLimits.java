@@ -37,9 +37,9 @@ record ConnectionLimits(int connections) {
         return connections * 3 / 4;
     }
 
-    /** Requests whose client has not sent the whole body, or does not read the response. */
+    /** Requests whose client has not sent the whole body, and as many again whose client does not read the response. */
     int slowClients() {
-        return Math.max(1, connections / 5);
+        return Math.max(1, connections / 6);
     }
 
     /** Requests to the console and the test tools. More than {@link #slowClients}, so that those cannot take them all. */

@@ -27,15 +27,15 @@ final class ConnectionValve extends ValveBase implements AccessLog {
     }
 
     /**
-     * Called at the end of every request, even of those that Tomcat refuses before any valve. Tomcat would then block a thread to
-     * read the rest of the body.
+     * Called at the end of every request, even of those that Tomcat answers before any valve, such as {@code OPTIONS *}. It does that
+     * with blocking calls, to read the rest of the body and for each pipelined response, so such a connection is closed.
      */
     @Override
     public void log(Request request, Response response, long nanos) {
-        if (!request.isFinished()) {
+        Exchange exchange = Exchange.find(request);
+        if (exchange == null || !request.isFinished()) {
             response.getCoyoteResponse().action(ActionCode.DISABLE_SWALLOW_INPUT, null);
         }
-        Exchange exchange = Exchange.find(request);
         if (exchange != null) {
             exchange.close();
         }

@@ -44,8 +44,7 @@ final class Exchange implements AsyncListener {
 
     private final HttpServletRequest request;
     private final HttpServletResponse response;
-    private final MemoryBudget budget;
-    private final SlowClients slowClients;
+    private final ClientLimits limits;
     private final BodyBuffer body;
     private final boolean http1;
     private final List<Runnable> onClose = new ArrayList<>(2);
@@ -58,22 +57,21 @@ final class Exchange implements AsyncListener {
     private @Nullable ServletInputStream watched;
 
     private volatile @Nullable AsyncContext async;
-    private volatile boolean slow;
+    private volatile @Nullable SlowClients waitingIn;
     private volatile boolean cut;
     private volatile boolean delivered;
     private boolean hungUp;
     private boolean closed;
 
     /** Takes the container's own request and response, and attaches itself to the request. */
-    Exchange(HttpServletRequest request, HttpServletResponse response, MemoryBudget budget, SlowClients slowClients) {
+    Exchange(HttpServletRequest request, HttpServletResponse response, ClientLimits limits) {
         this.request = request;
         this.response = response;
-        this.budget = budget;
-        this.slowClients = slowClients;
+        this.limits = limits;
         this.http1 = request.getProtocol().startsWith("HTTP/1");
         boolean chunked = request.getHeader(HttpHeaders.TRANSFER_ENCODING) != null;
         long length = request.getContentLengthLong();
-        this.body = new BodyBuffer(length < 0 && http1 && !chunked ? 0 : length, budget);
+        this.body = new BodyBuffer(length < 0 && http1 && !chunked ? 0 : length, limits.budget());
         request.setAttribute(ATTRIBUTE, this);
     }
 
@@ -95,7 +93,16 @@ final class Exchange implements AsyncListener {
     }
 
     MemoryBudget budget() {
-        return budget;
+        return limits.budget();
+    }
+
+    RequestSlots slots() {
+        return limits.slots();
+    }
+
+    /** Whether there is room for this request. Over HTTP/1.1, Tomcat's limit on connections has decided that. */
+    boolean admit() {
+        return http1 || limits.slots().tryStream(this);
     }
 
     /**
@@ -117,7 +124,7 @@ final class Exchange implements AsyncListener {
             return true;
         }
         AsyncContext context = startAsync();
-        awaitClient();
+        awaitClient(limits.senders());
         in.setReadListener(new BodyReader(in, () -> {
             stopAwaitingClient();
             context.dispatch("/"); // the path does not matter: the filter goes on with the original request
@@ -219,9 +226,11 @@ final class Exchange implements AsyncListener {
                     return;
                 }
             }
-            if (!cut) {
+            if (cut) {
+                cut(); // again, because it has no effect while the filter chain runs
+            } else {
                 byte[] bytes = rendered.bytes();
-                hold(budget.reserve(bytes.length));
+                hold(budget().reserve(bytes.length));
                 ServletOutputStream out = response.getOutputStream();
                 out.setWriteListener(new ResponseWriter(out, rendered));
             }
@@ -289,15 +298,22 @@ final class Exchange implements AsyncListener {
         onClose.forEach(Runnable::run);
     }
 
-    private void awaitClient() {
-        slow = true;
-        slowClients.add(this);
+    private void awaitClient(SlowClients others) {
+        waitingIn = others;
+        others.add(this);
     }
 
-    private void stopAwaitingClient() {
-        if (slow) {
-            slow = false;
-            slowClients.remove(this);
+    /** Starts the deadline for the current part of a streamed response, unless it has been started. */
+    void awaitReader(AsyncContext streaming) {
+        async = streaming;
+        awaitClient(limits.readers());
+    }
+
+    void stopAwaitingClient() {
+        SlowClients others = waitingIn;
+        if (others != null) {
+            waitingIn = null;
+            others.remove(this);
         }
     }
 
@@ -325,6 +341,9 @@ final class Exchange implements AsyncListener {
         if (context != null) {
             close();
             try {
+                if (!response.isCommitted()) {
+                    response.setStatus(HttpServletResponse.SC_BAD_REQUEST); // never the default, which means success
+                }
                 context.complete();
             } catch (IllegalStateException over) {
                 log.debug("Another listener has ended the request", over);
@@ -407,7 +426,7 @@ final class Exchange implements AsyncListener {
                 }
             }
             if (!cut && !delivered) {
-                awaitClient();
+                awaitClient(limits.readers());
             }
         }
 
@@ -415,8 +434,9 @@ final class Exchange implements AsyncListener {
             AsyncContext context = Objects.requireNonNull(async);
             ServletInputStream in = request.getInputStream();
             if (body.isTooLong() && !in.isFinished()) {
-                slow = true;
-                slowClients.add(Exchange.this, MAX_DISCARD);
+                stopAwaitingClient();
+                waitingIn = limits.senders();
+                limits.senders().add(Exchange.this, MAX_DISCARD);
                 in.setReadListener(new BodyReader(in, context::complete));
             } else {
                 context.complete();

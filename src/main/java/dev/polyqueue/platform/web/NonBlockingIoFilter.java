@@ -19,12 +19,10 @@ final class NonBlockingIoFilter extends HttpFilter {
     private static final long serialVersionUID = 1;
     private static final Logger log = LoggerFactory.getLogger(NonBlockingIoFilter.class);
 
-    private final transient MemoryBudget budget;
-    private final transient SlowClients slowClients;
+    private final transient ClientLimits limits;
 
-    NonBlockingIoFilter(MemoryBudget budget, SlowClients slowClients) {
-        this.budget = budget;
-        this.slowClients = slowClients;
+    NonBlockingIoFilter(ClientLimits limits) {
+        this.limits = limits;
     }
 
     @Override
@@ -32,7 +30,11 @@ final class NonBlockingIoFilter extends HttpFilter {
             throws IOException {
         Exchange exchange = Exchange.find(request);
         if (exchange == null) {
-            exchange = new Exchange(request, response, budget, slowClients);
+            exchange = new Exchange(request, response, limits);
+            if (!exchange.admit()) {
+                response.setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE); // without a body, which could block
+                return;
+            }
             if (!exchange.readBody()) {
                 return;
             }

@@ -5,12 +5,19 @@ import java.util.concurrent.Semaphore;
 /** Limits the requests that can stay open for long. Tomcat's limit on connections does not, because HTTP/2 has many streams on each. */
 final class RequestSlots {
 
+    private final Semaphore streams;
     private final Semaphore longPolls;
     private final Semaphore serverRequests;
 
     RequestSlots(ConnectionLimits limits) {
+        this.streams = new Semaphore(limits.connections());
         this.longPolls = new Semaphore(limits.longPolls());
         this.serverRequests = new Semaphore(limits.serverRequests());
+    }
+
+    /** Takes a slot for a request over HTTP/2 until the exchange is over. */
+    boolean tryStream(Exchange exchange) {
+        return take(streams, exchange);
     }
 
     /** Takes a slot for a long poll until the exchange is over. */
@@ -18,7 +25,7 @@ final class RequestSlots {
         return take(longPolls, exchange);
     }
 
-    /** Takes a slot for a request to the console or the test tools, which may wait or stream. */
+    /** Takes a slot for a request that is for no API, which may wait or stream. */
     boolean tryServerRequest(Exchange exchange) {
         return take(serverRequests, exchange);
     }

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.springframework.scheduling.annotation.Scheduled;
 
 /**
  * The exchanges that wait for their client, to send a body or to read a response. Each has a deadline. If there are too many, the
@@ -51,8 +50,6 @@ final class SlowClients {
         deadlines.remove(exchange);
     }
 
-    /** Tomcat's own timeouts end only silence, not a transfer that trickles. */
-    @Scheduled(fixedDelay = 250)
     void cutOverdue() {
         long now = System.nanoTime();
         List<Exchange> overdue;

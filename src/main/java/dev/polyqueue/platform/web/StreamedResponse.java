@@ -20,6 +20,7 @@ public final class StreamedResponse implements WriteListener {
 
     private static final Logger log = LoggerFactory.getLogger(StreamedResponse.class);
 
+    private final Exchange exchange;
     private final AsyncContext context;
     private final ServletOutputStream out;
     private final Supplier<CompletableFuture<Optional<byte[]>>> parts;
@@ -30,7 +31,8 @@ public final class StreamedResponse implements WriteListener {
     private volatile boolean over;
 
     private StreamedResponse(
-            AsyncContext context, ServletOutputStream out, Supplier<CompletableFuture<Optional<byte[]>>> parts) {
+            Exchange exchange, AsyncContext context, ServletOutputStream out, Supplier<CompletableFuture<Optional<byte[]>>> parts) {
+        this.exchange = exchange;
         this.context = context;
         this.out = out;
         this.parts = parts;
@@ -50,14 +52,14 @@ public final class StreamedResponse implements WriteListener {
         AsyncContext context = request.startAsync(); // with the container's own response, which is not collected
         context.setTimeout(0);
         ServletOutputStream out = context.getResponse().getOutputStream();
-        StreamedResponse response = new StreamedResponse(context, out, parts);
+        StreamedResponse response = new StreamedResponse(exchange, context, out, parts);
         exchange.whenClosed(() -> response.over = true);
         out.setWriteListener(response);
     }
 
     @Override
     public synchronized void onWritePossible() throws IOException {
-        while (!waiting && !over && out.isReady()) {
+        while (!waiting && !over && !exchange.isCut() && out.isReady()) {
             if (next != null) {
                 out.write(next);
                 next = null;
@@ -67,8 +69,12 @@ public final class StreamedResponse implements WriteListener {
                 flushed = true;
             } else {
                 waiting = true;
+                exchange.stopAwaitingClient();
                 parts.get().whenComplete((part, failure) -> context.start(() -> add(part, failure)));
             }
+        }
+        if (!waiting && !over) {
+            exchange.awaitReader(context);
         }
     }
 

@@ -26,6 +26,9 @@ final class TomcatCustomizer implements WebServerFactoryCustomizer<TomcatServlet
     /** Each connection has two such buffers. Tomcat's default is four times as large. */
     private static final String SOCKET_BUFFER_BYTES = "2048";
 
+    /** Tomcat blocks a thread, for five seconds at most, if an HTTP/2 client allows data but does not read its socket. */
+    private static final int THREADS_PER_HTTP2_CONNECTION = 4;
+
     private static final File TEMP_DIRECTORY = new File(System.getProperty("java.io.tmpdir"));
 
     private final ConnectionLimits limits;
@@ -66,6 +69,7 @@ final class TomcatCustomizer implements WebServerFactoryCustomizer<TomcatServlet
             http2.setKeepAliveTimeout(protocol.getKeepAliveTimeout());
             http2.setStreamReadTimeout(protocol.getConnectionTimeout());
             http2.setStreamWriteTimeout(protocol.getConnectionTimeout());
+            http2.setMaxConcurrentStreamExecution(THREADS_PER_HTTP2_CONNECTION);
             http2.setDiscardRequestsAndResponses(true); // a late result must never reach the response of another stream
             connector.addUpgradeProtocol(http2); // replaces Spring Boot's, which has the same names
         }

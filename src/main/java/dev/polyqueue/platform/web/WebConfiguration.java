@@ -51,19 +51,19 @@ class WebConfiguration {
     }
 
     @Bean
-    SlowClients slowClients(ConnectionLimits limits, PolyqueueSettings settings, MemoryBudget budget) {
-        return new SlowClients(limits.slowClients(), settings.transferTimeout(), budget);
+    ClientLimits clientLimits(ConnectionLimits limits, PolyqueueSettings settings, MemoryBudget budget) {
+        return ClientLimits.of(limits, settings.transferTimeout(), budget);
     }
 
     @Bean
-    FilterRegistrationBean<Filter> nonBlockingIoFilter(MemoryBudget budget, SlowClients slowClients) {
-        return filter(0, new NonBlockingIoFilter(budget, slowClients));
+    FilterRegistrationBean<Filter> nonBlockingIoFilter(ClientLimits limits) {
+        return filter(0, new NonBlockingIoFilter(limits));
     }
 
     @Bean
     FilterRegistrationBean<Filter> apiRoutingFilter(
-            ObjectProvider<ApiRouter> router, PolyqueueSettings settings, ConnectionLimits limits, Environment environment) {
-        return filter(1, new ApiRoutingFilter(SingletonSupplier.of(router::getObject), allowedHosts(settings, environment), new RequestSlots(limits)));
+            ObjectProvider<ApiRouter> router, PolyqueueSettings settings, Environment environment) {
+        return filter(1, new ApiRoutingFilter(SingletonSupplier.of(router::getObject), allowedHosts(settings, environment)));
     }
 
     @Bean

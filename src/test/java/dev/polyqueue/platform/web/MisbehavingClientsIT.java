@@ -198,6 +198,34 @@ class MisbehavingClientsIT {
     }
 
     @Test
+    void aConnectionIsClosedAfterARequestThatTomcatAnswersItself() throws Exception {
+        try (Socket client = connect(head("OPTIONS", "*").repeat(2))) {
+            assertThat(readAll(client)).containsOnlyOnce("HTTP/1.1 200");
+        }
+    }
+
+    @Test
+    void aStreamOfEventsNeedsASlotInEverySpellingOfItsPath() throws Exception {
+        List<Socket> clients = new ArrayList<>();
+        try {
+            for (int i = 0; i <= new ConnectionLimits(CONNECTIONS).serverRequests(); i++) {
+                clients.add(connect(head("GET", "/%5Fpolyqueue/events", "Accept: text/event-stream")));
+                String status = new String(clients.get(i).getInputStream().readNBytes(12), StandardCharsets.US_ASCII);
+                if (status.endsWith("429")) {
+                    get("/actuator/health");
+                    return;
+                }
+            }
+            throw new AssertionError("all streams were admitted");
+        } finally {
+            for (Socket client : clients) {
+                client.close();
+            }
+            await().ignoreExceptions().untilAsserted(() -> get("/_polyqueue/faults"));
+        }
+    }
+
+    @Test
     void responsesThatAreNotTakenHoldNoThreadAndTheirMessagesComeBack() throws Exception {
         get(queue + "?Action=SendMessage&MessageBody=back");
         try (Http2Connection client = new Http2Connection(server.port(), 0)) {

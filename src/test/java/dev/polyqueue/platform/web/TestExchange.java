@@ -30,11 +30,10 @@ public final class TestExchange {
 
     public ApiRequest request() {
         MemoryBudget budget = new MemoryBudget(MemoryBudget.MIN_BYTES);
-        SlowClients slowClients = new SlowClients(1, Duration.ofMinutes(1), budget);
+        ClientLimits limits = ClientLimits.of(new ConnectionLimits(100), Duration.ofMinutes(1), budget);
         return new ApiRequest(
-                new Exchange(request, new MockHttpServletResponse(), budget, slowClients),
-                new AllowedHosts(List.of("queues.example")),
-                new RequestSlots(new ConnectionLimits(100)));
+                new Exchange(request, new MockHttpServletResponse(), limits),
+                new AllowedHosts(List.of("queues.example")));
     }
 
     public ApiResponse response() {

@@ -22,6 +22,10 @@ public final class QueryParameters {
     /** The maximum number of parts in a name. A list value in a message attribute of a batch entry has that many. */
     private static final int MAX_NAME_PARTS = 7;
 
+    /** The maximum number of nodes in the tree, of which one parameter can create several. */
+    private static final int MAX_NODES = 12_000;
+
+    private static final int NODE_BYTES = 200;
     private static final int MAX_DIGITS = 9;
 
     private static final QueryParameters ABSENT = new QueryParameters();
@@ -31,6 +35,9 @@ public final class QueryParameters {
 
     /** The number of parameters in the request, at the root of the tree. */
     private int pairs;
+
+    /** The number of nodes below the root. */
+    private int nodes;
 
     private QueryParameters() {}
 
@@ -56,12 +63,24 @@ public final class QueryParameters {
             if (node.children.isEmpty()) {
                 node.children = new LinkedHashMap<>(4);
             }
-            node = node.children.computeIfAbsent(part, absent -> new QueryParameters());
+            node = node.children.computeIfAbsent(part, absent -> newNode());
             start = dot < 0 ? -1 : dot + 1;
         }
         if (start < 0) {
             node.value = text;
         }
+    }
+
+    private QueryParameters newNode() {
+        if (++nodes > MAX_NODES) {
+            throw AwsError.NOT_A_FORM.exception();
+        }
+        return new QueryParameters();
+    }
+
+    /** About how much memory the tree takes, without its values. That can be many times the size of the request. */
+    public long treeBytes() {
+        return (long) nodes * NODE_BYTES;
     }
 
     /** The value of a parameter by its name; null if absent. */

@@ -29,7 +29,7 @@ final class RequestBodies {
         }
         return switch (encoding.trim().toLowerCase(Locale.ROOT)) {
             case "", "identity" -> request.body();
-            case "gzip", "x-gzip" -> unzip(request);
+            case "gzip", "x-gzip" -> request.decodedBody(RequestBodies::unzip);
             default -> throw AwsError.CONTENT_ENCODING.exception(encoding);
         };
     }

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.sqs.web;
 
+import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.api.aws.AwsCall;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.auth.Credential;
@@ -52,7 +53,12 @@ abstract sealed class SqsCall extends AwsCall permits SqsJsonCall, SqsQueryCall,
     final QueryParameters query() {
         if (query == null) {
             boolean hasForm = !isJsonProtocol() && ProtocolSignals.isForm(request());
-            query = QueryParameters.of(request().query(), hasForm ? RequestBodies.decoded(request()) : NO_FORM);
+            QueryParameters parsed =
+                    QueryParameters.of(request().query(), hasForm ? RequestBodies.decoded(request()) : NO_FORM);
+            if (!request().tryReserve(parsed.treeBytes())) {
+                throw SqsError.REQUEST_THROTTLED.exception();
+            }
+            query = parsed;
         }
         return query;
     }
