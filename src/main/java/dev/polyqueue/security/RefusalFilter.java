@@ -20,11 +20,15 @@ abstract class RefusalFilter extends OncePerRequestFilter {
 
     abstract boolean refuses(HttpServletRequest request);
 
+    Problem refusal(HttpServletRequest request) {
+        return refusal;
+    }
+
     @Override
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
         if (refuses(request)) {
-            refusal.writeTo(response);
+            refusal(request).writeTo(response);
         } else {
             chain.doFilter(request, response);
         }
@@ -43,6 +47,14 @@ abstract class RefusalFilter extends OncePerRequestFilter {
             return wire != null
                     && wire.isFromOtherSite()
                     && (AdminRoutes.DATA.matches(request) || AdminRoutes.CHANGES.matches(request));
+        }
+
+        /** For such pages, nothing else exists: MNS, for example, does not claim their requests. */
+        @Override
+        Problem refusal(HttpServletRequest request) {
+            return AdminRoutes.DATA.matches(request) || AdminRoutes.CONSOLE_PAGES.matches(request)
+                    ? super.refusal(request)
+                    : Problem.of(HttpServletResponse.SC_NOT_FOUND);
         }
     }
 

@@ -70,7 +70,8 @@ public class MessageService {
 
     /**
      * Stores messages in the given order, all or none; they are durable when the future completes. Fails with
-     * {@link QueueChanged} if the given queue is outdated, see {@link #onCurrentQueue}.
+     * {@link QueueChanged} if the given queue is outdated, see {@link #onCurrentQueue}. The transaction is
+     * {@code MessageBatchService.execute}, which concurrent calls share.
      */
     public CompletableFuture<List<SentMessage>> send(Queue queue, List<NewMessage> messages) {
         return send(List.of(new SendRequest(queue, messages)));

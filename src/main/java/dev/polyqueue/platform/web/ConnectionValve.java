@@ -34,7 +34,9 @@ final class ConnectionValve extends ValveBase implements AccessLog {
     public void log(Request request, Response response, long nanos) {
         Exchange exchange = Exchange.find(request);
         if (exchange == null || !request.isFinished()) {
+            int status = response.getStatus();
             response.getCoyoteResponse().action(ActionCode.DISABLE_SWALLOW_INPUT, null);
+            response.getCoyoteResponse().setStatus(status); // Tomcat has just turned a success into 500
         }
         if (exchange != null) {
             exchange.close();

@@ -69,7 +69,8 @@ class AccessBypassIT {
     private static TestServer start(String... settings) {
         Stream<String> tls = Stream.of(
                 "polyqueue.tls.certificate=" + directory.resolve("tls.crt"),
-                "polyqueue.tls.key=" + directory.resolve("tls.key"));
+                "polyqueue.tls.key=" + directory.resolve("tls.key"),
+                "server.http2.enabled=true");
         return TestServer.start(Stream.concat(tls, Stream.of(settings)).toArray(String[]::new));
     }
 

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.oci.consumergroup;
 
+import dev.polyqueue.engine.database.DatabaseTimeouts;
 import dev.polyqueue.api.oci.OciCaller;
 import dev.polyqueue.api.oci.OciErrors;
 import dev.polyqueue.api.oci.OciException;
@@ -58,14 +59,14 @@ public class ConsumerGroupService {
         this.clock = clocks.of(Ocid.account());
     }
 
-    @Transactional
+    @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
     String create(CreateConsumerGroupDetails details, @Nullable String retryToken, OciCaller caller) {
         // A missing queue is reported later, because the error depends on whether the request is a retry.
         directory.findQueue(details.queueId()).ifPresent(queue -> caller.checkMayUseQueue(queue.displayName()));
         return create(details, RetryToken.of(retryToken, details, caller));
     }
 
-    @Transactional
+    @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
     public String create(CreateConsumerGroupDetails details) {
         return create(details, null);
     }
@@ -148,12 +149,12 @@ public class ConsumerGroupService {
         return new WithEtag<>(ConsumerGroup.of(consumerGroup, now), consumerGroup.etag(now));
     }
 
-    @Transactional
+    @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
     String update(String id, UpdateConsumerGroupDetails details, Precondition precondition, OciCaller caller) {
         return update(directory.consumerGroup(id, caller), details, precondition);
     }
 
-    @Transactional
+    @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
     public String update(OciConsumerGroup consumerGroup, UpdateConsumerGroupDetails details, Precondition precondition) {
         if (consumerGroup.isPrimary()) {
             checkFitsPrimary(details);
@@ -166,12 +167,12 @@ public class ConsumerGroupService {
         return work.id();
     }
 
-    @Transactional
+    @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
     String delete(String id, Precondition precondition, OciCaller caller) {
         return delete(directory.consumerGroup(id, caller), precondition);
     }
 
-    @Transactional
+    @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
     public String delete(OciConsumerGroup consumerGroup, Precondition precondition) {
         if (consumerGroup.isPrimary()) {
             throw OciErrors.conflict("The primary consumer group cannot be deleted");

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.oci.queue;
 
+import dev.polyqueue.engine.database.DatabaseTimeouts;
 import dev.polyqueue.api.oci.OciCaller;
 import dev.polyqueue.api.oci.OciErrors;
 import dev.polyqueue.api.oci.OciSettings;
@@ -112,7 +113,7 @@ public class OciQueueService {
         return new WithEtag<>(Queue.of(queue, caller.baseUrl(), now), queue.etag(now));
     }
 
-    @Transactional
+    @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
     String update(String queueId, UpdateQueueDetails details, Precondition precondition, OciCaller caller) {
         OciQueue queue = directory.queue(queueId, caller);
         if (details.displayName() != null) {
@@ -121,14 +122,14 @@ public class OciQueueService {
         return update(queue, details, precondition);
     }
 
-    @Transactional
+    @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
     public String update(OciQueue queue, UpdateQueueDetails details, Precondition precondition) {
         Work work = workRequests.accept(OperationType.UPDATE_QUEUE);
         resources.change(queue, work, precondition, before -> details.revise(before, work));
         return work.id();
     }
 
-    @Transactional
+    @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
     String changeCompartment(String queueId, String compartmentId, Precondition precondition, OciCaller caller) {
         Work work = workRequests.accept(OperationType.MOVE_QUEUE);
         resources.change(directory.queue(queueId, caller), work, precondition, before -> {
@@ -141,7 +142,7 @@ public class OciQueueService {
     }
 
     /** If the deletion takes time, {@link OciQueueDirectory} removes the queue at the first lookup after that time. */
-    @Transactional
+    @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
     String delete(String queueId, Precondition precondition, OciCaller caller) {
         Work work = workRequests.accept(OperationType.DELETE_QUEUE);
         OciQueue deleting = resources.markBusy(directory.queue(queueId, caller), work, precondition);
