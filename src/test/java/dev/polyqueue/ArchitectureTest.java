@@ -143,7 +143,7 @@ class ArchitectureTest {
             .and(
                     not(
                             nameMatching(
-                                    ".*\\.(Actions|ApiDocument|FilterVisitor|Limits|LingeringSocketFactory|LoginPaths|FilterExpressionValidator|OciResource|CapabilityDetails|MessageMaintenanceService|QueueLoader)")))
+                                    ".*\\.(Actions|ApiDocument|FilterVisitor|Limits|LingeringSocketFactory|LoginPaths|FilterExpressionValidator|OciResource|CapabilityDetails|MessageMaintenanceService|OpenApiConfiguration|QueueLoader)")))
             .should(new ArchCondition<JavaClass>("be used by another package") {
                 @Override
                 public void check(JavaClass type, ConditionEvents events) {

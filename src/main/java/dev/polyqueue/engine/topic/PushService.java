@@ -21,7 +21,7 @@ import org.springframework.stereotype.Service;
  * calls are merged into batches. Futures fail with {@link dev.polyqueue.engine.EngineException}.
  */
 @Service
-public class PushService implements MeterBinder, AutoCloseable {
+class PushService implements MeterBinder, AutoCloseable {
 
     private final PushRepository repository;
     private final BatchExecutor<Job<?>> batches;
