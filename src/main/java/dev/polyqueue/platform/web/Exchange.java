@@ -228,6 +228,12 @@ final class Exchange implements AsyncListener {
             }
             if (cut) {
                 cut(); // again, because it has no effect while the filter chain runs
+            } else if (!http1 && request.getMethod().equals("HEAD")) {
+                // Unless the headers are flushed first, Tomcat ends the stream without them. They never wait for a window
+                rendered.writeHead(response);
+                response.flushBuffer();
+                delivered = true;
+                Objects.requireNonNull(async).complete();
             } else {
                 byte[] bytes = rendered.bytes();
                 hold(budget().reserve(bytes.length));
