@@ -2,15 +2,21 @@ package dev.polyqueue;
 
 import dev.polyqueue.platform.FatalErrors;
 import dev.polyqueue.platform.settings.Usage;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 import org.springframework.boot.security.autoconfigure.UserDetailsServiceAutoConfiguration;
 import org.springframework.boot.webmvc.autoconfigure.WebMvcObservationAutoConfiguration;
 import org.springframework.boot.webmvc.autoconfigure.error.ErrorMvcAutoConfiguration;
-import org.springframework.boot.SpringApplication;
-import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 
 /** The server. {@link StartSequence} runs before its first bean is created. */
-@SpringBootApplication(proxyBeanMethods = false, exclude = {ErrorMvcAutoConfiguration.class, UserDetailsServiceAutoConfiguration.class, WebMvcObservationAutoConfiguration.class})
+@SpringBootApplication(
+        proxyBeanMethods = false,
+        exclude = {
+            ErrorMvcAutoConfiguration.class,
+            UserDetailsServiceAutoConfiguration.class,
+            WebMvcObservationAutoConfiguration.class
+        })
 @ConfigurationPropertiesScan
 public class PolyqueueApplication {
 
@@ -25,5 +31,4 @@ public class PolyqueueApplication {
         FatalErrors.endProcessOf(application);
         application.run(args);
     }
-
 }

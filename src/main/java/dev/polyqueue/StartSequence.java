@@ -1,22 +1,23 @@
 package dev.polyqueue;
 
-import org.springframework.context.ApplicationListener;
-import org.springframework.boot.context.event.ApplicationPreparedEvent;
-import dev.polyqueue.platform.database.DatabaseInitializer;
-import org.springframework.context.support.GenericApplicationContext;
-import dev.polyqueue.security.keys.KeysFile;
-import dev.polyqueue.platform.LifecycleLog;
-import java.util.List;
+import dev.polyqueue.api.aws.sqs.SqsKeys;
+import dev.polyqueue.api.aws.sqs.provisioning.SqsSection;
 import dev.polyqueue.api.mns.MnsKeys;
 import dev.polyqueue.api.mns.provisioning.MnsSection;
 import dev.polyqueue.api.oci.OciKeys;
 import dev.polyqueue.api.oci.provisioning.OciSection;
-import dev.polyqueue.provisioning.QueueFiles;
+import dev.polyqueue.platform.LifecycleLog;
+import dev.polyqueue.platform.StartChecks;
+import dev.polyqueue.platform.database.DatabaseInitializer;
 import dev.polyqueue.platform.settings.SettingAliases;
 import dev.polyqueue.platform.settings.Settings;
-import dev.polyqueue.api.aws.sqs.SqsKeys;
-import dev.polyqueue.api.aws.sqs.provisioning.SqsSection;
-import dev.polyqueue.platform.StartChecks;
+import dev.polyqueue.provisioning.QueueFiles;
+import dev.polyqueue.security.keys.KeysFile;
+import java.util.List;
+import org.springframework.boot.context.event.ApplicationPreparedEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.support.GenericApplicationContext;
+
 /**
  * What happens before Spring creates the first bean: settings and files are checked, so that a mistake is reported at once and leaves
  * no data directory behind, and then the database starts in the background. Registered in {@code META-INF/spring.factories}.

@@ -117,7 +117,10 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat(resideInAPackage("dev.polyqueue..")
                     .and(resideOutsideOfPackages(
-                            "dev.polyqueue.security.keys..", "dev.polyqueue.api", "dev.polyqueue.engine..", "dev.polyqueue.platform..")));
+                            "dev.polyqueue.security.keys..",
+                            "dev.polyqueue.api",
+                            "dev.polyqueue.engine..",
+                            "dev.polyqueue.platform..")));
 
     @ArchTest
     static final ArchRule ONLY_THE_READERS_OF_FILES_USE_THE_PARSERS_OF_YAML_AND_HOCON = noClasses()

@@ -27,7 +27,6 @@ import dev.polyqueue.platform.web.ApiRequest;
 import dev.polyqueue.platform.web.ApiResponse;
 import dev.polyqueue.security.ApiAuthenticator;
 import java.io.InputStream;
-import java.util.List;
 import java.util.Map;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
@@ -72,7 +71,8 @@ class ControllerRulesTest {
     static final ArchRule ONLY_SPRING_CALLS_CONTROLLERS = noClasses()
             .that(not(belongTo(annotatedWith(ApiController.class))))
             .should()
-            .accessTargetWhere(com.tngtech.archunit.core.domain.JavaAccess.Predicates.targetOwner(annotatedWith(ApiController.class)));
+            .accessTargetWhere(com.tngtech.archunit.core.domain.JavaAccess.Predicates.targetOwner(
+                    annotatedWith(ApiController.class)));
 
     /** Rights, faults, metrics and the names in a response depend on the action. What runs does not. */
     @ArchTest
@@ -91,5 +91,6 @@ class ControllerRulesTest {
             .areAnnotatedWith(ApiController.class)
             .should()
             .dependOnClassesThat(assignableTo(Transactional.class)
-                    .or(resideInAnyPackage("dev.polyqueue.engine..").and(JavaClass.Predicates.simpleNameEndingWith("Service"))));
+                    .or(resideInAnyPackage("dev.polyqueue.engine..")
+                            .and(JavaClass.Predicates.simpleNameEndingWith("Service"))));
 }

@@ -1,8 +1,8 @@
 package dev.polyqueue.admin;
 
+import dev.polyqueue.platform.openapi.OpenApiConfiguration;
 import dev.polyqueue.platform.settings.ConsoleSettings;
 import jakarta.servlet.http.HttpServletRequest;
-import dev.polyqueue.platform.openapi.OpenApiConfiguration;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -20,6 +20,7 @@ class StartPage {
 
     @GetMapping("/")
     void open(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        response.sendRedirect(request.getContextPath() + (console.isOn() ? ConsoleSettings.PAGE : OpenApiConfiguration.PAGE));
+        response.sendRedirect(
+                request.getContextPath() + (console.isOn() ? ConsoleSettings.PAGE : OpenApiConfiguration.PAGE));
     }
 }

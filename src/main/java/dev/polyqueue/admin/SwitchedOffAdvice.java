@@ -1,15 +1,15 @@
 package dev.polyqueue.admin;
 
-import org.springframework.web.bind.annotation.ExceptionHandler;
+import dev.polyqueue.platform.settings.ConsoleSettings;
+import dev.polyqueue.platform.settings.PolyqueueSettings;
+import dev.polyqueue.platform.web.Problem;
+import dev.polyqueue.security.AdminRoutes;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import org.springframework.web.servlet.NoHandlerFoundException;
-import dev.polyqueue.platform.settings.PolyqueueSettings;
+import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
-import dev.polyqueue.security.AdminRoutes;
-import dev.polyqueue.platform.settings.ConsoleSettings;
-import dev.polyqueue.platform.web.Problem;
+import org.springframework.web.servlet.NoHandlerFoundException;
 
 /** What is switched off has no handlers. This tells its callers how to switch it on. */
 @RestControllerAdvice

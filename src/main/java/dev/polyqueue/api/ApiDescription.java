@@ -1,6 +1,5 @@
 package dev.polyqueue.api;
 
-import dev.polyqueue.platform.web.InvalidRequest;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.message.AttributeFilter;
 import dev.polyqueue.engine.message.NewMessage;
@@ -12,6 +11,7 @@ import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.platform.web.InvalidRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,8 +27,7 @@ public abstract class ApiDescription {
      * @param defaultOwner the account and region of callers whose requests name none
      * @param refusal the exceptions with which the API refuses requests
      */
-    protected ApiDescription(
-            Account defaultOwner, Class<? extends RuntimeException> refusal) {
+    protected ApiDescription(Account defaultOwner, Class<? extends RuntimeException> refusal) {
         this.defaultOwner = defaultOwner;
         this.refusal = refusal;
     }
@@ -44,7 +43,6 @@ public abstract class ApiDescription {
     public final String defaultRegion() {
         return defaultOwner.region();
     }
-
 
     /** Runs an action for the console, whose errors are {@link InvalidRequest}s with the text of the API. */
     protected final <T> T answer(Supplier<T> action) {

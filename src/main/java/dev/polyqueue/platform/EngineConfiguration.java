@@ -1,15 +1,15 @@
 package dev.polyqueue.platform;
 
-import org.springframework.context.ApplicationContext;
-import org.springframework.context.ApplicationListener;
-import org.springframework.context.event.ContextClosedEvent;
-import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.time.SteadyClock;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import java.time.InstantSource;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.ContextClosedEvent;
 
 /** The beans of the engine that depend on the server's settings, or are not classes of its own. */
 @Configuration(proxyBeanMethods = false)

@@ -1,6 +1,5 @@
 package dev.polyqueue.platform;
 
-import org.springframework.stereotype.Component;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.VMOption.Origin;
 import java.lang.management.ManagementFactory;
@@ -8,6 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
+import org.springframework.stereotype.Component;
 
 /**
  * Makes the JVM return unused heap to the operating system after a load peak; by default it keeps most of it. Sets all

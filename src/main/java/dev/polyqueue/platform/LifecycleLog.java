@@ -1,20 +1,20 @@
 package dev.polyqueue.platform;
 
-import org.springframework.context.ApplicationContext;
-import org.springframework.context.ApplicationContextInitializer;
-import org.springframework.boot.context.event.ApplicationReadyEvent;
-import org.springframework.context.event.ContextClosedEvent;
-import org.springframework.core.env.Environment;
-import org.springframework.context.support.GenericApplicationContext;
+import java.lang.management.ManagementFactory;
 import java.util.Locale;
+import java.util.StringJoiner;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.lang.management.ManagementFactory;
-import org.springframework.boot.web.server.context.WebServerApplicationContext;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.web.server.Ssl;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ApplicationEvent;
-import java.util.StringJoiner;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.env.Environment;
 
 /** Logs when the server is ready, when it begins to stop, and when it has stopped. A missing line therefore indicates a crash. */
 public final class LifecycleLog implements ApplicationContextInitializer<GenericApplicationContext> {
@@ -63,6 +63,7 @@ public final class LifecycleLog implements ApplicationContextInitializer<Generic
 
     /** Since the JVM started, which is the time that the user has waited. */
     private static String secondsSinceStart() {
-        return String.format(Locale.ROOT, "%.1f", ManagementFactory.getRuntimeMXBean().getUptime() / 1000.0);
+        return String.format(
+                Locale.ROOT, "%.1f", ManagementFactory.getRuntimeMXBean().getUptime() / 1000.0);
     }
 }

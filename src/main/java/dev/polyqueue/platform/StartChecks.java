@@ -1,8 +1,8 @@
 package dev.polyqueue.platform;
 
-import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import dev.polyqueue.platform.settings.Settings;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;

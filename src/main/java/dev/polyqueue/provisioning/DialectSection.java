@@ -1,11 +1,11 @@
 package dev.polyqueue.provisioning;
 
-import dev.polyqueue.platform.yaml.Located;
-import dev.polyqueue.platform.yaml.Problems;
-import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.TopicService;
+import dev.polyqueue.platform.yaml.Located;
+import dev.polyqueue.platform.yaml.Problems;
+import dev.polyqueue.platform.yaml.Value;
 import java.util.List;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.env.Environment;
@@ -51,9 +51,5 @@ public interface DialectSection {
      *
      * @param beans provides a dialect's own services, which do not exist yet when the files are read
      */
-    record EngineServices(
-            QueueService queues,
-            TopicService topics,
-            Clocks clocks,
-            BeanFactory beans) {}
+    record EngineServices(QueueService queues, TopicService topics, Clocks clocks, BeanFactory beans) {}
 }

@@ -1,9 +1,5 @@
 package dev.polyqueue.provisioning;
 
-import dev.polyqueue.platform.yaml.Location;
-import dev.polyqueue.platform.yaml.Problems;
-import dev.polyqueue.platform.yaml.Section;
-import dev.polyqueue.platform.yaml.Value;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
@@ -13,6 +9,10 @@ import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigSyntax;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
+import dev.polyqueue.platform.yaml.Location;
+import dev.polyqueue.platform.yaml.Problems;
+import dev.polyqueue.platform.yaml.Section;
+import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.platform.yaml.Value.Entries;
 import dev.polyqueue.platform.yaml.Value.Entry;
 import dev.polyqueue.platform.yaml.Value.KeyNames;
@@ -184,7 +184,9 @@ final class ElasticMqFile {
             default -> unknown(member, "a queue", QUEUE_KEYS);
         }));
         return new Entries(
-                queue.location(), entries.stream().map(ElasticMqFile::withOwnKey).toList(), WORDS);
+                queue.location(),
+                entries.stream().map(ElasticMqFile::withOwnKey).toList(),
+                WORDS);
     }
 
     private static Entry withOwnKey(Entry entry) {
@@ -192,7 +194,8 @@ final class ElasticMqFile {
     }
 
     /** The entries of an object. The reader returns null for values to leave out. */
-    private List<Entry> entries(String key, ConfigValue object, Location location, Function<Member, @Nullable Value> reader) {
+    private List<Entry> entries(
+            String key, ConfigValue object, Location location, Function<Member, @Nullable Value> reader) {
         List<Entry> entries = new ArrayList<>();
         for (Member member : members(key, object, location)) {
             Value value = reader.apply(member);
@@ -287,12 +290,14 @@ final class ElasticMqFile {
 
     private @Nullable Scalar flag(Member member) {
         try {
-            return new Scalar(member.location(), Boolean.toString(member.config().getBoolean(VALUE)), Type.FLAG);
+            return new Scalar(
+                    member.location(), Boolean.toString(member.config().getBoolean(VALUE)), Type.FLAG);
         } catch (ConfigException notAFlag) {
             String hint = member.value() instanceof ConfigObject
                     ? "; if it is part of the queue's name, put the name in quotation marks"
                     : "";
-            problems.add(member.location(), member.key() + " must be true or false, not " + shown(member.value()) + hint);
+            problems.add(
+                    member.location(), member.key() + " must be true or false, not " + shown(member.value()) + hint);
             return null;
         }
     }

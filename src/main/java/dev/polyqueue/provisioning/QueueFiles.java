@@ -1,11 +1,11 @@
 package dev.polyqueue.provisioning;
 
-import dev.polyqueue.platform.yaml.Problems;
-import dev.polyqueue.platform.yaml.Section;
-import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.TopicService;
+import dev.polyqueue.platform.yaml.Problems;
+import dev.polyqueue.platform.yaml.Section;
+import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.DialectSection.Declarations;
 import dev.polyqueue.provisioning.DialectSection.EngineServices;
 import java.util.ArrayList;
@@ -58,8 +58,7 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
         if (found != null) {
             found.notices().forEach(log::info);
             addSettings(found.settings(), context.getEnvironment());
-            context.registerBean(
-                    BEAN, BeforeWebServer.class, () -> new BeforeWebServer(() -> apply(found, context)));
+            context.registerBean(BEAN, BeforeWebServer.class, () -> new BeforeWebServer(() -> apply(found, context)));
         }
     }
 

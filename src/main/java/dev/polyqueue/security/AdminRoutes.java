@@ -27,7 +27,8 @@ public final class AdminRoutes {
     static final RequestMatcher IMPORTS = pathPattern("/_polyqueue/queues/*/import");
 
     /** Every request that may change something. */
-    static final RequestMatcher CHANGES = request -> !List.of("GET", "HEAD", "OPTIONS").contains(request.getMethod());
+    static final RequestMatcher CHANGES =
+            request -> !List.of("GET", "HEAD", "OPTIONS").contains(request.getMethod());
 
     private AdminRoutes() {}
 }

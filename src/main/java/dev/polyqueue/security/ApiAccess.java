@@ -46,7 +46,8 @@ final class ApiAccess implements AuthorizationManager<RequestAuthorizationContex
             throws IOException, ServletException {
         ApiCall call = Objects.requireNonNull(ApiCall.find(request));
         try {
-            Object principal = publicRoutes.matches((HttpServletRequest) request) ? ANONYMOUS : authenticate(apiOf(call), call);
+            Object principal =
+                    publicRoutes.matches((HttpServletRequest) request) ? ANONYMOUS : authenticate(apiOf(call), call);
             SecurityContext context = SecurityContextHolder.createEmptyContext();
             context.setAuthentication(new PreAuthenticatedAuthenticationToken(principal, null, List.of()));
             SecurityContextHolder.setContext(context);

@@ -128,7 +128,9 @@ class AuditLog {
                 .add("user=" + safe(Objects.requireNonNullElse(request.getRemoteUser(), "-")))
                 .add("address=" + safe(request.getRemoteAddr()))
                 .add("method=" + safe(request.getMethod()))
-                .add("path=" + safe(request.getRequestURI().substring(request.getContextPath().length())));
+                .add("path="
+                        + safe(request.getRequestURI()
+                                .substring(request.getContextPath().length())));
         for (String name : PARAMETERS) {
             String[] values = request.getParameterValues(name);
             if (values != null) {
@@ -156,7 +158,8 @@ class AuditLog {
 
     /** Keeps a caller from forging fields or lines. */
     private static String safe(String value) {
-        return UNSAFE.matcher(value.substring(0, Math.min(value.length(), MAX_VALUE_LENGTH))).replaceAll("_");
+        return UNSAFE.matcher(value.substring(0, Math.min(value.length(), MAX_VALUE_LENGTH)))
+                .replaceAll("_");
     }
 
     /** Runs a task when an asynchronous request is over, however it ends. */

@@ -41,7 +41,7 @@ class SecurityConfiguration {
 
     /** Nothing but the console's own files runs, whatever is in a message. */
     private static final String CONTENT_SECURITY_POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; "
-        + "connect-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
+            + "connect-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
     /** A request whose body is late reaches the filters in an asynchronous dispatch, and would otherwise pass unchecked. */
     SecurityConfiguration(SecurityFilterProperties filter) {
@@ -127,7 +127,6 @@ class SecurityConfiguration {
                     }
                 });
     }
-
 
     /** No rule for an API depends on the path, and their paths and headers contain what the strict firewall refuses. */
     @Bean

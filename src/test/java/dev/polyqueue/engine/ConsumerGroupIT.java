@@ -71,7 +71,8 @@ class ConsumerGroupIT {
     @Test
     void eachConsumerGroupGetsTheMessagesThatItsFilterSelects() {
         Queue queue = queue(
-                new ConsumerGroupDraft("red", false, new ConsumerGroupDefinition(true, "red", null, Map.of(), Map.of())),
+                new ConsumerGroupDraft(
+                        "red", false, new ConsumerGroupDefinition(true, "red", null, Map.of(), Map.of())),
                 new ConsumerGroupDraft("off", false, ConsumerGroupDefinition.ALL.withEnabled(false)));
         send(queue, "red");
         send(queue, "blue");
@@ -116,8 +117,9 @@ class ConsumerGroupIT {
 
     @Test
     void theBodyIsStoredOnceForAllConsumerGroups() {
-        Queue queue =
-                queue(new ConsumerGroupDraft("b", false, ConsumerGroupDefinition.ALL), new ConsumerGroupDraft("c", false, ConsumerGroupDefinition.ALL));
+        Queue queue = queue(
+                new ConsumerGroupDraft("b", false, ConsumerGroupDefinition.ALL),
+                new ConsumerGroupDraft("c", false, ConsumerGroupDefinition.ALL));
         send(queue, "shared");
         JdbcTemplate jdbc = server.database().jdbc();
         for (ConsumerGroup consumerGroup : queue.allConsumerGroups()) {
@@ -135,7 +137,9 @@ class ConsumerGroupIT {
     void aMessageThatNoConsumerGroupSelectsIsAccepted() {
         Queue queue = engine.create(Dialect.OCI, QueueKind.STANDARD, UnaryOperator.identity());
         Queue filtered = engine.addGroup(
-                        queue, new ConsumerGroupDraft("red", false, new ConsumerGroupDefinition(true, "red", null, Map.of(), Map.of())))
+                        queue,
+                        new ConsumerGroupDraft(
+                                "red", false, new ConsumerGroupDefinition(true, "red", null, Map.of(), Map.of())))
                 .orElseThrow();
         Queue onlyRed = withoutPrimary(filtered);
         assertThat(get(messages.send(onlyRed, List.of(message("blue"))))).hasSize(1);

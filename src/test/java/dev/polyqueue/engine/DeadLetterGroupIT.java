@@ -73,7 +73,8 @@ class DeadLetterGroupIT {
 
     @Test
     void eachConsumerGroupCountsItsReceivesSeparately() {
-        ConsumerGroupDraft once = new ConsumerGroupDraft("once", true, new ConsumerGroupDefinition(true, null, 1, Map.of(), Map.of()));
+        ConsumerGroupDraft once =
+                new ConsumerGroupDraft("once", true, new ConsumerGroupDefinition(true, null, 1, Map.of(), Map.of()));
         Queue two = engine.addGroup(queue, once).orElseThrow();
         ConsumerGroup consumerGroup = two.consumerGroup("once").orElseThrow();
         engine.send(two, "m");
@@ -133,12 +134,14 @@ class DeadLetterGroupIT {
         return get(receiving(from, consumerGroup, visibilityMillis, 0));
     }
 
-    private CompletableFuture<List<Delivery>> receiving(ConsumerGroup consumerGroup, long visibilityMillis, long waitMillis) {
+    private CompletableFuture<List<Delivery>> receiving(
+            ConsumerGroup consumerGroup, long visibilityMillis, long waitMillis) {
         return receiving(queue, consumerGroup, visibilityMillis, waitMillis);
     }
 
     private CompletableFuture<List<Delivery>> receiving(
             Queue from, ConsumerGroup consumerGroup, long visibilityMillis, long waitMillis) {
-        return engine.messages.receive(new Receive(from, consumerGroup, 10, visibilityMillis, waitMillis, () -> true, null));
+        return engine.messages.receive(
+                new Receive(from, consumerGroup, 10, visibilityMillis, waitMillis, () -> true, null));
     }
 }

@@ -97,7 +97,9 @@ class MessageMaintenanceIT {
         for (Delivery delivery : engine.receive(queue, 2)) {
             engine.change(queue, delivery.receipt(), 60_000, ReceiptRule.ANY);
         }
-        jdbc.update("DELETE FROM delivery WHERE id = (SELECT min(id) FROM delivery WHERE consumer_group_id = ?)", group(queue));
+        jdbc.update(
+                "DELETE FROM delivery WHERE id = (SELECT min(id) FROM delivery WHERE consumer_group_id = ?)",
+                group(queue));
         removeAll(maintenance::removeOldMoves);
         assertThat(rows("moved_delivery", queue)).isEqualTo(1);
     }

@@ -69,12 +69,22 @@ class PlansIT {
             Map.entry(
                     "MessageQueryRepository.COUNT_IN_FLIGHT",
                     List.of("delivery_pkey", "consumer_group_id = bucket = visible_at >")),
-            Map.entry("DeliveryRepository.DELETE", List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
-            Map.entry("DeliveryRepository.HIDE", List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
+            Map.entry(
+                    "DeliveryRepository.DELETE",
+                    List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
+            Map.entry(
+                    "DeliveryRepository.HIDE",
+                    List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
             Map.entry("DeliveryRepository.FIND_MOVED", List.of("moved_delivery_pkey", "consumer_group_id = id =")),
-            Map.entry("MessageGroupRepository.LOCK", List.of("fifo_message_group_pkey", "consumer_group_id = message_group =")),
-            Map.entry("MessageGroupRepository.UPDATE_HEADS", List.of("fifo_message_group_pkey", "consumer_group_id = message_group =")),
-            Map.entry("MessageGroupRepository.LOCK_READY", List.of("fifo_message_group_ready", "consumer_group_id = ready_at")),
+            Map.entry(
+                    "MessageGroupRepository.LOCK",
+                    List.of("fifo_message_group_pkey", "consumer_group_id = message_group =")),
+            Map.entry(
+                    "MessageGroupRepository.UPDATE_HEADS",
+                    List.of("fifo_message_group_pkey", "consumer_group_id = message_group =")),
+            Map.entry(
+                    "MessageGroupRepository.LOCK_READY",
+                    List.of("fifo_message_group_ready", "consumer_group_id = ready_at")),
             Map.entry(
                     "FifoDeliveryRepository.HEADS",
                     List.of("fifo_delivery_pkey", "consumer_group_id = message_group = sequence")),
@@ -96,8 +106,12 @@ class PlansIT {
             Map.entry(
                     "ReceiveAttemptRepository.READ",
                     List.of("fifo_delivery_pkey", "consumer_group_id = message_group = sequence")),
-            Map.entry("DeliveryRepository.CLAIM", List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
-            Map.entry("MessageTransfer.REMOVE", List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
+            Map.entry(
+                    "DeliveryRepository.CLAIM",
+                    List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
+            Map.entry(
+                    "MessageTransfer.REMOVE",
+                    List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
             Map.entry(
                     "MessageSearchRepository.OLDEST_FIRST",
                     List.of("delivery_pkey", "consumer_group_id = bucket = ROW(visible_at, id) >")),
@@ -108,7 +122,8 @@ class PlansIT {
                     "MessageSearchRepository.FIFO",
                     List.of("fifo_delivery_pkey", "consumer_group_id = ROW(message_group, sequence) >")),
             Map.entry(
-                    "MessageSearchRepository.FIND", List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
+                    "MessageSearchRepository.FIND",
+                    List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
             Map.entry("PushRepository.LEASE", List.of("push_due", "topic_id = subscription_id = due_at")));
 
     private static final Map<String, Field> STATEMENTS = new ClassFileImporter()

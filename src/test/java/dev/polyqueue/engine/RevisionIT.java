@@ -38,7 +38,9 @@ class RevisionIT {
                                         .withTags(Map.of("t", "v")))
                                 .withConsumerGroup(ConsumerGroup.PRIMARY, ConsumerGroupDefinition.DISABLED)
                                 .withNewConsumerGroup(new ConsumerGroupDraft(
-                                        "more", true, new ConsumerGroupDefinition(true, "f", null, Map.of(), Map.of())))))
+                                        "more",
+                                        true,
+                                        new ConsumerGroupDefinition(true, "f", null, Map.of(), Map.of())))))
                 .orElseThrow();
 
         assertThat(revised).isEqualTo(queues.find(queue.key()).orElseThrow()).isEqualTo(stored());
@@ -46,7 +48,8 @@ class RevisionIT {
         assertThat(revised.definition().tags()).isEqualTo(Map.of("t", "v"));
         assertThat(revised.primary().enabled()).isFalse();
         assertThat(revised.consumerGroup("more").orElseThrow().filter()).isEqualTo("f");
-        assertThat(revised.deadLetterGroup(revised.consumerGroup("more").orElseThrow())).isPresent();
+        assertThat(revised.deadLetterGroup(revised.consumerGroup("more").orElseThrow()))
+                .isPresent();
         assertThat(revised.version()).isGreaterThan(queue.version());
     }
 
@@ -80,7 +83,8 @@ class RevisionIT {
                     return full
                             ? Optional.empty()
                             : Optional.of(Revision.of(before)
-                                    .withNewConsumerGroup(new ConsumerGroupDraft("g" + i, true, ConsumerGroupDefinition.ALL)));
+                                    .withNewConsumerGroup(
+                                            new ConsumerGroupDraft("g" + i, true, ConsumerGroupDefinition.ALL)));
                 })))
                 .toList();
 
@@ -92,8 +96,8 @@ class RevisionIT {
     @Test
     void onlyOneConsumerGroupOfANameIsAdded() {
         List<CompletableFuture<Optional<Queue>>> added = IntStream.range(0, 6)
-                .mapToObj(i -> CompletableFuture.supplyAsync(
-                        () -> engine.addGroup(queue, new ConsumerGroupDraft("same", true, ConsumerGroupDefinition.ALL))))
+                .mapToObj(i -> CompletableFuture.supplyAsync(() ->
+                        engine.addGroup(queue, new ConsumerGroupDraft("same", true, ConsumerGroupDefinition.ALL))))
                 .toList();
 
         assertThat(added.stream().filter(one -> one.join().isPresent())).hasSize(1);

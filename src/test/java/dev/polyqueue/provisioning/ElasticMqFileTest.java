@@ -1,9 +1,9 @@
 package dev.polyqueue.provisioning;
 
-import dev.polyqueue.platform.yaml.Problems;
-import dev.polyqueue.platform.yaml.Value;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.platform.yaml.Problems;
+import dev.polyqueue.platform.yaml.Value;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package dev.polyqueue.provisioning;
 
+import dev.polyqueue.api.aws.sqs.provisioning.SqsSection;
 import dev.polyqueue.api.mns.provisioning.MnsSection;
 import dev.polyqueue.api.oci.provisioning.OciSection;
 import dev.polyqueue.platform.settings.BadSetting;
-import dev.polyqueue.api.aws.sqs.provisioning.SqsSection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,21 +1,21 @@
 package dev.polyqueue.provisioning;
 
-import dev.polyqueue.platform.yaml.Problems;
-import dev.polyqueue.platform.yaml.Section;
-import dev.polyqueue.platform.yaml.Value;
-import dev.polyqueue.platform.yaml.YamlFile;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.api.aws.sqs.provisioning.SqsSection;
+import dev.polyqueue.api.mns.provisioning.MnsSection;
+import dev.polyqueue.api.oci.provisioning.OciSection;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.TopicListing;
 import dev.polyqueue.engine.topic.TopicService;
-import dev.polyqueue.api.mns.provisioning.MnsSection;
-import dev.polyqueue.api.oci.provisioning.OciSection;
+import dev.polyqueue.platform.yaml.Problems;
+import dev.polyqueue.platform.yaml.Section;
+import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.platform.yaml.YamlFile;
 import dev.polyqueue.provisioning.DialectSection.Declarations;
 import dev.polyqueue.provisioning.DialectSection.EngineServices;
-import dev.polyqueue.api.aws.sqs.provisioning.SqsSection;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
@@ -61,10 +61,7 @@ class StartsTogetherIT {
         Problems problems = new Problems();
         Report report = new Report(made::add, made::add);
         EngineServices parts = new EngineServices(
-                node.bean(QueueService.class),
-                node.bean(TopicService.class),
-                node.bean(Clocks.class),
-                node.beans());
+                node.bean(QueueService.class), node.bean(TopicService.class), node.bean(Clocks.class), node.beans());
         parts.topics().list(new TopicListing(Dialect.MNS, "", "", "", null, 1)); // initializes JPA first
         for (Declarations part : declared(problems)) {
             together.await(1, TimeUnit.MINUTES);

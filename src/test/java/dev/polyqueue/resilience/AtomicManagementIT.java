@@ -1,7 +1,5 @@
 package dev.polyqueue.resilience;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +18,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.QueueDoesNotExistException;
@@ -51,10 +51,12 @@ class AtomicManagementIT {
     @Test
     void createQueueOfSqs() {
         try (SqsClient sqs = Clients.sqs(server.url())) {
-            assertLeavesNoRow("change_counter", () -> assertThatThrownBy(() -> sqs.createQueue(queue -> queue.queueName("half")))
-                    .isInstanceOfSatisfying(
-                            SqsException.class,
-                            failure -> assertThat(failure.statusCode()).isEqualTo(500)));
+            assertLeavesNoRow(
+                    "change_counter",
+                    () -> assertThatThrownBy(() -> sqs.createQueue(queue -> queue.queueName("half")))
+                            .isInstanceOfSatisfying(
+                                    SqsException.class,
+                                    failure -> assertThat(failure.statusCode()).isEqualTo(500)));
 
             assertThatThrownBy(() -> sqs.getQueueUrl(queue -> queue.queueName("half")))
                     .isInstanceOf(QueueDoesNotExistException.class);
@@ -97,8 +99,10 @@ class AtomicManagementIT {
             subscription.setSubscriptionName("half");
             subscription.setEndpoint("http://127.0.0.1:1/");
 
-            assertLeavesNoRow("change_counter", () ->
-                    assertThatThrownBy(() -> topic.subscribe(subscription)).isInstanceOf(ServiceException.class));
+            assertLeavesNoRow(
+                    "change_counter",
+                    () -> assertThatThrownBy(() -> topic.subscribe(subscription))
+                            .isInstanceOf(ServiceException.class));
 
             assertThatThrownBy(() -> topic.getSubscriptionAttr("half"))
                     .isInstanceOfSatisfying(
@@ -113,8 +117,7 @@ class AtomicManagementIT {
     /** A deferred trigger fails the commit of the transaction that writes the table, when everything has been written. Every change writes the change counter. */
     private static void assertLeavesNoRow(String failingTable, Runnable failingRequest) {
         List<List<Map<String, Object>>> before = rows();
-        jdbc.execute(
-                "CREATE CONSTRAINT TRIGGER fail AFTER INSERT OR UPDATE ON " + failingTable
+        jdbc.execute("CREATE CONSTRAINT TRIGGER fail AFTER INSERT OR UPDATE ON " + failingTable
                 + " INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION fail()");
         try {
             failingRequest.run();

@@ -1,12 +1,12 @@
 package dev.polyqueue.resilience;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.io.UncheckedIOException;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,7 +115,8 @@ final class Clients {
 
     /** The value of a gauge without tags, by its name in Prometheus. */
     static double gauge(String serverUrl, String name) {
-        try (InputStream metrics = URI.create(serverUrl + "/actuator/prometheus").toURL().openStream()) {
+        try (InputStream metrics =
+                URI.create(serverUrl + "/actuator/prometheus").toURL().openStream()) {
             return new String(metrics.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> line.startsWith(name))

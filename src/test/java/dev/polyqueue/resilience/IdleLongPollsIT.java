@@ -1,17 +1,14 @@
 package dev.polyqueue.resilience;
 
-import dev.polyqueue.testing.ServerProcess;
-import dev.polyqueue.testing.TestPostgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.resilience.IdlePolls.Wake;
+import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.TestPostgres;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.sqs.SqsClient;
@@ -36,7 +33,8 @@ class IdleLongPollsIT {
                     .toList();
             try (IdlePolls polls = new IdlePolls(server.url(), queues, POLLS_PER_QUEUE)) {
                 polls.begin();
-                await().until(() -> Clients.gauge(server.url(), "polyqueue_receivers_waiting") == QUEUES * POLLS_PER_QUEUE);
+                await().until(() ->
+                        Clients.gauge(server.url(), "polyqueue_receivers_waiting") == QUEUES * POLLS_PER_QUEUE);
 
                 assertThat(threads(server)).isLessThan(MAX_THREADS);
 
@@ -71,5 +69,4 @@ class IdleLongPollsIT {
             throw new AssertionError("this system has no /proc", e);
         }
     }
-
 }

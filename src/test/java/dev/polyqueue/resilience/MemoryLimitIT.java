@@ -1,6 +1,5 @@
 package dev.polyqueue.resilience;
 
-import java.util.Objects;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -22,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -160,7 +160,8 @@ class MemoryLimitIT {
                 try (RawConnection other = new RawConnection(server.url())) {
                     other.send(RawConnection.request(
                             "SendMessage", "{\"QueueUrl\":\"" + queueUrl + "\",\"MessageBody\":\"x\"}"));
-                    assertThat(await().until(other::read, Objects::nonNull).status()).isEqualTo(200);
+                    assertThat(await().until(other::read, Objects::nonNull).status())
+                            .isEqualTo(200);
                 }
             }
         }

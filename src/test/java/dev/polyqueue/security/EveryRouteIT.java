@@ -102,7 +102,8 @@ class EveryRouteIT {
         server = TestServer.with(Checkpoint.class, new Checkpoint(), TestPostgres.newDatabase(), keys.create());
         all = Route.allOf(server);
         guarded = all.stream()
-                .filter(route -> passed(withAllRights(route)).filter(PUBLIC::contains).isEmpty())
+                .filter(route ->
+                        passed(withAllRights(route)).filter(PUBLIC::contains).isEmpty())
                 .toList();
     }
 
@@ -116,7 +117,8 @@ class EveryRouteIT {
     }
 
     private static RawRequest withAllRights(Route route) {
-        return as(route, route.api() == null ? TestUsers.OPERATOR : "all", route.request()).with(DRY_RUN, "true");
+        return as(route, route.api() == null ? TestUsers.OPERATOR : "all", route.request())
+                .with(DRY_RUN, "true");
     }
 
     private static RawRequest withTooFewRights(Route route, RawRequest request) {
@@ -132,34 +134,48 @@ class EveryRouteIT {
     /** A viewer may use the others. */
     private static List<Route> needingRights() {
         return guarded.stream()
-                .filter(route -> route.api() != null || !route.request().method().equals("GET"))
+                .filter(route ->
+                        route.api() != null || !route.request().method().equals("GET"))
                 .toList();
     }
 
     /** Shows that the examples lead to their routes, so that the refusals in the other tests mean something. */
     @Test
     void everyRouteAndEveryActionIsReachedWithAllRights() {
-        assertThat(all).allSatisfy(route -> assertThat(passed(withAllRights(route))).as("%s", route).isPresent());
-        List<String> reached = all.stream().flatMap(route -> passed(withAllRights(route)).stream()).toList();
+        assertThat(all)
+                .allSatisfy(route ->
+                        assertThat(passed(withAllRights(route))).as("%s", route).isPresent());
+        List<String> reached = all.stream()
+                .flatMap(route -> passed(withAllRights(route)).stream())
+                .toList();
 
         assertThat(reached)
-                .contains("GET /actuator/prometheus", "GET /_localstack/health", "POST /_polyqueue/reset", "GET /console/")
+                .contains(
+                        "GET /actuator/prometheus",
+                        "GET /_localstack/health",
+                        "POST /_polyqueue/reset",
+                        "GET /console/")
                 .anyMatch(route -> route.startsWith("GET /swagger-ui"))
                 .noneMatch(route -> route.endsWith(" null"));
-        assertThat(server.beans(ApiHandlerMapping.class)).hasSize(Dialect.values().length).allSatisfy(api -> assertThat(
-                        reached.stream().map(route -> route.toLowerCase(Locale.ROOT)))
-                .containsAll(api.actions().stream()
-                        .map(action -> (api.dialect() + " " + action).toLowerCase(Locale.ROOT))
-                        .toList()));
+        assertThat(server.beans(ApiHandlerMapping.class))
+                .hasSize(Dialect.values().length)
+                .allSatisfy(api -> assertThat(reached.stream().map(route -> route.toLowerCase(Locale.ROOT)))
+                        .containsAll(api.actions().stream()
+                                .map(action -> (api.dialect() + " " + action).toLowerCase(Locale.ROOT))
+                                .toList()));
     }
 
     @Test
     void onlyThePublicRoutesNeedNoCaller() {
-        assertThat(all.stream().flatMap(route -> passed(route.request()).stream()).distinct())
+        assertThat(all.stream()
+                        .flatMap(route -> passed(route.request()).stream())
+                        .distinct())
                 .containsExactlyInAnyOrderElementsOf(PUBLIC);
-        assertThat(guarded).allSatisfy(route -> assertThat(route.request().send(server.port()).status())
-                .as("%s", route)
-                .isIn(route.api() == null ? Set.of(401) : Set.of(400, 401, 403)));
+        assertThat(guarded)
+                .allSatisfy(
+                        route -> assertThat(route.request().send(server.port()).status())
+                                .as("%s", route)
+                                .isIn(route.api() == null ? Set.of(401) : Set.of(400, 401, 403)));
     }
 
     @Test
@@ -168,7 +184,8 @@ class EveryRouteIT {
             Response response = withTooFewRights(route, route.request()).send(server.port());
             assertThat(response.header(PASSED)).as("%s", route).isEmpty();
             if (!route.request().method().equals("HEAD")) {
-                assertThat(response.text()).containsAnyOf("OperatorRequired", "AccessDenied", "NotAuthorizedOrNotFound");
+                assertThat(response.text())
+                        .containsAnyOf("OperatorRequired", "AccessDenied", "NotAuthorizedOrNotFound");
             }
         });
     }
@@ -183,8 +200,10 @@ class EveryRouteIT {
             assertOnlyPasses(
                     passed -> passed.endsWith(" null"), // a caller is told that there is no such action
                     spellings.stream()
-                            .filter(target -> route.api() == null || target.matches("/[^\\\\#]*")) // else no URI to sign
-                            .map(target -> withTooFewRights(route, route.request().to(target))));
+                            .filter(target ->
+                                    route.api() == null || target.matches("/[^\\\\#]*")) // else no URI to sign
+                            .map(target ->
+                                    withTooFewRights(route, route.request().to(target))));
         }
     }
 
@@ -192,11 +211,17 @@ class EveryRouteIT {
     @Test
     void aBodyThatArrivesLateMakesNoDifference() {
         for (Route route : guarded) {
-            assertThat(route.request().sendWithLateBody(server.port()).header(PASSED)).as("%s", route).isEmpty();
-            assertThat(withAllRights(route).sendWithLateBody(server.port()).header(PASSED)).as("%s", route).isPresent();
+            assertThat(route.request().sendWithLateBody(server.port()).header(PASSED))
+                    .as("%s", route)
+                    .isEmpty();
+            assertThat(withAllRights(route).sendWithLateBody(server.port()).header(PASSED))
+                    .as("%s", route)
+                    .isPresent();
         }
         for (Route route : needingRights()) {
-            assertThat(withTooFewRights(route, route.request()).sendWithLateBody(server.port()).header(PASSED))
+            assertThat(withTooFewRights(route, route.request())
+                            .sendWithLateBody(server.port())
+                            .header(PASSED))
                     .as("%s", route)
                     .isEmpty();
         }
@@ -241,21 +266,26 @@ class EveryRouteIT {
                 .map(request -> new Route(Dialect.SQS, request));
 
         assertOnlyPasses(
-                passed -> passed.matches("\\w+ (ListQueues?|ListQueueTags|null)") || PUBLIC.contains(passed) || isBelowHealth(passed),
+                passed -> passed.matches("\\w+ (ListQueues?|ListQueueTags|null)")
+                        || PUBLIC.contains(passed)
+                        || isBelowHealth(passed),
                 Stream.concat(twoActions, guarded.stream().filter(route -> route.api() != null))
                         .flatMap(route -> Stream.concat(Stream.of(UnaryOperator.<RawRequest>identity()), MARKS.stream())
                                 .map(mark -> mark.apply(route.request()))
                                 .filter(request -> Signatures.canSign(route.api(), request))
                                 .map(request -> as(route, "list", request))));
 
-        assertThat(as(sqs, "list", sqs.request().withBody(FORM, "Action=ListQueues")).send(server.port()).text())
+        assertThat(as(sqs, "list", sqs.request().withBody(FORM, "Action=ListQueues"))
+                        .send(server.port())
+                        .text())
                 .contains(queue);
     }
 
     private static void assertOnlyPasses(Predicate<String> allowed, Stream<RawRequest> requests) {
         assertThat(requests.flatMap(request -> {
                     Response response = request.send(server.port());
-                    boolean isRefused = response.header(PASSED).map(allowed::test).orElse(response.status() / 100 == 4);
+                    boolean isRefused =
+                            response.header(PASSED).map(allowed::test).orElse(response.status() / 100 == 4);
                     return isRefused ? Stream.empty() : Stream.of(request + " -> " + response);
                 }))
                 .isEmpty();

@@ -96,7 +96,11 @@ class LoginIT {
     private String logIn(String user) {
         Response response = send(withToken(form(user, TestUsers.PASSWORD), "a=b"));
         assertThat(response.status()).isEqualTo(204);
-        String cookie = response.text().lines().filter(line -> line.contains(SESSION)).findFirst().orElseThrow();
+        String cookie = response.text()
+                .lines()
+                .filter(line -> line.contains(SESSION))
+                .findFirst()
+                .orElseThrow();
         assertThat(cookie).contains("HttpOnly", "SameSite=Lax");
         return cookie.substring(cookie.indexOf(SESSION), cookie.indexOf(';'));
     }
@@ -107,23 +111,31 @@ class LoginIT {
 
     @Test
     void programsUseHttpBasicAndGetNoSession() {
-        assertThat(send(get("/actuator/prometheus")).header("WWW-Authenticate")).get().asString().startsWith("Basic ");
+        assertThat(send(get("/actuator/prometheus")).header("WWW-Authenticate"))
+                .get()
+                .asString()
+                .startsWith("Basic ");
 
         Response metrics = send(TestUsers.VIEWER, get("/actuator/prometheus"));
         assertThat(metrics.status()).isEqualTo(200);
         assertThat(metrics.text()).doesNotContain(SESSION);
-        assertThat(send(TestUsers.OPERATOR, RawRequest.of("POST", "/_polyqueue/reset?account=700000000001")).status())
+        assertThat(send(TestUsers.OPERATOR, RawRequest.of("POST", "/_polyqueue/reset?account=700000000001"))
+                        .status())
                 .isBetween(200, 204);
         assertThat(send(get(QUEUES).with("Authorization", "Basic ?")).status()).isEqualTo(401);
     }
 
     @Test
     void anonymousCallersGetNoSessionAndNoDetailsOfTheHealth() {
-        for (String path : List.of(QUEUES, "/console/", "/console/login.html", "/console/login/oauth2/authorization/sso")) {
+        for (String path :
+                List.of(QUEUES, "/console/", "/console/login.html", "/console/login/oauth2/authorization/sso")) {
             assertThat(send(get(path)).text()).doesNotContain(SESSION);
         }
-        assertThat(send(withToken(form("nobody", "wrong"), "a=b")).text()).contains("BadCredentials").doesNotContain(SESSION);
-        assertThat(send(get("/console/login/oauth2/authorization/unknown")).status()).isBetween(400, 404);
+        assertThat(send(withToken(form("nobody", "wrong"), "a=b")).text())
+                .contains("BadCredentials")
+                .doesNotContain(SESSION);
+        assertThat(send(get("/console/login/oauth2/authorization/unknown")).status())
+                .isBetween(400, 404);
         for (String path : List.of("/actuator/health", "/actuator/health/readiness")) {
             assertThat(send(get(path)).text()).contains("UP").doesNotContain("components");
             assertThat(send(TestUsers.VIEWER, get(path)).text()).contains("components");
@@ -138,7 +150,8 @@ class LoginIT {
 
         assertThat(send(createQueue("forged").with("Cookie", session)).text()).contains("InvalidCsrfToken");
         assertThat(send(logout.with("Cookie", session)).text()).contains("InvalidCsrfToken");
-        assertThat(send(withToken(createQueue("forged"), session).with("Origin", "http://localhost:1")).status())
+        assertThat(send(withToken(createQueue("forged"), session).with("Origin", "http://localhost:1"))
+                        .status())
                 .isEqualTo(403);
         assertThat(send(withToken(createQueue("wanted"), session)).status()).isBetween(200, 201);
 
@@ -174,7 +187,10 @@ class LoginIT {
     void guessingIsThrottledInTheFormAndInHttpBasic() {
         RawRequest basic = get(QUEUES).with("Authorization", TestUsers.basic("guessed", "wrong"));
         for (RawRequest guess : List.of(basic, withToken(form("guessed", "wrong"), "a=b"))) {
-            assertThat(Stream.generate(() -> send(guess)).limit(1_000).filter(response -> response.status() != 401).findFirst())
+            assertThat(Stream.generate(() -> send(guess))
+                            .limit(1_000)
+                            .filter(response -> response.status() != 401)
+                            .findFirst())
                     .hasValueSatisfying(throttled -> {
                         assertThat(throttled.status()).isEqualTo(429);
                         assertThat(throttled.header("Retry-After")).isPresent();
@@ -187,7 +203,10 @@ class LoginIT {
         String queue = QUEUES + "/audited";
         String account = "account=000000000000";
         send(TestUsers.OPERATOR, createQueue("audited"));
-        send(TestUsers.OPERATOR, RawRequest.of("POST", queue + "/messages?" + account).withBody("application/json", "{\"body\":\"hush-1\"}"));
+        send(
+                TestUsers.OPERATOR,
+                RawRequest.of("POST", queue + "/messages?" + account)
+                        .withBody("application/json", "{\"body\":\"hush-1\"}"));
         send(TestUsers.VIEWER, get(queue + "/export?bodyContains=hush-1&" + account));
         send(TestUsers.VIEWER, RawRequest.of("POST", queue + "/purge?account=a%0Achange%20user=x"));
         send(TestUsers.OPERATOR, RawRequest.of("POST", queue + "/purge?" + account));
@@ -196,7 +215,11 @@ class LoginIT {
 
         String olivia = "user=olivia address=" + address;
         String victor = "user=victor address=" + address;
-        await().untilAsserted(() -> assertThat(log.getOut().lines().filter(line -> line.contains(address + " ") || line.endsWith(address)).toList().toString())
+        await().untilAsserted(() -> assertThat(log.getOut()
+                        .lines()
+                        .filter(line -> line.contains(address + " ") || line.endsWith(address))
+                        .toList()
+                        .toString())
                 .contains(
                         "change " + olivia + " method=POST path=" + QUEUES + " api=SQS name=audited status=20",
                         "change " + olivia + " method=POST path=" + queue + "/messages " + account + " status=20",
@@ -231,11 +254,15 @@ class LoginIT {
                     .map(WebElement::getText)
                     .filteredOn(text -> !text.isEmpty())
                     .containsExactly("Log out");
-            pages.browser.driver().executeCdpCommand(
-                    "Emulation.setDeviceMetricsOverride",
-                    Map.of("width", 390, "height", 700, "deviceScaleFactor", 1, "mobile", false));
+            pages.browser
+                    .driver()
+                    .executeCdpCommand(
+                            "Emulation.setDeviceMetricsOverride",
+                            Map.of("width", 390, "height", 700, "deviceScaleFactor", 1, "mobile", false));
             pages.browser.picture("login-viewer-narrow");
-            assertThat(pages.browser.driver().executeScript("return document.documentElement.scrollWidth <= innerWidth"))
+            assertThat(pages.browser
+                            .driver()
+                            .executeScript("return document.documentElement.scrollWidth <= innerWidth"))
                     .isEqualTo(true);
 
             pages.browser.driver().manage().deleteCookieNamed(SESSION);
@@ -277,7 +304,9 @@ class LoginIT {
 
         assertThat(send(callback).header("Location")).get().asString().endsWith("login.html?error=provider");
         assertThat(log.getOut()).as("the provider was not asked").doesNotContain(address + " reason=invalid_grant");
-        assertThat(send(callback.with("Cookie", cookie)).text()).contains("error=provider").doesNotContain(SESSION);
+        assertThat(send(callback.with("Cookie", cookie)).text())
+                .contains("error=provider")
+                .doesNotContain(SESSION);
         assertThat(log.getOut()).contains(address + " reason=invalid_grant");
     }
 }

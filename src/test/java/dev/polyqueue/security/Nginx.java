@@ -49,7 +49,10 @@ final class Nginx implements AutoCloseable {
         try {
             await().failFast("nginx has ended, see target/nginx.log", () -> !process.isAlive())
                     .ignoreExceptions()
-                    .until(() -> RawRequest.of("GET", "/mq/actuator/health").send(port).status() == 200);
+                    .until(() -> RawRequest.of("GET", "/mq/actuator/health")
+                                    .send(port)
+                                    .status()
+                            == 200);
         } catch (RuntimeException e) {
             close();
             throw e;

@@ -46,7 +46,8 @@ final class OpenIdProvider implements AutoCloseable {
     Stream<String> settings() {
         String client = "spring.security.oauth2.client.";
         return Stream.of(
-                client + "provider.sso.issuer-uri=http://127.0.0.1:" + context.getWebServer().getPort(),
+                client + "provider.sso.issuer-uri=http://127.0.0.1:"
+                        + context.getWebServer().getPort(),
                 client + "registration.sso.client-id=" + CLIENT,
                 client + "registration.sso.client-secret=secret",
                 client + "registration.sso.client-name=Example SSO",
@@ -99,7 +100,10 @@ final class OpenIdProvider implements AutoCloseable {
 
         @Bean
         UserDetailsService users() {
-            return name -> User.withUsername(name).password("{noop}" + PASSWORD).roles("USER").build();
+            return name -> User.withUsername(name)
+                    .password("{noop}" + PASSWORD)
+                    .roles("USER")
+                    .build();
         }
 
         @Bean
@@ -109,7 +113,8 @@ final class OpenIdProvider implements AutoCloseable {
 
         @Bean
         JWKSource<SecurityContext> keys() throws JOSEException {
-            return new ImmutableJWKSet<>(new JWKSet(new RSAKeyGenerator(2048).keyID("test").generate()));
+            return new ImmutableJWKSet<>(
+                    new JWKSet(new RSAKeyGenerator(2048).keyID("test").generate()));
         }
 
         @Bean
@@ -125,7 +130,11 @@ final class OpenIdProvider implements AutoCloseable {
         @Bean
         OAuth2TokenCustomizer<JwtEncodingContext> roles() {
             return token -> token.getClaims()
-                    .claim("realm_access", Map.of("roles", List.of("staff", token.getPrincipal().getName())));
+                    .claim(
+                            "realm_access",
+                            Map.of(
+                                    "roles",
+                                    List.of("staff", token.getPrincipal().getName())));
         }
     }
 }

@@ -66,11 +66,14 @@ record RawRequest(String method, String target, Map<String, String> headers, Str
 
     private Response send(int port, boolean late) {
         boolean chunked = late && !headers.containsKey("Content-Length"); // which OCI Queue signs
-        RawRequest framed =
-                chunked ? with("Transfer-Encoding", "chunked") : with("Content-Length", Integer.toString(body.length()));
+        RawRequest framed = chunked
+                ? with("Transfer-Encoding", "chunked")
+                : with("Content-Length", Integer.toString(body.length()));
         RawRequest complete = late ? framed.with("Expect", "100-continue") : framed;
         StringBuilder head = new StringBuilder(method + " " + target + " HTTP/1.1\r\nConnection: close\r\n");
-        complete.with("Host", "localhost:" + port).headers.forEach((name, value) -> head.append(name + ": " + value + "\r\n"));
+        complete.with("Host", "localhost:" + port)
+                .headers
+                .forEach((name, value) -> head.append(name + ": " + value + "\r\n"));
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.setTcpNoDelay(true);
@@ -79,7 +82,8 @@ record RawRequest(String method, String target, Map<String, String> headers, Str
             String response = late ? readHead(in) : "";
             if (response.startsWith("HTTP/1.1 100")) {
                 String chunk = body.isEmpty() ? "" : Integer.toHexString(body.length()) + "\r\n" + body + "\r\n";
-                socket.getOutputStream().write((chunked ? chunk + "0" + END_OF_HEAD : body).getBytes(StandardCharsets.UTF_8));
+                socket.getOutputStream()
+                        .write((chunked ? chunk + "0" + END_OF_HEAD : body).getBytes(StandardCharsets.UTF_8));
                 response = "";
             }
             response += new String(in.readAllBytes(), StandardCharsets.UTF_8);

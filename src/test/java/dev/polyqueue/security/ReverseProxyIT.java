@@ -1,7 +1,6 @@
 package dev.polyqueue.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.aliyun.mns.client.CloudQueue;
@@ -105,11 +104,13 @@ class ReverseProxyIT {
                         AwsBasicCredentials.create(requireKeys(withKeys), Signatures.SECRET)))
                 .httpClientBuilder(UrlConnectionHttpClient.builder())
                 .build()) {
-            String queue = sqs.createQueue(create -> create.queueName("sqs-" + withKeys)).queueUrl();
+            String queue = sqs.createQueue(create -> create.queueName("sqs-" + withKeys))
+                    .queueUrl();
             sqs.sendMessage(send -> send.queueUrl(queue).messageBody("Hello"));
 
             assertThat(queue).isEqualTo(nginx.url() + "/000000000000/sqs-" + withKeys);
-            assertThat(sqs.receiveMessage(receive -> receive.queueUrl(queue).waitTimeSeconds(20)).messages())
+            assertThat(sqs.receiveMessage(receive -> receive.queueUrl(queue).waitTimeSeconds(20))
+                            .messages())
                     .map(message -> message.body())
                     .containsExactly("Hello");
         }
@@ -123,23 +124,34 @@ class ReverseProxyIT {
         try (QueueAdminClient admin = Clients.admin(nginx.url(), caller);
                 QueueClient data = QueueClient.builder().endpoint(nginx.url()).build(caller)) {
             admin.createQueue(CreateQueueRequest.builder()
-                    .createQueueDetails(CreateQueueDetails.builder().compartmentId(compartment).displayName("oci").build())
+                    .createQueueDetails(CreateQueueDetails.builder()
+                            .compartmentId(compartment)
+                            .displayName("oci")
+                            .build())
                     .build());
-            QueueSummary queue = admin.listQueues(ListQueuesRequest.builder().compartmentId(compartment).build())
+            QueueSummary queue = admin.listQueues(ListQueuesRequest.builder()
+                            .compartmentId(compartment)
+                            .build())
                     .getQueueCollection()
                     .getItems()
                     .get(0);
             data.putMessages(PutMessagesRequest.builder()
                     .queueId(queue.getId())
                     .putMessagesDetails(PutMessagesDetails.builder()
-                            .messages(List.of(PutMessagesDetailsEntry.builder().content("Hello").build()))
+                            .messages(List.of(PutMessagesDetailsEntry.builder()
+                                    .content("Hello")
+                                    .build()))
                             .build())
                     .build());
-            GetMessage message = data.getMessages(GetMessagesRequest.builder().queueId(queue.getId()).build())
+            GetMessage message = data.getMessages(
+                            GetMessagesRequest.builder().queueId(queue.getId()).build())
                     .getGetMessages()
                     .getMessages()
                     .get(0);
-            data.deleteMessage(DeleteMessageRequest.builder().queueId(queue.getId()).messageReceipt(message.getReceipt()).build());
+            data.deleteMessage(DeleteMessageRequest.builder()
+                    .queueId(queue.getId())
+                    .messageReceipt(message.getReceipt())
+                    .build());
 
             assertThat(queue.getMessagesEndpoint()).isEqualTo(nginx.url());
             assertThat(message.getContent()).isEqualTo("Hello");
@@ -190,7 +202,8 @@ class ReverseProxyIT {
     }
 
     private static String urlWithLogin(String user) {
-        return nginx.url().replace("//", "//" + user + ":" + URLEncoder.encode(TestUsers.PASSWORD, StandardCharsets.UTF_8) + "@");
+        return nginx.url()
+                .replace("//", "//" + user + ":" + URLEncoder.encode(TestUsers.PASSWORD, StandardCharsets.UTF_8) + "@");
     }
 
     @Nested
@@ -248,12 +261,16 @@ class ReverseProxyIT {
     private static String tryOut(LoginPages pages, String document, String operation) {
         pages.see(By.cssSelector(".opblock"));
         new Select(pages.see(By.id("select"))).selectByVisibleText(document);
-        pages.browser.await().until(ExpectedConditions.textToBePresentInElementLocated(By.cssSelector(".info .title"), document.substring(1)));
+        pages.browser
+                .await()
+                .until(ExpectedConditions.textToBePresentInElementLocated(
+                        By.cssSelector(".info .title"), document.substring(1)));
         String block = ".opblock[id$='-" + operation + "'] ";
         for (String button : List.of(".opblock-summary-control", "button.execute")) {
             pages.browser.show(pages.see(By.cssSelector(block + button)));
             pages.see(By.cssSelector(block + button)).click();
         }
-        return pages.see(By.cssSelector(block + ".live-responses-table tr.response .response-col_status")).getText();
+        return pages.see(By.cssSelector(block + ".live-responses-table tr.response .response-col_status"))
+                .getText();
     }
 }

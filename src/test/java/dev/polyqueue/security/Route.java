@@ -72,7 +72,8 @@ record Route(@Nullable Dialect api, RawRequest request) {
         for (String pattern : info.getPatternValues()) {
             for (RequestMethod method : methods.isEmpty() ? Set.of(RequestMethod.POST) : methods) {
                 RawRequest request = RawRequest.of(method.name(), example(pattern));
-                for (NameValueExpression<String> parameter : info.getParamsCondition().getExpressions()) {
+                for (NameValueExpression<String> parameter :
+                        info.getParamsCondition().getExpressions()) {
                     if (!parameter.isNegated()) {
                         request = request.withParameter(
                                 parameter.getName() + "=" + Objects.requireNonNullElse(parameter.getValue(), "1"));
@@ -92,9 +93,10 @@ record Route(@Nullable Dialect api, RawRequest request) {
     private static RawRequest onTheWire(Dialect api, RawRequest request, HandlerMethod handler) {
         return switch (api) {
             case SQS -> sqs(request);
-            case OCI -> List.of("POST", "PUT").contains(request.method())
-                    ? request.withBody("application/json", "{}")
-                    : request;
+            case OCI ->
+                List.of("POST", "PUT").contains(request.method())
+                        ? request.withBody("application/json", "{}")
+                        : request;
             case MNS -> mns(request.with("x-mns-version", "2015-06-06"), handler);
         };
     }
@@ -108,10 +110,13 @@ record Route(@Nullable Dialect api, RawRequest request) {
                     .with("Access-Control-Request-Method", "POST");
         }
         if (request.target().startsWith("/actions/")) {
-            return RawRequest.of("POST", "/").with("X-Amz-Target", "AmazonSQS." + action).withBody(SQS_JSON, "{}");
+            return RawRequest.of("POST", "/")
+                    .with("X-Amz-Target", "AmazonSQS." + action)
+                    .withBody(SQS_JSON, "{}");
         }
         return request.target().startsWith("/resource/actions/")
-                ? RawRequest.of("POST", "/000000000000/x").withBody("application/x-www-form-urlencoded", "Action=" + action)
+                ? RawRequest.of("POST", "/000000000000/x")
+                        .withBody("application/x-www-form-urlencoded", "Action=" + action)
                 : request;
     }
 

@@ -14,6 +14,7 @@ class SecurityConfigurationTest {
         SecurityFilterProperties filter = new SecurityFilterProperties();
         filter.setDispatcherTypes(Set.of(DispatcherType.REQUEST));
 
-        assertThatThrownBy(() -> new SecurityConfiguration(filter)).hasMessageContaining("must contain REQUEST and ASYNC");
+        assertThatThrownBy(() -> new SecurityConfiguration(filter))
+                .hasMessageContaining("must contain REQUEST and ASYNC");
     }
 }

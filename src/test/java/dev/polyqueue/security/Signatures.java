@@ -30,12 +30,11 @@ final class Signatures {
     /** @param key the ID of a key with {@link #SECRET}; for OCI Queue, the user in {@code t/user/f} */
     static RawRequest sign(Dialect api, String key, RawRequest request, String server) {
         URI uri = URI.create(server + request.target());
-        Map<String, String> headers =
-                switch (api) {
-                    case SQS -> sqs(key, request, uri);
-                    case OCI -> oci(key, request, uri);
-                    case MNS -> mns(key, request, server);
-                };
+        Map<String, String> headers = switch (api) {
+            case SQS -> sqs(key, request, uri);
+            case OCI -> oci(key, request, uri);
+            case MNS -> mns(key, request, server);
+        };
         RawRequest signed = request;
         for (Map.Entry<String, String> header : headers.entrySet()) {
             signed = signed.with(header.getKey(), header.getValue());
@@ -45,7 +44,9 @@ final class Signatures {
 
     /** Oracle's signer refuses a body unless the method usually has one. */
     static boolean canSign(Dialect api, RawRequest request) {
-        return api != Dialect.OCI || request.body().isEmpty() || request.method().startsWith("P");
+        return api != Dialect.OCI
+                || request.body().isEmpty()
+                || request.method().startsWith("P");
     }
 
     private static Map<String, String> sqs(String key, RawRequest request, URI uri) {
@@ -87,14 +88,18 @@ final class Signatures {
         message.setEndpoint(URI.create(server));
         message.setResourcePath(request.target().substring(1));
         String date = DateUtil.formatRfc822Date(message.getRequestDateTime());
-        request.with("Date", date).headers().forEach((name, value) -> message.addHeader(name.toLowerCase(Locale.ROOT), value));
-        return Map.of("Date", date, "Authorization", new MNSV4Signer().getAuthorization(key, SECRET, message, "cn-local"));
+        request.with("Date", date)
+                .headers()
+                .forEach((name, value) -> message.addHeader(name.toLowerCase(Locale.ROOT), value));
+        return Map.of(
+                "Date", date, "Authorization", new MNSV4Signer().getAuthorization(key, SECRET, message, "cn-local"));
     }
 
     /** The section of an API in a keys file. The key {@code all} has all rights, {@code none} none, and {@code list} one. */
     static String keys(Dialect api) {
         String entry = api == Dialect.OCI
-                ? "{id: t/%s/f, publicKey: \"" + Clients.PUBLIC_KEY.replace("\r", "").replace("\n", "\\n") + "\", actions: [%s]}"
+                ? "{id: t/%s/f, publicKey: \""
+                        + Clients.PUBLIC_KEY.replace("\r", "").replace("\n", "\\n") + "\", actions: [%s]}"
                 : "{id: %s, secret: " + SECRET + ", actions: [%s]}";
         return "%s: [%s, %s, %s]\n"
                 .formatted(

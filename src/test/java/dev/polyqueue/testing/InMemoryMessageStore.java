@@ -315,7 +315,8 @@ public final class InMemoryMessageStore implements MessageStore {
 
     private @Nullable Stored find(Receipt receipt) {
         return messages.stream()
-                .filter(stored -> stored.message.id() == receipt.id() && stored.consumerGroupId == receipt.consumerGroupId())
+                .filter(stored ->
+                        stored.message.id() == receipt.id() && stored.consumerGroupId == receipt.consumerGroupId())
                 .findFirst()
                 .orElse(null);
     }

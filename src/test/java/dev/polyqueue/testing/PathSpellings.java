@@ -1,9 +1,10 @@
 package dev.polyqueue.testing;
 
+import java.net.URI;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import java.net.URI;
+
 /** Tries to get past rules about paths. */
 public final class PathSpellings {
 
@@ -46,6 +47,8 @@ public final class PathSpellings {
                 "\\" + rest,
                 rest);
         Stream<String> absolute = Stream.of(target, "/" + encoded, "?" + target).map(path -> server + path);
-        return Stream.concat(paths.stream(), absolute).filter(spelling -> !spelling.isEmpty()).toList();
+        return Stream.concat(paths.stream(), absolute)
+                .filter(spelling -> !spelling.isEmpty())
+                .toList();
     }
 }

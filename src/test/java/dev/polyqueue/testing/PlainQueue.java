@@ -46,7 +46,8 @@ public final class PlainQueue {
     /** A queue of SQS whose only consumer group has the same id. */
     public static Queue of(int id, String name) {
         QueueKey key = new QueueKey(Dialect.SQS, "000000000000", "us-east-1", name);
-        ConsumerGroup group = new ConsumerGroup(id, ConsumerGroup.PRIMARY, true, null, ConsumerGroupDefinition.ALL, 0, 0);
+        ConsumerGroup group =
+                new ConsumerGroup(id, ConsumerGroup.PRIMARY, true, null, ConsumerGroupDefinition.ALL, 0, 0);
         QueueDefinition definition = new QueueDefinition(SETTINGS, Map.of(), Map.of());
         return new Queue(id, key, QueueKind.STANDARD, definition, List.of(group), 0, 0, 1);
     }

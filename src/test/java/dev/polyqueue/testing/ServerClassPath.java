@@ -34,8 +34,11 @@ final class ServerClassPath {
             String libraries = Files.readString(TARGET.resolve("server.classpath"));
             // an archive cannot have classes from directories, but works with any class path that begins with its own
             List<String> server = List.of(
-                    "-cp", libraries + File.pathSeparator + TARGET.resolve("classes"), PolyqueueApplication.class.getName());
-            String name = "server-%08x".formatted(Objects.hash(libraries, Runtime.version().toString()));
+                    "-cp",
+                    libraries + File.pathSeparator + TARGET.resolve("classes"),
+                    PolyqueueApplication.class.getName());
+            String name = "server-%08x"
+                    .formatted(Objects.hash(libraries, Runtime.version().toString()));
             Path archive = TARGET.resolve(name + ".jsa");
             if (++starts == STARTS_BEFORE_ARCHIVING && !Files.exists(archive)) {
                 Thread archiver = new Thread(() -> archive(server, libraries, archive), "class-archiver");
@@ -79,14 +82,19 @@ final class ServerClassPath {
     private static void dump(String libraries, Path classList, Path archive) throws IOException {
         Path incomplete = Path.of(archive + ".new");
         List<String> arguments = List.of(
-                "-Xshare:dump", "-XX:SharedClassListFile=" + classList, "-XX:SharedArchiveFile=" + incomplete, "-cp", libraries);
+                "-Xshare:dump",
+                "-XX:SharedClassListFile=" + classList,
+                "-XX:SharedArchiveFile=" + incomplete,
+                "-cp",
+                libraries);
         if (java(arguments, "server-class-archive.log")) {
             Files.move(incomplete, archive, StandardCopyOption.REPLACE_EXISTING);
         }
     }
 
     private static boolean java(List<String> arguments, String log) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString())
+        ProcessBuilder builder = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString())
                 .redirectErrorStream(true)
                 .redirectOutput(TARGET.resolve(log).toFile());
         builder.command().addAll(List.of("-Xmx512m", "-XX:+UseSerialGC"));

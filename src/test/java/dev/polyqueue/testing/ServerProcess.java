@@ -263,5 +263,4 @@ public final class ServerProcess implements AutoCloseable {
         command.addAll(program);
         return command;
     }
-
 }

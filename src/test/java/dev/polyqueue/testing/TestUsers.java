@@ -41,7 +41,8 @@ public final class TestUsers {
     public static String keysFile(String sections) {
         try {
             Path file = Files.createTempFile(Path.of("target"), "keys", ".yaml");
-            return "polyqueue.keys-file=" + Files.writeString(file, sections + "\n" + YAML).toAbsolutePath();
+            return "polyqueue.keys-file="
+                    + Files.writeString(file, sections + "\n" + YAML).toAbsolutePath();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

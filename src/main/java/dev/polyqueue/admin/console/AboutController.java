@@ -1,15 +1,14 @@
 package dev.polyqueue.admin.console;
 
-import dev.polyqueue.platform.settings.ConditionalOnConsole;
-import dev.polyqueue.platform.settings.ConsoleSettings;
-import jakarta.servlet.http.HttpServletRequest;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import org.jspecify.annotations.Nullable;
-import dev.polyqueue.security.keys.Role;
-import dev.polyqueue.platform.settings.PolyqueueSettings;
 import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import dev.polyqueue.platform.settings.ConsoleSettings;
+import dev.polyqueue.platform.settings.PolyqueueSettings;
+import dev.polyqueue.security.keys.Role;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletRequest;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +16,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -49,7 +49,12 @@ class AboutController {
      * @param testTools whether the test tools are on
      * @param user who is logged in; absent if the server needs no login
      */
-    record About(boolean readOnly, boolean testTools, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UserView user) {}
+    record About(
+            boolean readOnly,
+            boolean testTools,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            UserView user) {}
 
     /**
      * Who is logged in.

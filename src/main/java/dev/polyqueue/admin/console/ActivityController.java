@@ -1,12 +1,12 @@
 package dev.polyqueue.admin.console;
 
-import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.polyqueue.admin.console.LastHour.Minutes;
 import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

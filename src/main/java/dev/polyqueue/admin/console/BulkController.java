@@ -1,6 +1,6 @@
 package dev.polyqueue.admin.console;
 
-import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.engine.bulk.BulkAction;
 import dev.polyqueue.engine.bulk.BulkResult;
 import dev.polyqueue.engine.bulk.BulkTask;
@@ -9,7 +9,7 @@ import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.platform.web.InvalidRequest;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;

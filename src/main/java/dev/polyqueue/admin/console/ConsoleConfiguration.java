@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.console;
 
-import dev.polyqueue.platform.metrics.DepthCache.Snapshot;
 import dev.polyqueue.platform.metrics.DepthCache;
+import dev.polyqueue.platform.metrics.DepthCache.Snapshot;
 import dev.polyqueue.platform.metrics.MessageEventCounts;
 import dev.polyqueue.platform.openapi.ApiDocument;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
@@ -44,7 +44,6 @@ class ConsoleConfiguration {
                 registry.addViewController(ConsoleSettings.PAGE)
                         .setViewName("forward:" + ConsoleSettings.PAGE + "index.html");
             }
-
         };
     }
 

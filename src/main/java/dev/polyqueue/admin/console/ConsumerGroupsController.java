@@ -1,6 +1,7 @@
 package dev.polyqueue.admin.console;
 
-import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import dev.polyqueue.api.ApiDescription.ConsumerGroupActions;
+import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.engine.message.AttributeFilter;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Attributes.Attribute;
@@ -10,8 +11,7 @@ import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.engine.message.search.SearchCriteria;
 import dev.polyqueue.engine.message.search.SearchOrder;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.api.ApiDescription.ConsumerGroupActions;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.platform.web.InvalidRequest;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -130,7 +130,9 @@ class ConsumerGroupsController {
      */
     @GetMapping("/filter")
     CompletableFuture<Trial> tryFilter(
-            QueueReference reference, @RequestParam String filter, @Parameter(hidden = true) @RequestParam Map<String, String> parameters) {
+            QueueReference reference,
+            @RequestParam String filter,
+            @Parameter(hidden = true) @RequestParam Map<String, String> parameters) {
         Queue queue = catalog.find(reference);
         AttributeFilter compiled = actions(queue).filter(filter);
         List<Attribute> attributes = parameters.entrySet().stream()

@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.console;
 
-import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.search.FoundMessage;
@@ -12,7 +12,7 @@ import dev.polyqueue.engine.message.search.SearchOrder;
 import dev.polyqueue.engine.message.search.SearchPage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -131,7 +131,8 @@ class DeadLettersController {
         }
 
         CompletableFuture<DeadLetterCounts> continueAfter(@Nullable MessagePosition position) {
-            return search.next(queue, consumerGroup, all, position, MAX_PER_STEP).thenComposeAsync(this::add);
+            return search.next(queue, consumerGroup, all, position, MAX_PER_STEP)
+                    .thenComposeAsync(this::add);
         }
 
         private CompletableFuture<DeadLetterCounts> add(SearchPage step) {

@@ -1,11 +1,11 @@
 package dev.polyqueue.admin.console;
 
+import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.engine.message.search.SearchCriteria;
 import dev.polyqueue.engine.message.search.SearchOrder;
-import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.platform.web.InvalidRequest;
 import dev.polyqueue.platform.web.JsonBody;
 import java.time.Instant;

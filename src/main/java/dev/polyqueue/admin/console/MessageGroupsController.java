@@ -1,8 +1,9 @@
 package dev.polyqueue.admin.console;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.polyqueue.admin.testtools.MessageHistory;
+import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessageGroup;
 import dev.polyqueue.engine.message.search.MessageGroupOrder;
@@ -11,9 +12,8 @@ import dev.polyqueue.engine.message.search.MessageSearchService;
 import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.platform.web.InvalidRequest;
-import dev.polyqueue.admin.testtools.MessageHistory;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Instant;
 import java.util.HashSet;

@@ -1,6 +1,11 @@
 package dev.polyqueue.admin.console;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.polyqueue.api.ApiDescription;
+import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.OutgoingMessage;
+import dev.polyqueue.api.OutgoingMessage.Attribute;
+import dev.polyqueue.api.OutgoingMessage.Field;
 import dev.polyqueue.engine.EngineException.QueueMissing;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.NewMessage;
@@ -11,14 +16,9 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
-import dev.polyqueue.api.ApiDescription;
-import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
 import dev.polyqueue.platform.web.InvalidRequestAdvice;
 import dev.polyqueue.platform.web.JsonBody;
-import dev.polyqueue.api.OutgoingMessage.Attribute;
-import dev.polyqueue.api.OutgoingMessage.Field;
-import dev.polyqueue.api.OutgoingMessage;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.polyqueue.admin.console;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.polyqueue.admin.testtools.EventView;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.platform.web.InvalidRequest;
-import dev.polyqueue.admin.testtools.EventView;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;

@@ -1,7 +1,9 @@
 package dev.polyqueue.admin.console;
 
-import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.polyqueue.admin.testtools.EventView;
+import dev.polyqueue.admin.testtools.MessageHistory;
+import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageSearchService;
@@ -9,10 +11,8 @@ import dev.polyqueue.engine.message.search.SearchPage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.platform.web.InvalidRequest;
-import dev.polyqueue.admin.testtools.EventView;
-import dev.polyqueue.admin.testtools.MessageHistory;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Instant;

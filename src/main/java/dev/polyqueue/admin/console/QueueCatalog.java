@@ -1,11 +1,11 @@
 package dev.polyqueue.admin.console;
 
+import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
-import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,10 +1,10 @@
 package dev.polyqueue.admin.console;
 
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
-import dev.polyqueue.platform.metrics.DepthCache.Snapshot;
 import dev.polyqueue.platform.metrics.DepthCache;
-import dev.polyqueue.platform.metrics.MessageEventCounts.Event;
+import dev.polyqueue.platform.metrics.DepthCache.Snapshot;
 import dev.polyqueue.platform.metrics.MessageEventCounts;
+import dev.polyqueue.platform.metrics.MessageEventCounts.Event;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.time.Duration;
 import java.util.Map;

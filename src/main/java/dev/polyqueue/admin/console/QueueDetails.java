@@ -2,12 +2,12 @@ package dev.polyqueue.admin.console;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.polyqueue.api.ApiDescription;
+import dev.polyqueue.api.OutgoingMessage.Field;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.redrive.MoveTask;
-import dev.polyqueue.api.ApiDescription;
-import dev.polyqueue.api.OutgoingMessage.Field;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,12 @@
 package dev.polyqueue.admin.console;
 
-import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.admin.console.QueueCatalog.Entry;
 import dev.polyqueue.admin.console.QueueDetails.Group;
 import dev.polyqueue.admin.console.QueueDetails.RedriveView;
+import dev.polyqueue.api.ApiDescription;
+import dev.polyqueue.api.ApiDescription.ConsumerGroupActions;
+import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.bulk.BulkTaskService;
 import dev.polyqueue.engine.message.MessageCounts;
@@ -18,9 +20,7 @@ import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.redrive.MoveTask;
 import dev.polyqueue.engine.redrive.MoveTaskService;
 import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.api.ApiDescription;
-import dev.polyqueue.api.ApiDescription.ConsumerGroupActions;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.platform.web.InvalidRequest;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.ArrayList;
@@ -90,7 +90,8 @@ class QueuesController {
      * @param next as {@code after}, selects the next page; absent on the last one
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record QueuePage(List<QueueView> queues, int total, @Nullable String next) {}
+    record QueuePage(
+            List<QueueView> queues, int total, @Nullable String next) {}
 
     /**
      * Lists the queues of all APIs. Sorted by name. With many messages, the counts may be some seconds old, and at

@@ -1,8 +1,8 @@
 package dev.polyqueue.admin.console;
 
-import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.polyqueue.admin.console.MessageSender.Sent;
+import dev.polyqueue.api.OutgoingMessage;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.bulk.BulkAction;
 import dev.polyqueue.engine.bulk.BulkTaskService;
@@ -12,8 +12,8 @@ import dev.polyqueue.engine.message.search.MessageSearchService;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.platform.web.InvalidRequest;
-import dev.polyqueue.api.OutgoingMessage;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;

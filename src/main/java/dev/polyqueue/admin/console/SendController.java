@@ -1,8 +1,8 @@
 package dev.polyqueue.admin.console;
 
-import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.admin.console.MessageSender.Sent;
 import dev.polyqueue.api.OutgoingMessage;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;
@@ -36,7 +36,9 @@ class SendController {
      */
     @PostMapping("/messages")
     @ResponseStatus(HttpStatus.CREATED)
-    CompletableFuture<Sent> sendMessage(QueueReference reference, @RequestBody @Schema(implementation = OutgoingMessage.class) Map<String, Object> fields) {
+    CompletableFuture<Sent> sendMessage(
+            QueueReference reference,
+            @RequestBody @Schema(implementation = OutgoingMessage.class) Map<String, Object> fields) {
         return sender.send(catalog.findToChange(reference).key(), List.of(MessageSender.read(fields)))
                 .thenApply(sent -> sent.get(0));
     }

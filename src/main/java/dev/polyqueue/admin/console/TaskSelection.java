@@ -35,7 +35,11 @@ final class TaskSelection {
     private final Clocks clocks;
     private final Executor executor;
 
-    TaskSelection(BulkTaskService tasks, MessageSearchService search, Clocks clocks, @Qualifier(TaskExecutionAutoConfiguration.APPLICATION_TASK_EXECUTOR_BEAN_NAME) Executor executor) {
+    TaskSelection(
+            BulkTaskService tasks,
+            MessageSearchService search,
+            Clocks clocks,
+            @Qualifier(TaskExecutionAutoConfiguration.APPLICATION_TASK_EXECUTOR_BEAN_NAME) Executor executor) {
         this.tasks = tasks;
         this.search = search;
         this.clocks = clocks;

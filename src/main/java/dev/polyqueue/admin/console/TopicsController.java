@@ -1,7 +1,9 @@
 package dev.polyqueue.admin.console;
 
-import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.polyqueue.api.ApiDescription;
+import dev.polyqueue.api.ApiDescription.TopicActions;
+import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.time.Clocks;
@@ -12,9 +14,7 @@ import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.engine.topic.WaitingPushes;
-import dev.polyqueue.api.ApiDescription;
-import dev.polyqueue.api.ApiDescription.TopicActions;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.platform.web.InvalidRequest;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Instant;

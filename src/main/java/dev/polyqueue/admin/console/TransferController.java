@@ -1,9 +1,10 @@
 package dev.polyqueue.admin.console;
 
-import dev.polyqueue.platform.web.StreamedResponse;
-import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.admin.console.MessageSender.Sent;
+import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.OutgoingMessage;
+import dev.polyqueue.api.OutgoingMessage.Field;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.EngineException.Overloaded;
 import dev.polyqueue.engine.message.MemoryBudget;
@@ -16,10 +17,9 @@ import dev.polyqueue.engine.message.search.SearchPage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.platform.web.InvalidRequest;
-import dev.polyqueue.api.OutgoingMessage;
-import dev.polyqueue.api.OutgoingMessage.Field;
+import dev.polyqueue.platform.web.StreamedResponse;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletRequest;

@@ -2,8 +2,8 @@ package dev.polyqueue.admin.testtools;
 
 import dev.polyqueue.engine.account.AccountTime;
 import dev.polyqueue.engine.account.Due;
-import dev.polyqueue.engine.time.Clocks.Times;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.Clocks.Times;
 import dev.polyqueue.platform.web.InvalidRequest;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Duration;

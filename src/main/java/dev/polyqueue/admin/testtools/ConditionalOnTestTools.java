@@ -23,5 +23,4 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
             return PolyqueueSettings.of(context.getEnvironment()).hasTestTools();
         }
     }
-
 }

@@ -143,8 +143,9 @@ final class Duplicates {
     /** Adds the duplicates in a group, or in one of its channels, to the messages that the store has counted. */
     synchronized MessageCounts addTo(MessageCounts counts, int consumerGroupId, @Nullable Channel channel) {
         removeOld();
-        List<Waiting> still =
-                waiting.stream().filter(each -> each.isIn(consumerGroupId, channel)).toList();
+        List<Waiting> still = waiting.stream()
+                .filter(each -> each.isIn(consumerGroupId, channel))
+                .toList();
         long ready = still.stream().filter(Waiting::isReady).count();
         long received = inFlight.values().stream()
                 .filter(each -> each.before.isIn(consumerGroupId, channel))

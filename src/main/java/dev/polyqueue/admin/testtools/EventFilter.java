@@ -1,10 +1,10 @@
 package dev.polyqueue.admin.testtools;
 
-import dev.polyqueue.engine.message.Attributes.Attribute;
+import dev.polyqueue.admin.testtools.MessageEvent.Type;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.platform.web.InvalidRequest;
 import dev.polyqueue.platform.web.JsonBody;
-import dev.polyqueue.admin.testtools.MessageEvent.Type;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.polyqueue.admin.testtools;
 
-import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.admin.testtools.MessageEvent.TracedMessage;
 import dev.polyqueue.admin.testtools.MessageEvent.Type;
+import dev.polyqueue.engine.queue.Queue;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

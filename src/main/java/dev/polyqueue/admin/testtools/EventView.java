@@ -1,12 +1,12 @@
 package dev.polyqueue.admin.testtools;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.polyqueue.admin.testtools.MessageEvent.TracedMessage;
+import dev.polyqueue.admin.testtools.MessageEvent.Type;
+import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
-import dev.polyqueue.api.ApiNames;
-import dev.polyqueue.admin.testtools.MessageEvent.TracedMessage;
-import dev.polyqueue.admin.testtools.MessageEvent.Type;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.LinkedHashMap;

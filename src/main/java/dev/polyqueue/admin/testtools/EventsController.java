@@ -62,7 +62,8 @@ class EventsController {
      *
      * @param cursor the value of {@code after} that selects later events only
      */
-    record Events(@Schema(implementation = EventView[].class) Iterable<EventView> events, String cursor) {}
+    record Events(
+            @Schema(implementation = EventView[].class) Iterable<EventView> events, String cursor) {}
 
     /**
      * The events, if they are not as the request expects.
@@ -147,7 +148,6 @@ class EventsController {
                 executor);
         StreamedResponse.begin(request, events, events::close);
     }
-
 
     /** Each view has a copy of the body, so it is created only when it is written. */
     private Iterable<EventView> views(List<MessageEvent> events) {
@@ -249,7 +249,9 @@ class EventsController {
             }
             if (wanted.none) {
                 text.append("Expected no event with ").append(wanted.filter).append(", but there was one.");
-                selected.stream().limit(1).forEach(event -> text.append('\n').append(locator.describe(event.message())));
+                selected.stream()
+                        .limit(1)
+                        .forEach(event -> text.append('\n').append(locator.describe(event.message())));
                 return text.toString();
             }
             text.append("Expected ")

@@ -1,9 +1,9 @@
 package dev.polyqueue.admin.testtools;
 
-import dev.polyqueue.platform.web.ApiCall;
+import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.api.ApiDescription;
+import dev.polyqueue.platform.web.ApiCall;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -133,8 +133,7 @@ final class Fault {
         return accounts.contains(call.account())
                 && apis.containsKey(call.dialect())
                 && matchesAction(call)
-                && (request.queue() == null
-                        || request.queue().equals(call.queueName()));
+                && (request.queue() == null || request.queue().equals(call.queueName()));
     }
 
     /** A fault without an action spares what is no action of the API, such as a CORS preflight. */

@@ -1,12 +1,11 @@
 package dev.polyqueue.admin.testtools;
 
-import org.apache.commons.text.similarity.LevenshteinDistance;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.admin.testtools.Fault.Effect;
 import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.platform.web.InvalidRequest;
-import dev.polyqueue.admin.testtools.Fault.Effect;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,6 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.apache.commons.text.similarity.LevenshteinDistance;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -176,6 +176,7 @@ record FaultRequest(
     }
 
     private static int distance(String one, String other) {
-        return LevenshteinDistance.getDefaultInstance().apply(one.toLowerCase(Locale.ROOT), other.toLowerCase(Locale.ROOT));
+        return LevenshteinDistance.getDefaultInstance()
+                .apply(one.toLowerCase(Locale.ROOT), other.toLowerCase(Locale.ROOT));
     }
 }

@@ -1,11 +1,11 @@
 package dev.polyqueue.admin.testtools;
 
-import dev.polyqueue.platform.web.ApiCall;
-import dev.polyqueue.platform.web.ConnectionDropped;
+import dev.polyqueue.admin.testtools.Fault.Effect;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.platform.web.ApiCall;
+import dev.polyqueue.platform.web.ConnectionDropped;
 import dev.polyqueue.platform.web.FaultInjector;
-import dev.polyqueue.admin.testtools.Fault.Effect;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -73,7 +73,9 @@ class FaultsController {
      */
     @PostMapping
     @ResponseStatus(HttpStatus.CREATED)
-    FaultView addFault(TestAccounts accounts, @RequestBody @Schema(implementation = FaultRequest.class) Map<String, Object> fields) {
+    FaultView addFault(
+            TestAccounts accounts,
+            @RequestBody @Schema(implementation = FaultRequest.class) Map<String, Object> fields) {
         Fault fault = read(fields).toFault(accounts.names(), apis);
         faults.add(fault);
         return FaultView.of(fault);

@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.testtools;
 
+import dev.polyqueue.admin.testtools.Fault.Effect;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.EngineException.StoreUnavailable;
 import dev.polyqueue.engine.message.Attempt;
@@ -23,7 +24,6 @@ import dev.polyqueue.engine.message.VisibilityWindow;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.admin.testtools.Fault.Effect;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -133,7 +133,8 @@ final class FaultyMessageStore implements MessageStore {
     @Override
     public CompletableFuture<MessageCounts> count(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
         return store.count(queue, consumerGroup, channel)
-                .thenApply(counts -> duplicates.isEmpty() ? counts : duplicates.addTo(counts, consumerGroup.id(), channel));
+                .thenApply(counts ->
+                        duplicates.isEmpty() ? counts : duplicates.addTo(counts, consumerGroup.id(), channel));
     }
 
     @Override
@@ -143,7 +144,8 @@ final class FaultyMessageStore implements MessageStore {
     }
 
     @Override
-    public CompletableFuture<Attempt> repeat(Queue queue, ConsumerGroup consumerGroup, String attemptId, long timeoutMillis) {
+    public CompletableFuture<Attempt> repeat(
+            Queue queue, ConsumerGroup consumerGroup, String attemptId, long timeoutMillis) {
         return store.repeat(queue, consumerGroup, attemptId, timeoutMillis);
     }
 

@@ -1,5 +1,8 @@
 package dev.polyqueue.admin.testtools;
 
+import dev.polyqueue.admin.testtools.EventLog.Chunk;
+import dev.polyqueue.admin.testtools.MessageEvent.TracedMessage;
+import dev.polyqueue.admin.testtools.MessageEvent.Type;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.Message;
@@ -13,9 +16,6 @@ import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueListener;
 import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.admin.testtools.EventLog.Chunk;
-import dev.polyqueue.admin.testtools.MessageEvent.TracedMessage;
-import dev.polyqueue.admin.testtools.MessageEvent.Type;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

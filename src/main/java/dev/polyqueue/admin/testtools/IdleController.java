@@ -1,10 +1,10 @@
 package dev.polyqueue.admin.testtools;
 
+import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
-import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;

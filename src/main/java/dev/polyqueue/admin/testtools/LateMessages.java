@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.testtools;
 
+import dev.polyqueue.admin.testtools.Fault.Effect;
 import dev.polyqueue.engine.message.Claim;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.Delivery;
@@ -9,7 +10,6 @@ import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.admin.testtools.Fault.Effect;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -37,7 +37,8 @@ final class LateMessages {
     private record Late(Delivery delivery, long readyAt) {
 
         boolean fits(ClaimRequest request) {
-            return delivery.receipt().consumerGroupId() == request.consumerGroup().id()
+            return delivery.receipt().consumerGroupId()
+                            == request.consumerGroup().id()
                     && (request.channel() == null
                             || request.channel().equals(delivery.message().channel()))
                     && System.nanoTime() - readyAt >= 0;

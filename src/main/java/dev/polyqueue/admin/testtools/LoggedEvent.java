@@ -1,8 +1,8 @@
 package dev.polyqueue.admin.testtools;
 
+import dev.polyqueue.admin.testtools.MessageEvent.Type;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Attributes.Attribute;
-import dev.polyqueue.admin.testtools.MessageEvent.Type;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

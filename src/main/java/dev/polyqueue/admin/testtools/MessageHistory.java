@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.testtools;
 
-import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.engine.queue.Queue;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package dev.polyqueue.admin.testtools;
 
 import dev.polyqueue.admin.testtools.MessageEvent.TracedMessage;
-import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.engine.time.Clocks;
 import java.time.Instant;
 import org.springframework.stereotype.Component;
 

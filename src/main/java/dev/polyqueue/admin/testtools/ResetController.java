@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.testtools;
 
-import dev.polyqueue.engine.account.AccountService;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.engine.account.AccountService;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -5,7 +5,6 @@ import dev.polyqueue.engine.message.MessageStore;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
-import dev.polyqueue.platform.web.FaultInjector;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Bean;
@@ -19,7 +18,6 @@ class TestToolsConfiguration {
     /** Where all requests of the test tools are. */
     static final String PATH = "/_polyqueue";
 
-
     @Bean
     @ConditionalOnTestTools
     History history(Clocks clocks, PolyqueueSettings settings) {
@@ -31,7 +29,6 @@ class TestToolsConfiguration {
     Faults faults() {
         return new Faults();
     }
-
 
     /** What the engine keeps messages in. */
     @Bean
@@ -53,5 +50,4 @@ class TestToolsConfiguration {
         History recording = history.getIfAvailable();
         return recording == null ? eventCounts : new MessageObservers(eventCounts, recording);
     }
-
 }

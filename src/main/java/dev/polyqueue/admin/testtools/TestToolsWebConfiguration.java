@@ -1,12 +1,12 @@
 package dev.polyqueue.admin.testtools;
 
+import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.engine.account.AccountService;
 import dev.polyqueue.engine.account.AccountTime;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.Dispatcher;
 import dev.polyqueue.platform.openapi.ApiDocument;
-import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.platform.web.PoolThreadFactory;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -57,7 +57,8 @@ public final class AwsCaller {
 
     /** The ARN of the caller as a user of IAM. */
     public String arn() {
-        return "arn:aws:iam::" + account + ":user/" + (signer == null ? "" : signer.key().name());
+        return "arn:aws:iam::" + account + ":user/"
+                + (signer == null ? "" : signer.key().name());
     }
 
     /** The action for which the caller needs the right. */
@@ -108,8 +109,7 @@ public final class AwsCaller {
             case "aws:principaltype" -> "User";
             case "aws:referer" -> call.request().header("Referer");
             case "aws:requestedregion" -> region;
-            case "aws:securetransport" ->
-                Boolean.toString(endpoint().startsWith("https:"));
+            case "aws:securetransport" -> Boolean.toString(endpoint().startsWith("https:"));
             case "aws:sourceip" -> call.request().remoteHost();
             case "aws:useragent" -> call.request().header("User-Agent");
             case "aws:userid" -> signer.key().id();

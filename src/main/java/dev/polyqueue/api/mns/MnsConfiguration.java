@@ -1,7 +1,7 @@
 package dev.polyqueue.api.mns;
 
-import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.api.mns.xml.RequestReader;
+import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.platform.web.RequestObserver;
 import jakarta.validation.Validator;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;

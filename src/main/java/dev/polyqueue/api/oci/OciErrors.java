@@ -3,8 +3,6 @@ package dev.polyqueue.api.oci;
 /** Every error that the API answers with (contract section 5.2). */
 public final class OciErrors {
 
-    
-
     private OciErrors() {}
 
     /** The body is not JSON, or a field has the wrong JSON type. */
@@ -101,5 +99,4 @@ public final class OciErrors {
     private static String notFoundText(String what) {
         return "Authorization failed or requested resource not found: " + what;
     }
-
 }

@@ -40,7 +40,10 @@ public record Ocid(String type, String region, String unique) {
 
     /** Generates a random OCID for a consumer group of a queue. */
     public static Ocid newConsumerGroup(Ocid queue) {
-        return new Ocid(CONSUMER_GROUP, queue.region, queue.unique.substring(0, PREFIX_LENGTH) + random(LENGTH - PREFIX_LENGTH));
+        return new Ocid(
+                CONSUMER_GROUP,
+                queue.region,
+                queue.unique.substring(0, PREFIX_LENGTH) + random(LENGTH - PREFIX_LENGTH));
     }
 
     /** Derives the OCID of a queue from the names that identify it, so that every node computes the same OCID. */

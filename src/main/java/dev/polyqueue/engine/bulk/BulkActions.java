@@ -88,7 +88,8 @@ class BulkActions {
         }
         BulkStep step = step(
                 messages,
-                selected.returnToConsumerGroup(selection.consumerGroup().id(), target.get().id(), messages, now));
+                selected.returnToConsumerGroup(
+                        selection.consumerGroup().id(), target.get().id(), messages, now));
         List<Moved> moved = step.done().stream()
                 .map(message -> new Moved(message.id(), message.id(), queue))
                 .toList();

@@ -67,7 +67,8 @@ public class BulkTaskService {
     }
 
     /** Changes a few messages at once. */
-    public BulkResult apply(Queue queue, ConsumerGroup consumerGroup, BulkAction action, List<MessagePosition> messages) {
+    public BulkResult apply(
+            Queue queue, ConsumerGroup consumerGroup, BulkAction action, List<MessagePosition> messages) {
         Selection selection = new Selection(queue, consumerGroup, action);
         BulkResult result = BulkResult.NOTHING;
         int tries = 0;
@@ -100,7 +101,8 @@ public class BulkTaskService {
         step.filter(done -> !done.done().isEmpty()).ifPresent(done -> {
             receivers.wake(selection.consumerGroup().id(), now);
             if (selection.consumerGroup().deadLettersOf() != null) {
-                queue.consumerGroup(selection.consumerGroup().deadLettersOf()).ifPresent(consumerGroup -> receivers.wake(consumerGroup.id(), now));
+                queue.consumerGroup(selection.consumerGroup().deadLettersOf())
+                        .ifPresent(consumerGroup -> receivers.wake(consumerGroup.id(), now));
             }
             destinations
                     .found()

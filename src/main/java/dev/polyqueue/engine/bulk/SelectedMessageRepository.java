@@ -166,9 +166,14 @@ class SelectedMessageRepository {
     }
 
     /** Moves visible dead letters back to the group that they come from, as new messages. Returns the ids of those that were there. */
-    Set<Long> returnToConsumerGroup(int consumerGroupId, int targetConsumerGroupId, List<MessagePosition> seen, long now) {
+    Set<Long> returnToConsumerGroup(
+            int consumerGroupId, int targetConsumerGroupId, List<MessagePosition> seen, long now) {
         return ids(standard(
-                jdbc.sql(RETURN_TO_GROUP).param("targetConsumerGroupId", targetConsumerGroupId).param("now", now), consumerGroupId, seen));
+                jdbc.sql(RETURN_TO_GROUP)
+                        .param("targetConsumerGroupId", targetConsumerGroupId)
+                        .param("now", now),
+                consumerGroupId,
+                seen));
     }
 
     private static StatementSpec standard(StatementSpec change, int consumerGroupId, List<MessagePosition> seen) {

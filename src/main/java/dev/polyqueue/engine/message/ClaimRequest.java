@@ -27,7 +27,13 @@ public record ClaimRequest(
     /** The same request, for which more deliveries may have become visible at the given time or later. */
     public ClaimRequest since(long time) {
         return new ClaimRequest(
-                queue, consumerGroup, channel, limits, visibilityTimeoutMillis, deadLetters, Math.min(time, visibleSince));
+                queue,
+                consumerGroup,
+                channel,
+                limits,
+                visibilityTimeoutMillis,
+                deadLetters,
+                Math.min(time, visibleSince));
     }
 
     /** The sum of the limits. */

@@ -141,7 +141,8 @@ final class ConsumerGroupReceivers implements Claim {
             queue = current;
             consumerGroup = definition;
             if (receiver.state() == State.WAITING) {
-                expected = MAX_PER_CLAIM; // its consumer group got a new id, under which messages may already have arrived
+                expected =
+                        MAX_PER_CLAIM; // its consumer group got a new id, under which messages may already have arrived
             }
             if (!startClaim()) {
                 return true;
@@ -489,8 +490,8 @@ final class ConsumerGroupReceivers implements Claim {
         if (!lookedAhead) {
             lookedAhead = true;
             long until = lastRequestAt + LOOK_AHEAD_MILLIS;
-            List<VisibilityWindow> windows =
-                    new ArrayList<>(List.of(new VisibilityWindow(queue, consumerGroupId, channel, lastRequestAt, until)));
+            List<VisibilityWindow> windows = new ArrayList<>(
+                    List.of(new VisibilityWindow(queue, consumerGroupId, channel, lastRequestAt, until)));
             // A message may move to a dead-letter group once its last visibility timeout in the consumer group is over.
             if (consumerGroup.deadLettersOf() != null) {
                 queue.consumerGroup(consumerGroup.deadLettersOf())

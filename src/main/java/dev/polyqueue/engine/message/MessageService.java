@@ -272,7 +272,8 @@ public class MessageService {
     }
 
     /** Counts the messages of a channel, or of the whole group if null. */
-    public CompletableFuture<MessageCounts> counts(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
+    public CompletableFuture<MessageCounts> counts(
+            Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
         return store.count(queue, consumerGroup, channel);
     }
 

@@ -33,7 +33,8 @@ public interface MessageStore {
     CompletableFuture<Attempt> repeat(Queue queue, ConsumerGroup consumerGroup, String attemptId, long timeoutMillis);
 
     /** Remembers for five minutes which messages a receive of a FIFO queue returned. */
-    CompletableFuture<Boolean> remember(Queue queue, ConsumerGroup consumerGroup, String attemptId, List<Receipt> receipts);
+    CompletableFuture<Boolean> remember(
+            Queue queue, ConsumerGroup consumerGroup, String attemptId, List<Receipt> receipts);
 
     CompletableFuture<List<Settled>> delete(
             Queue queue, List<Receipt> receipts, ReceiptRule rule, Consumer<List<Settled>> committed);

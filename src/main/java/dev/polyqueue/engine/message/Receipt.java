@@ -44,6 +44,7 @@ public record Receipt(
 
     /** The receipt after a change of visibility. */
     public Receipt hiddenUntil(long newVisibleAt) {
-        return new Receipt(queueId, consumerGroupId, bucket, newVisibleAt, id, receiveCount, receivedAt, sentAt, messageGroup);
+        return new Receipt(
+                queueId, consumerGroupId, bucket, newVisibleAt, id, receiveCount, receivedAt, sentAt, messageGroup);
     }
 }

@@ -1,6 +1,5 @@
 package dev.polyqueue.engine.message;
 
-import org.springframework.stereotype.Component;
 import dev.polyqueue.engine.EngineException.Overloaded;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
@@ -19,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
 
 /**
  * All receivers that want messages now, by consumer group. A waiting receiver holds no thread and no connection. It is
@@ -174,7 +174,9 @@ public final class Receivers implements QueueListener {
             Queue before = receivers.queue();
             Optional<Queue> current = queues.find(before.key()).filter(queue -> queue.id() == before.id());
             if (current.isEmpty()
-                    || current.get().consumerGroup(receivers.consumerGroup().name()).isEmpty()) {
+                    || current.get()
+                            .consumerGroup(receivers.consumerGroup().name())
+                            .isEmpty()) {
                 forget(receivers);
                 receivers.close();
             } else {
@@ -259,10 +261,13 @@ public final class Receivers implements QueueListener {
     private ConsumerGroupReceivers receiversFor(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
         if (channel != null) {
             return byChannel.computeIfAbsent(
-                    new ChannelKey(consumerGroup.id(), channel), single -> create(queue, consumerGroup, single.channel));
+                    new ChannelKey(consumerGroup.id(), channel),
+                    single -> create(queue, consumerGroup, single.channel));
         }
         ConsumerGroupReceivers known = groups.get(consumerGroup.id());
-        return known != null ? known : groups.computeIfAbsent(consumerGroup.id(), id -> create(queue, consumerGroup, null));
+        return known != null
+                ? known
+                : groups.computeIfAbsent(consumerGroup.id(), id -> create(queue, consumerGroup, null));
     }
 
     private ConsumerGroupReceivers create(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
@@ -283,6 +288,9 @@ public final class Receivers implements QueueListener {
         Stream<ConsumerGroupReceivers> any = group == null ? Stream.empty() : Stream.of(group);
         return byChannel.isEmpty()
                 ? any
-                : Stream.concat(any, byChannel.values().stream().filter(receivers -> receivers.consumerGroupId() == consumerGroupId));
+                : Stream.concat(
+                        any,
+                        byChannel.values().stream()
+                                .filter(receivers -> receivers.consumerGroupId() == consumerGroupId));
     }
 }

@@ -32,7 +32,9 @@ final class Recipients {
     /** The enabled consumer groups whose filter selects the message, in the order of the queue's consumer groups. */
     List<ConsumerGroup> of(Queue queue, NewMessage message) {
         List<ConsumerGroup> consumerGroups = queue.allConsumerGroups();
-        if (consumerGroups.size() == 1 && consumerGroups.get(0).enabled() && consumerGroups.get(0).filter() == null) {
+        if (consumerGroups.size() == 1
+                && consumerGroups.get(0).enabled()
+                && consumerGroups.get(0).filter() == null) {
             return consumerGroups;
         }
         List<ConsumerGroup> chosen = new ArrayList<>(consumerGroups.size());

@@ -43,7 +43,8 @@ public class Watermarks {
 
     /** Where a claim starts to read a bucket. */
     public Scan begin(ClaimRequest request, int bucket) {
-        Range range = new Range(request.queue().account(), request.consumerGroup().id(), bucket);
+        Range range =
+                new Range(request.queue().account(), request.consumerGroup().id(), bucket);
         // Stored in the mark, because the claim may find enough messages before it reaches this range.
         Mark mark = marks.computeIfPresent(range, (any, known) -> known.notAfter(request.visibleSince()));
         return new Scan(range, mark == null || System.nanoTime() - mark.fullScanDue >= 0 ? null : mark);

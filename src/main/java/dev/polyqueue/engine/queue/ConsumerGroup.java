@@ -65,7 +65,8 @@ public record ConsumerGroup(
             Map<String, String> tags) {
 
         /** Accepts every message. */
-        public static final ConsumerGroupDefinition ALL = new ConsumerGroupDefinition(true, null, null, Map.of(), Map.of());
+        public static final ConsumerGroupDefinition ALL =
+                new ConsumerGroupDefinition(true, null, null, Map.of(), Map.of());
 
         /** Accepts no message. */
         public static final ConsumerGroupDefinition DISABLED = ALL.withEnabled(false);
@@ -93,6 +94,7 @@ public record ConsumerGroup(
     public record ConsumerGroupDraft(String name, boolean deadLetters, ConsumerGroupDefinition definition) {
 
         /** The only consumer group of SQS and MNS queues. */
-        public static final ConsumerGroupDraft PRIMARY = new ConsumerGroupDraft(ConsumerGroup.PRIMARY, false, ConsumerGroupDefinition.ALL);
+        public static final ConsumerGroupDraft PRIMARY =
+                new ConsumerGroupDraft(ConsumerGroup.PRIMARY, false, ConsumerGroupDefinition.ALL);
     }
 }

@@ -47,17 +47,23 @@ public record Queue(
     }
 
     public Optional<ConsumerGroup> consumerGroup(String name) {
-        return allConsumerGroups.stream().filter(consumerGroup -> consumerGroup.name().equals(name)).findFirst();
+        return allConsumerGroups.stream()
+                .filter(consumerGroup -> consumerGroup.name().equals(name))
+                .findFirst();
     }
 
     /** The consumer group with the given storage id, which may be a dead-letter group. */
     public Optional<ConsumerGroup> consumerGroup(int id) {
-        return allConsumerGroups.stream().filter(consumerGroup -> consumerGroup.id() == id).findFirst();
+        return allConsumerGroups.stream()
+                .filter(consumerGroup -> consumerGroup.id() == id)
+                .findFirst();
     }
 
     /** The consumer groups without the dead-letter groups. */
     public List<ConsumerGroup> consumerGroups() {
-        return allConsumerGroups.stream().filter(consumerGroup -> !consumerGroup.isDeadLetterGroup()).toList();
+        return allConsumerGroups.stream()
+                .filter(consumerGroup -> !consumerGroup.isDeadLetterGroup())
+                .toList();
     }
 
     /** The dead-letter group of a consumer group, if it has one. */

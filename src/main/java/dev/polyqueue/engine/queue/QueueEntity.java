@@ -36,8 +36,9 @@ import org.jspecify.annotations.NullUnmarked;
 @NullUnmarked
 class QueueEntity {
 
-    private static final Comparator<ConsumerGroup> PRIMARY_FIRST =
-            Comparator.comparing((ConsumerGroup consumerGroup) -> !consumerGroup.primary()).thenComparing(ConsumerGroup::name);
+    private static final Comparator<ConsumerGroup> PRIMARY_FIRST = Comparator.comparing(
+                    (ConsumerGroup consumerGroup) -> !consumerGroup.primary())
+            .thenComparing(ConsumerGroup::name);
 
     @Id
     @GeneratedValue(generator = "queue_number")
@@ -115,7 +116,8 @@ class QueueEntity {
         consumerGroups.add(new ConsumerGroupEntity(this, draft.name(), null, draft.definition(), now, now));
         if (draft.deadLetters()) {
             String name = ConsumerGroup.deadLetterGroup(draft.name());
-            consumerGroups.add(new ConsumerGroupEntity(this, name, draft.name(), ConsumerGroupDefinition.DISABLED, now, now));
+            consumerGroups.add(
+                    new ConsumerGroupEntity(this, name, draft.name(), ConsumerGroupDefinition.DISABLED, now, now));
         }
     }
 

@@ -150,7 +150,8 @@ public class QueueService {
     public Optional<Queue> purge(QueueKey key, Predicate<ConsumerGroup> chosen) {
         return lock(key).map(entity -> {
             Queue before = entity.toQueue();
-            List<ConsumerGroup> consumerGroups = before.allConsumerGroups().stream().filter(chosen).toList();
+            List<ConsumerGroup> consumerGroups =
+                    before.allConsumerGroups().stream().filter(chosen).toList();
             if (consumerGroups.isEmpty()) {
                 return before;
             }
@@ -166,15 +167,17 @@ public class QueueService {
     public Optional<Queue> removeConsumerGroup(QueueKey key, String name) {
         return lock(key).flatMap(entity -> {
             Queue before = entity.toQueue();
-            return before.consumerGroup(name).filter(consumerGroup -> !consumerGroup.primary()).map(consumerGroup -> {
-                remove(
-                        entity,
-                        before,
-                        Stream.concat(Stream.of(consumerGroup), before.deadLetterGroup(consumerGroup).stream())
-                                .toList());
-                entity.define(before.definition(), now(key));
-                return saveWithNewConsumerGroups(entity, before);
-            });
+            return before.consumerGroup(name)
+                    .filter(consumerGroup -> !consumerGroup.primary())
+                    .map(consumerGroup -> {
+                        remove(
+                                entity,
+                                before,
+                                Stream.concat(Stream.of(consumerGroup), before.deadLetterGroup(consumerGroup).stream())
+                                        .toList());
+                        entity.define(before.definition(), now(key));
+                        return saveWithNewConsumerGroups(entity, before);
+                    });
         });
     }
 

@@ -14,7 +14,8 @@ import java.util.Map;
  * @param changed new definitions of existing consumer groups, by name
  * @param added new consumer groups, whose names must not be taken
  */
-public record Revision(QueueDefinition definition, Map<String, ConsumerGroupDefinition> changed, List<ConsumerGroupDraft> added) {
+public record Revision(
+        QueueDefinition definition, Map<String, ConsumerGroupDefinition> changed, List<ConsumerGroupDraft> added) {
 
     public Revision {
         changed = Map.copyOf(changed);

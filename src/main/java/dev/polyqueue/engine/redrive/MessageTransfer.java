@@ -191,7 +191,9 @@ public class MessageTransfer {
         int consumerGroupId = source.primary().id();
         List<FifoKey> keys = messages.stream()
                 .map(message -> new FifoKey(
-                        consumerGroupId, message.key().messageGroup(), message.key().id()))
+                        consumerGroupId,
+                        message.key().messageGroup(),
+                        message.key().id()))
                 .toList();
         List<NewFifoDelivery> rows = new ArrayList<>();
         List<Moved> moved = new ArrayList<>();
@@ -212,6 +214,9 @@ public class MessageTransfer {
 
     /** The names of the queues that the messages of a queue were dead-lettered from. Reads all its messages. */
     List<String> origins(Queue queue) {
-        return jdbc.sql(ORIGINS).param("consumerGroupId", queue.primary().id()).query((row, n) -> row.getString(1)).list();
+        return jdbc.sql(ORIGINS)
+                .param("consumerGroupId", queue.primary().id())
+                .query((row, n) -> row.getString(1))
+                .list();
     }
 }

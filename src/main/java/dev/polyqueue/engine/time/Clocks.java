@@ -1,6 +1,5 @@
 package dev.polyqueue.engine.time;
 
-import org.springframework.stereotype.Component;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /**
  * The clock of each account. All show the time of the service, until a test moves or freezes the clock of its account.

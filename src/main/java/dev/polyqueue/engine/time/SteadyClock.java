@@ -1,6 +1,5 @@
 package dev.polyqueue.engine.time;
 
-import org.springframework.stereotype.Component;
 import dev.polyqueue.engine.time.SteadyClock.ReferenceTime.Lead;
 import dev.polyqueue.engine.time.SteadyClock.ReferenceTime.Reading;
 import java.time.Instant;
@@ -11,6 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /**
  * Follows the clock that all nodes share, but never runs backwards. If that clock is set back, this one continues from

@@ -1,6 +1,5 @@
 package dev.polyqueue.engine.topic;
 
-import org.springframework.stereotype.Component;
 import dev.polyqueue.engine.EngineException.StoreUnavailable;
 import dev.polyqueue.engine.time.Alarms;
 import dev.polyqueue.engine.time.Clocks;
@@ -22,6 +21,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
 
 /**
  * Starts pushes: those of a new message immediately, others when they are due. One thread looks for due pushes, woken

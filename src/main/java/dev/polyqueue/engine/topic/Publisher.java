@@ -1,10 +1,10 @@
 package dev.polyqueue.engine.topic;
 
-import org.springframework.stereotype.Component;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.UniqueIds;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.springframework.stereotype.Component;
 
 /** Accepts messages for topics. */
 @Component

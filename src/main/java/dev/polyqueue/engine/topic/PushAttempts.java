@@ -1,6 +1,5 @@
 package dev.polyqueue.engine.topic;
 
-import org.springframework.stereotype.Component;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
@@ -17,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 
 /** Attempts single pushes, to a queue of this service or through a {@link PushSender}, and records their outcome. */
 @Component

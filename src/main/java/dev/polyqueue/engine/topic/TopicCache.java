@@ -1,9 +1,9 @@
 package dev.polyqueue.engine.topic;
 
-import jakarta.persistence.EntityManager;
 import dev.polyqueue.engine.database.ChangeCounter;
 import dev.polyqueue.engine.database.Transactions;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import jakarta.persistence.EntityManager;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,7 +25,11 @@ public class TopicCache {
     private final AtomicLong changes = new AtomicLong();
     private volatile long lastChangeNumber = Long.MIN_VALUE;
 
-    TopicCache(TopicRepository repository, EntityManager entities, ChangeCounter changeCounter, Transactions transactions) {
+    TopicCache(
+            TopicRepository repository,
+            EntityManager entities,
+            ChangeCounter changeCounter,
+            Transactions transactions) {
         this.entities = entities;
         this.repository = repository;
         this.changeCounter = changeCounter;

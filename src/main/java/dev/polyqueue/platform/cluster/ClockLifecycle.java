@@ -1,12 +1,12 @@
 package dev.polyqueue.platform.cluster;
 
-import org.springframework.stereotype.Component;
 import dev.polyqueue.engine.time.SteadyClock;
 import dev.polyqueue.engine.time.SteadyClock.ReferenceTime;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
 
 /** Sets the clock before anything uses it, keeps it in step with that of the database, and records the time at shutdown. */
 @Component

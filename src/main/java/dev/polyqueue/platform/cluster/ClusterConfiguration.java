@@ -52,5 +52,4 @@ class ClusterConfiguration {
     UniqueIds uniqueIds(ClusterRow cluster, SteadyClock clock) {
         return new UniqueIds(cluster.node(), clock);
     }
-
 }

@@ -1,11 +1,11 @@
 package dev.polyqueue.platform.cluster;
 
-import org.springframework.stereotype.Service;
 import dev.polyqueue.engine.time.SteadyClock.ReferenceTime;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
 /** The clock of the database server, which all nodes follow. */

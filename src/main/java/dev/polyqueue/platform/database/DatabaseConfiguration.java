@@ -1,6 +1,5 @@
 package dev.polyqueue.platform.database;
 
-import org.springframework.data.jpa.repository.config.EnableJpaRepositories;
 import dev.polyqueue.engine.database.Batch;
 import dev.polyqueue.engine.database.DatabaseTimeouts;
 import dev.polyqueue.engine.database.Outage;
@@ -21,7 +20,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
-import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.data.jpa.repository.config.EnableJpaRepositories;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.interceptor.TransactionAttributeSource;
 import org.springframework.transaction.support.TransactionTemplate;

@@ -1,12 +1,13 @@
 package dev.polyqueue.platform.database;
 
-import org.springframework.context.ApplicationContextInitializer;
+import dev.polyqueue.platform.settings.PolyqueueSettings;
+import java.util.Map;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.core.env.Environment;
+import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.support.GenericApplicationContext;
-import java.util.Map;
-import dev.polyqueue.platform.settings.PolyqueueSettings;
+import org.springframework.core.env.Environment;
+
 /** Chooses the database and starts it before Spring creates the first bean, so that both start in parallel. */
 public final class DatabaseInitializer implements ApplicationContextInitializer<GenericApplicationContext> {
 

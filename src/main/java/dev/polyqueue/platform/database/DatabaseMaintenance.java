@@ -1,11 +1,11 @@
 package dev.polyqueue.platform.database;
 
-import org.springframework.stereotype.Service;
 import dev.polyqueue.engine.database.DatabaseTimeouts;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 

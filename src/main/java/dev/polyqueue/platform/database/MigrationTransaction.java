@@ -1,8 +1,8 @@
 package dev.polyqueue.platform.database;
 
-import java.sql.SQLException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Set;

@@ -1,15 +1,16 @@
 package dev.polyqueue.platform.database;
 
+import com.zaxxer.hikari.HikariDataSource;
+import dev.polyqueue.engine.database.DatabaseTimeouts;
+import java.time.Duration;
+import java.util.List;
+import java.util.Properties;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.stereotype.Component;
-import java.util.concurrent.CopyOnWriteArrayList;
-import dev.polyqueue.engine.database.DatabaseTimeouts;
-import org.springframework.beans.factory.DisposableBean;
-import java.time.Duration;
-import com.zaxxer.hikari.HikariDataSource;
-import java.util.List;
-import org.springframework.beans.factory.ObjectProvider;
-import java.util.Properties;
+
 /** Wraps the connection pool that Spring Boot has configured in a {@link SupervisedDataSource}. */
 @Component
 class PoolSupervisor implements BeanPostProcessor, DisposableBean {

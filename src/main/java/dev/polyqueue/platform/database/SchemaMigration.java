@@ -1,31 +1,32 @@
 package dev.polyqueue.platform.database;
 
-import org.springframework.beans.factory.annotation.Autowired;
-import java.util.stream.Collectors;
-import org.springframework.stereotype.Component;
-import java.sql.Connection;
-import org.flywaydb.core.api.CoreErrorCode;
-import org.springframework.dao.DataAccessException;
-import javax.sql.DataSource;
-import org.springframework.boot.jdbc.DataSourceUnwrapper;
-import java.time.Duration;
-import org.flywaydb.core.Flyway;
-import org.flywaydb.core.api.FlywayException;
-import org.flywaydb.core.internal.exception.FlywayMigrateException;
-import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
-import org.flywaydb.core.api.exception.FlywayValidateException;
 import com.zaxxer.hikari.HikariDataSource;
-import org.springframework.jdbc.core.JdbcTemplate;
+import dev.polyqueue.engine.database.Outage;
+import dev.polyqueue.platform.settings.PolyqueueSettings;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.stream.Collectors;
+import javax.sql.DataSource;
+import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.CoreErrorCode;
+import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.api.configuration.Configuration;
+import org.flywaydb.core.api.exception.FlywayValidateException;
+import org.flywaydb.core.api.output.MigrateResult;
+import org.flywaydb.core.internal.exception.FlywayMigrateException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.flywaydb.core.api.output.MigrateResult;
-import org.jspecify.annotations.Nullable;
-import dev.polyqueue.engine.database.Outage;
-import java.nio.file.Path;
-import dev.polyqueue.platform.settings.PolyqueueSettings;
-import java.sql.SQLException;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
+import org.springframework.boot.jdbc.DataSourceUnwrapper;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.stereotype.Component;
 import org.springframework.transaction.TransactionException;
-import org.flywaydb.core.api.configuration.Configuration;
+
 /**
  * Runs Flyway so that servers can start together and through a connection pooler, and explains its failures in one line.
  */
@@ -71,7 +72,8 @@ class SchemaMigration implements FlywayMigrationStrategy {
             throw new DatabaseFailure(explain(e), e);
         }
         if (pool != null) {
-            pool.getHikariPoolMXBean().softEvictConnections(); // the migration has reset the session's search path and role
+            pool.getHikariPoolMXBean()
+                    .softEvictConnections(); // the migration has reset the session's search path and role
         }
     }
 

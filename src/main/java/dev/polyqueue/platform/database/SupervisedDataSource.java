@@ -1,9 +1,9 @@
 package dev.polyqueue.platform.database;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.polyqueue.engine.database.Outage;
 import com.zaxxer.hikari.SQLExceptionOverride;
 import dev.polyqueue.engine.database.DatabaseTimeouts;
+import dev.polyqueue.engine.database.Outage;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Set;
@@ -53,8 +53,7 @@ final class SupervisedDataSource extends DelegatingDataSource implements SmartIn
 
     @Override
     public Connection getConnection() throws SQLException {
-        SupervisedConnection connection =
-                new SupervisedConnection(borrow(), settings, started, inUse::remove);
+        SupervisedConnection connection = new SupervisedConnection(borrow(), settings, started, inUse::remove);
         inUse.add(connection);
         return connection.proxy();
     }

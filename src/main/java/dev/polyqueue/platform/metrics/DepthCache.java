@@ -1,6 +1,5 @@
 package dev.polyqueue.platform.metrics;
 
-import org.springframework.stereotype.Component;
 import dev.polyqueue.engine.message.search.QueueDepths;
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.message.search.QueueDepths.Move;
@@ -11,6 +10,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 
 /**
  * Caches the message counts of all queues. Counts them again when they are older than the caller wants, but not before 100 times as

@@ -1,6 +1,5 @@
 package dev.polyqueue.platform.metrics;
 
-import org.springframework.stereotype.Component;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.NewMessage;
@@ -15,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
 
 /** Counts message events on this node since startup, by queue. */
 @Component("eventCounts")

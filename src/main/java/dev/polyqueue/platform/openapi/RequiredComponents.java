@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 final class RequiredComponents implements ModelConverter {
 
     @Override
-    public @Nullable Schema<?> resolve(AnnotatedType type, ModelConverterContext context, Iterator<ModelConverter> chain) {
+    public @Nullable Schema<?> resolve(
+            AnnotatedType type, ModelConverterContext context, Iterator<ModelConverter> chain) {
         Schema<?> resolved = chain.hasNext() ? chain.next().resolve(type, context, chain) : null;
         Schema<?> schema = resolved == null || resolved.get$ref() == null
                 ? resolved
@@ -38,7 +39,8 @@ final class RequiredComponents implements ModelConverter {
     private static Stream<String> required(Class<?> type) {
         return components(type)
                 .filter(component -> !isNullable(component))
-                .flatMap(component -> isUnwrapped(component) ? required(component.getType()) : Stream.of(name(component)));
+                .flatMap(component ->
+                        isUnwrapped(component) ? required(component.getType()) : Stream.of(name(component)));
     }
 
     /** What another record requires is optional here if that record as a whole is. */

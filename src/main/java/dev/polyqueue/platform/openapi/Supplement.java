@@ -165,7 +165,10 @@ final class Supplement implements RouterOperationCustomizer, OperationCustomizer
         for (Matcher variable = PATH_VARIABLE.matcher(path); variable.find(); ) {
             for (JsonNode parameter : operation.path("parameters")) {
                 if (parameter.path("name").asString("").equals(variable.group(2))) {
-                    ((ObjectNode) parameter).put("name", variable.group(1)).put("in", "path").put("required", true);
+                    ((ObjectNode) parameter)
+                            .put("name", variable.group(1))
+                            .put("in", "path")
+                            .put("required", true);
                 }
             }
         }

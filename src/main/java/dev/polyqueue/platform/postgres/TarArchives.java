@@ -34,7 +34,8 @@ final class TarArchives {
             } else if (isRegularFile(entry)) {
                 createParent(path);
                 Files.copy(tar, path);
-                // set explicitly: under a strict umask, the user that root starts the server as could not read the files
+                // set explicitly: under a strict umask, the user that root starts the server as could not read the
+                // files
                 Directories.setPermissions(path, (entry.getMode() & EXECUTABLE) != 0 ? "rwxr-xr-x" : "rw-r--r--");
             } else {
                 throw new IOException("unexpected kind of tar entry for " + entry.getName());

@@ -1,14 +1,15 @@
 package dev.polyqueue.platform.settings;
 
-import org.springframework.core.type.AnnotatedTypeMetadata;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.context.annotation.Condition;
-import org.springframework.context.annotation.ConditionContext;
-import org.springframework.context.annotation.Conditional;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
 /** Matches unless the console is turned off. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

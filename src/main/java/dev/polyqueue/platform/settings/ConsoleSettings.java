@@ -2,6 +2,7 @@ package dev.polyqueue.platform.settings;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+
 /**
  * The setting {@code polyqueue.console}.
  *

@@ -1,6 +1,5 @@
 package dev.polyqueue.platform.settings;
 
-import org.apache.commons.text.similarity.LevenshteinDistance;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.commons.text.similarity.LevenshteinDistance;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /** Checks the names of the settings that a user has given. */
@@ -17,7 +17,8 @@ final class GivenSettings {
     private static final String OPTION = "--";
 
     /** Prefixes of Spring Boot's settings, whose full names are not known here. */
-    private static final List<String> PREFIXES = List.of("server.", "spring.", "logging.", "management.", "springdoc.", "info.");
+    private static final List<String> PREFIXES =
+            List.of("server.", "spring.", "logging.", "management.", "springdoc.", "info.");
 
     private static final Set<String> SWITCHES = Set.of("debug", "trace");
 
@@ -90,7 +91,8 @@ final class GivenSettings {
 
     /** The existing name with the most similar spelling. */
     private static String nearest(String name, Stream<String> existing) {
-        return existing.min(Comparator.comparingInt(each -> LevenshteinDistance.getDefaultInstance().apply(each, name)))
+        return existing.min(Comparator.comparingInt(
+                        each -> LevenshteinDistance.getDefaultInstance().apply(each, name)))
                 .orElseThrow();
     }
 

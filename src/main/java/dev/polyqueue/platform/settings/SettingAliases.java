@@ -1,13 +1,14 @@
 package dev.polyqueue.platform.settings;
 
-import org.springframework.context.ApplicationContextInitializer;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.core.env.ConfigurableEnvironment;
 import java.util.HashMap;
 import java.util.Map;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.MutablePropertySources;
+
 /** Connects Polyqueue's short settings with those of Spring Boot that mean the same. */
 public final class SettingAliases implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
@@ -30,7 +31,9 @@ public final class SettingAliases implements ApplicationContextInitializer<Confi
     private static Map<String, Object> database(Binder binder) {
         Map<String, Object> aliases = new HashMap<>();
         Map.of("url", "url", "user", "username", "password", "password").forEach((own, spring) -> {
-            if (binder.bind("polyqueue.database." + own, String.class).orElse("").isBlank()) {
+            if (binder.bind("polyqueue.database." + own, String.class)
+                    .orElse("")
+                    .isBlank()) {
                 binder.bind("spring.datasource." + spring, String.class)
                         .ifBound(value -> aliases.put("polyqueue.database." + own, value));
             }

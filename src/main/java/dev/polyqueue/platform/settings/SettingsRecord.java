@@ -3,14 +3,12 @@ package dev.polyqueue.platform.settings;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.core.type.filter.AnnotationTypeFilter;
 import org.springframework.util.ClassUtils;
-import java.util.stream.Stream;
-import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.context.annotation.Import;
 
 /**
  * A record that settings are read into.
@@ -28,12 +26,14 @@ record SettingsRecord(String prefix, Class<?> type) {
         ClassPathScanningCandidateComponentProvider scanner = new ClassPathScanningCandidateComponentProvider(false);
         scanner.addIncludeFilter(new AnnotationTypeFilter(ConfigurationProperties.class));
         for (BeanDefinition candidate : scanner.findCandidateComponents(application.getPackageName())) {
-            Class<?> type = ClassUtils.resolveClassName(String.valueOf(candidate.getBeanClassName()), application.getClassLoader());
+            Class<?> type = ClassUtils.resolveClassName(
+                    String.valueOf(candidate.getBeanClassName()), application.getClassLoader());
             if (type.getProtectionDomain().equals(application.getProtectionDomain())) {
                 found.add(new SettingsRecord(prefix(type), type));
             }
         }
-        found.sort(Comparator.comparing((SettingsRecord each) -> each.prefix()) // the general settings first, in --help and in the documents
+        found.sort(Comparator.comparing((SettingsRecord each) ->
+                        each.prefix()) // the general settings first, in --help and in the documents
                 .thenComparing(each -> each.type() != PolyqueueSettings.class)
                 .thenComparing(each -> each.type().getName()));
         return found;
@@ -42,7 +42,6 @@ record SettingsRecord(String prefix, Class<?> type) {
     Stream<KnownSetting> settings() {
         return KnownSetting.of(prefix, type);
     }
-
 
     private static String prefix(Class<?> type) {
         ConfigurationProperties properties = type.getAnnotation(ConfigurationProperties.class);

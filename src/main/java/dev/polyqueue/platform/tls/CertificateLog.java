@@ -1,14 +1,14 @@
 package dev.polyqueue.platform.tls;
 
-import org.springframework.stereotype.Component;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.boot.info.SslInfo;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.web.server.Ssl;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
-import org.springframework.boot.info.SslInfo;
-import org.springframework.beans.factory.InitializingBean;
+import org.springframework.stereotype.Component;
 
 /** Logs until when the server's certificate is valid, at the start and whenever it is replaced. */
 @Component
@@ -35,9 +35,10 @@ final class CertificateLog implements InitializingBean {
     }
 
     private void log(String name) {
-        new SslInfo(bundles).getBundle(name).getCertificateChains().stream()
-                .flatMap(chain -> chain.getCertificates().stream().limit(1))
-                .forEach(CertificateLog::log);
+        new SslInfo(bundles)
+                .getBundle(name).getCertificateChains().stream()
+                        .flatMap(chain -> chain.getCertificates().stream().limit(1))
+                        .forEach(CertificateLog::log);
     }
 
     private static void log(SslInfo.CertificateInfo certificate) {

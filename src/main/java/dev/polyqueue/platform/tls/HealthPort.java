@@ -1,25 +1,25 @@
 package dev.polyqueue.platform.tls;
 
-import org.springframework.stereotype.Component;
-import org.apache.catalina.connector.Connector;
-import org.springframework.boot.health.actuate.endpoint.HealthDescriptor;
-import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
-import org.springframework.http.HttpStatus;
+import dev.polyqueue.platform.settings.PolyqueueSettings;
+import jakarta.servlet.ServletException;
 import java.io.IOException;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.ObjectProvider;
-import dev.polyqueue.platform.settings.PolyqueueSettings;
-import org.springframework.boot.web.server.WebServerFactoryCustomizer;
+import org.apache.catalina.connector.Connector;
 import org.apache.catalina.connector.Request;
 import org.apache.catalina.connector.Response;
 import org.apache.catalina.valves.ValveBase;
+import org.apache.coyote.AbstractProtocol;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.health.actuate.endpoint.HealthDescriptor;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.Ssl;
+import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
-import org.apache.coyote.AbstractProtocol;
-import jakarta.servlet.ServletException;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Component;
 
 /**
  * Answers probes in plain HTTP while the server's port needs TLS, and perhaps a client certificate. {@code management.server.port} can

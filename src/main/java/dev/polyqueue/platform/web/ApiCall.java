@@ -1,6 +1,5 @@
 package dev.polyqueue.platform.web;
 
-import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.engine.queue.Dialect;
 import jakarta.servlet.ServletRequest;
 import java.util.Map;
@@ -143,7 +142,6 @@ public abstract class ApiCall {
         claimed = new ClaimedMessages(request.exchange(), bytes, undo);
     }
 
-
     final boolean holdsMessages() {
         return claimed != null;
     }
@@ -154,9 +152,6 @@ public abstract class ApiCall {
             messages.settle(outcome);
         }
     }
-
-
-
 
     final long elapsedNanos() {
         return System.nanoTime() - startNanos;

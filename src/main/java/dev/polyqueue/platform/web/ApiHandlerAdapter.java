@@ -7,8 +7,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.web.context.request.ServletWebRequest;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
@@ -26,7 +24,10 @@ final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
 
     /** @param executor runs the calls that a fault has delayed */
     ApiHandlerAdapter(
-            List<ApiArgumentResolver> resolvers, ApiResponder responder, @Nullable FaultInjector faults, Executor executor) {
+            List<ApiArgumentResolver> resolvers,
+            ApiResponder responder,
+            @Nullable FaultInjector faults,
+            Executor executor) {
         this.resolvers = resolvers;
         this.responder = responder;
         this.faults = faults;

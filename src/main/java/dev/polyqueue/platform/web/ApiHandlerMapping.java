@@ -60,7 +60,8 @@ public class ApiHandlerMapping extends RequestMappingHandlerMapping {
         HandlerMethod handler = super.getHandlerInternal(request);
         if (handler != null) {
             @SuppressWarnings("unchecked")
-            Map<String, String> variables = (Map<String, String>) request.getAttribute(URI_TEMPLATE_VARIABLES_ATTRIBUTE);
+            Map<String, String> variables =
+                    (Map<String, String>) request.getAttribute(URI_TEMPLATE_VARIABLES_ATTRIBUTE);
             String action = actions.computeIfAbsent(handler.getMethod(), method -> actionOf(handler));
             call.select(handler, action, Objects.requireNonNullElse(variables, Map.of()));
         }

@@ -1,8 +1,8 @@
 package dev.polyqueue.platform.web;
 
-import jakarta.servlet.ServletRequest;
 import dev.polyqueue.engine.message.Caller;
 import dev.polyqueue.engine.message.MemoryBudget.Reservation;
+import jakarta.servlet.ServletRequest;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
 import java.util.Enumeration;
@@ -195,7 +195,6 @@ public final class ApiRequest implements Caller {
         return header("Origin") != null
                 || language != null && !language.equals("*") && (method().equals("GET") || method().equals("HEAD"));
     }
-
 
     /** Whether a browser has reached the server by a name that may belong to somebody else. */
     boolean hasForeignHost() {

@@ -9,9 +9,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
@@ -62,7 +60,9 @@ public final class ApiResponder {
         RequestObserver observer = Objects.requireNonNull(observers.get(call.dialect()));
         try {
             Object result = outcome.join();
-            if (call.holdsMessages() && call.elapsedNanos() > MAX_HALF_CLOSED_NANOS && !call.request().isConnected()) {
+            if (call.holdsMessages()
+                    && call.elapsedNanos() > MAX_HALF_CLOSED_NANOS
+                    && !call.request().isConnected()) {
                 return cut(call);
             }
             ApiResponse response = render(call, result, status);

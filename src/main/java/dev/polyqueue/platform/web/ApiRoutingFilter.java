@@ -1,24 +1,16 @@
 package dev.polyqueue.platform.web;
 
-import java.util.regex.Pattern;
-import dev.polyqueue.engine.queue.Dialect;
-import jakarta.servlet.DispatcherType;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.regex.Pattern;
 import org.springframework.web.filter.OncePerRequestFilter;
-import org.springframework.web.util.WebUtils;
 
 /** Determines the API and the action of a request: once, after its body has been read and before Spring Security. */
 final class ApiRoutingFilter extends OncePerRequestFilter {
-
 
     /** Needs no slot: it never waits long, and a busy server must not look dead. */
     private static final Pattern HEALTH = Pattern.compile("/actuator/health(/\\w+)?");
@@ -43,9 +35,6 @@ final class ApiRoutingFilter extends OncePerRequestFilter {
         }
     }
 
-
-
-
     /** Makes the checks for requests to the server's own pages that the APIs make in their own formats. */
     private static boolean admit(ApiRequest request, HttpServletResponse response) throws IOException {
         if (request.hasForeignHost()) {
@@ -57,7 +46,8 @@ final class ApiRoutingFilter extends OncePerRequestFilter {
         } else if (request.isLongerThan(ApiRequest.MAX_BODY_BYTES)) {
             response.sendError(413);
         } else if (request.isThrottled()
-                || !HEALTH.matcher(request.pathWithinApplication()).matches() && !request.exchange().slots().tryServerRequest(request.exchange())) {
+                || !HEALTH.matcher(request.pathWithinApplication()).matches()
+                        && !request.exchange().slots().tryServerRequest(request.exchange())) {
             response.sendError(429);
         } else {
             return true;

@@ -229,7 +229,8 @@ final class Exchange implements AsyncListener {
             if (cut) {
                 cut(); // again, because it has no effect while the filter chain runs
             } else if (!http1 && request.getMethod().equals("HEAD")) {
-                // Unless the headers are flushed first, Tomcat ends the stream without them. They never wait for a window
+                // Unless the headers are flushed first, Tomcat ends the stream without them. They never wait for a
+                // window
                 rendered.writeHead(response);
                 response.flushBuffer();
                 delivered = true;

@@ -1,14 +1,11 @@
 package dev.polyqueue.platform.web;
 
-import dev.polyqueue.engine.queue.Dialect;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Lets actions of the APIs fail, so that a test sees how its clients react. There is such a bean only with the test tools. */
 public interface FaultInjector {
-
 
     /**
      * Runs an action, or lets it fail with an error of its API or with {@link ConnectionDropped}.
@@ -18,6 +15,4 @@ public interface FaultInjector {
      */
     <R> CompletableFuture<? extends R> run(
             ApiCall call, Executor worker, Supplier<CompletableFuture<? extends R>> action);
-
-
 }

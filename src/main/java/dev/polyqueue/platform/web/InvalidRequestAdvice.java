@@ -21,7 +21,6 @@ import tools.jackson.databind.exc.InvalidFormatException;
 @RestControllerAdvice("dev.polyqueue.admin")
 public class InvalidRequestAdvice {
 
-
     /** Parameters such as {@code account.a} are unknown like others. By default, Spring fails to create what they name. */
     @InitBinder
     void ignoreNestedParameters(WebDataBinder parameters) {

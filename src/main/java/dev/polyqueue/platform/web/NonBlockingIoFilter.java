@@ -1,6 +1,5 @@
 package dev.polyqueue.platform.web;
 
-import dev.polyqueue.engine.message.MemoryBudget;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpFilter;
@@ -48,14 +47,19 @@ final class NonBlockingIoFilter extends HttpFilter {
                 begin(exchange, chain);
             }
         } catch (IOException | ServletException | RuntimeException | Error bug) {
-            log.error("Failed to respond to {} {}", request.getMethod(), exchange.request().getRequestURI(), bug);
+            log.error(
+                    "Failed to respond to {} {}",
+                    request.getMethod(),
+                    exchange.request().getRequestURI(),
+                    bug);
             exchange.fail(HttpServletResponse.SC_INTERNAL_SERVER_ERROR);
         }
         exchange.finish();
     }
 
     private static void begin(Exchange exchange, FilterChain chain) throws IOException, ServletException {
-        BufferedRequest request = new BufferedRequest(exchange.request(), exchange.body().bytes());
+        BufferedRequest request =
+                new BufferedRequest(exchange.request(), exchange.body().bytes());
         try {
             chain.doFilter(request, exchange.begin());
         } finally {

@@ -31,7 +31,10 @@ public final class StreamedResponse implements WriteListener {
     private volatile boolean over;
 
     private StreamedResponse(
-            Exchange exchange, AsyncContext context, ServletOutputStream out, Supplier<CompletableFuture<Optional<byte[]>>> parts) {
+            Exchange exchange,
+            AsyncContext context,
+            ServletOutputStream out,
+            Supplier<CompletableFuture<Optional<byte[]>>> parts) {
         this.exchange = exchange;
         this.context = context;
         this.out = out;

@@ -3,13 +3,11 @@ package dev.polyqueue.platform.web;
 import java.io.File;
 import java.util.Arrays;
 import org.apache.catalina.Context;
-import org.apache.catalina.Valve;
 import org.apache.catalina.connector.Connector;
 import org.apache.catalina.core.StandardContext;
 import org.apache.catalina.core.StandardHost;
 import org.apache.catalina.valves.ErrorReportValve;
 import org.apache.coyote.Request;
-import org.apache.coyote.UpgradeProtocol;
 import org.apache.coyote.http11.AbstractHttp11Protocol;
 import org.apache.coyote.http2.Http2Protocol;
 import org.apache.tomcat.util.buf.EncodedSolidusHandling;
@@ -84,7 +82,8 @@ final class TomcatCustomizer implements WebServerFactoryCustomizer<TomcatServlet
                 .filter(ErrorReportValve.class::isInstance)
                 .forEach(host.getPipeline()::removeValve);
         host.getPipeline().addValve(new JsonErrorValve());
-        host.setErrorReportValveClass(JsonErrorValve.class.getName()); // found in the pipeline, so Tomcat creates no other
+        host.setErrorReportValveClass(
+                JsonErrorValve.class.getName()); // found in the pipeline, so Tomcat creates no other
     }
 
     /** HTTP/2 by ALPN or prior knowledge. After {@code Upgrade: h2c}, Tomcat would never notice that the first request has hung up. */

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.springframework.core.Ordered;
 import org.springframework.http.MediaType;
 import org.springframework.http.server.PathContainer;
 import org.springframework.http.server.RequestPath;
@@ -21,7 +20,6 @@ final class UnreadableRequestFilter extends HttpFilter {
 
     /** Spring Boot fails if a component of the health does not exist but is asked for its parts. No component has any. */
     private static final Pattern PART_OF_HEALTH = Pattern.compile("/actuator/health/[^/]+/.+");
-
 
     @Override
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)

@@ -1,35 +1,28 @@
 package dev.polyqueue.platform.web;
 
-import org.springframework.beans.factory.annotation.Qualifier;
-import org.springframework.boot.autoconfigure.task.TaskExecutionAutoConfiguration;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ForkJoinPool;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.autoconfigure.task.TaskExecutionAutoConfiguration;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.http.converter.autoconfigure.ServerHttpMessageConvertersCustomizer;
 import org.springframework.boot.web.server.Ssl;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.boot.webmvc.autoconfigure.WebMvcRegistrations;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.boot.http.converter.autoconfigure.ServerHttpMessageConvertersCustomizer;
-import org.springframework.http.converter.FormHttpMessageConverter;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
+import org.springframework.http.converter.FormHttpMessageConverter;
 import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
@@ -63,7 +56,8 @@ class WebConfiguration {
     @Bean
     FilterRegistrationBean<Filter> apiRoutingFilter(
             ObjectProvider<ApiRouter> router, PolyqueueSettings settings, Environment environment) {
-        return filter(1, new ApiRoutingFilter(SingletonSupplier.of(router::getObject), allowedHosts(settings, environment)));
+        return filter(
+                1, new ApiRoutingFilter(SingletonSupplier.of(router::getObject), allowedHosts(settings, environment)));
     }
 
     @Bean
@@ -85,7 +79,6 @@ class WebConfiguration {
         return registration;
     }
 
-
     /** The names in the settings, and those in the public URLs of the APIs. */
     private static AllowedHosts allowedHosts(PolyqueueSettings settings, Environment environment) {
         List<String> names = new ArrayList<>(settings.allowedHosts());
@@ -97,7 +90,6 @@ class WebConfiguration {
         }
         return new AllowedHosts(names);
     }
-
 
     /** No controller takes a form. Spring would read JSON as one if it comes from curl, which calls everything a form. */
     @Bean
@@ -111,7 +103,8 @@ class WebConfiguration {
             ObjectProvider<ApiArgumentResolver> resolvers,
             ObjectProvider<ApiResponder> responder,
             ObjectProvider<FaultInjector> faults,
-            @Qualifier(TaskExecutionAutoConfiguration.APPLICATION_TASK_EXECUTOR_BEAN_NAME) ObjectProvider<Executor> executor) {
+            @Qualifier(TaskExecutionAutoConfiguration.APPLICATION_TASK_EXECUTOR_BEAN_NAME)
+                    ObjectProvider<Executor> executor) {
         return new WebMvcRegistrations() {
             @Override
             public RequestMappingHandlerMapping getRequestMappingHandlerMapping() {

@@ -1,6 +1,5 @@
 package dev.polyqueue.platform.yaml;
 
-import org.apache.commons.text.similarity.LevenshteinDistance;
 import dev.polyqueue.platform.yaml.Value.Entries;
 import dev.polyqueue.platform.yaml.Value.Entry;
 import dev.polyqueue.platform.yaml.Value.Items;
@@ -14,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.apache.commons.text.similarity.LevenshteinDistance;
 import org.jspecify.annotations.Nullable;
 
 /** A mapping with a fixed set of valid keys. Mistakes are added to the problems; a faulty value reads as absent. */
@@ -71,7 +71,9 @@ public final class Section {
     /** The edit distance; 0 if the unknown key is a part of the known one, as {@code fifo} is of {@code FifoQueue}. */
     private static int distance(String known, String key) {
         String part = plain(key);
-        return part.length() >= MIN_PART && plain(known).contains(part) ? 0 : LevenshteinDistance.getDefaultInstance().apply(plain(known), part);
+        return part.length() >= MIN_PART && plain(known).contains(part)
+                ? 0
+                : LevenshteinDistance.getDefaultInstance().apply(plain(known), part);
     }
 
     private static String plain(String key) {

@@ -65,7 +65,8 @@ public final class YamlFile {
             Optional<Mark> mark = broken.getProblemMark().or(broken::getContextMark);
             problems.add(location(mark), "not valid YAML: " + reason(broken));
         } catch (YamlEngineException broken) {
-            problems.add(Location.of(name), secret ? "not valid YAML" : "not valid YAML: " + oneLine(broken.getMessage()));
+            problems.add(
+                    Location.of(name), secret ? "not valid YAML" : "not valid YAML: " + oneLine(broken.getMessage()));
         }
         return null;
     }

@@ -101,9 +101,11 @@ public final class Keys<S> {
      * @return puts the keys into force
      */
     Runnable read(Section file, UnaryOperator<String> secrets, Problems problems) {
-        if (file.value(format.section()) instanceof Value.Scalar scalar && scalar.text().equals(OPEN)) {
+        if (file.value(format.section()) instanceof Value.Scalar scalar
+                && scalar.text().equals(OPEN)) {
             if (!settings.isEmpty()) {
-                problems.add(scalar.location(), format.section() + " cannot be open, because the settings have keys for it");
+                problems.add(
+                        scalar.location(), format.section() + " cannot be open, because the settings have keys for it");
             }
             return () -> {
                 required = false;

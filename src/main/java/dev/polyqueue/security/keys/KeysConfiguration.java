@@ -1,8 +1,8 @@
 package dev.polyqueue.security.keys;
 
+import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.platform.metrics.DepthCache;
-import dev.polyqueue.api.ApiDescription;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;

@@ -81,10 +81,14 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
         files.add(path);
         Problems problems = new Problems();
         Value content = new YamlFile(file, problems, true).read(text(path, file));
-        List<String> sections = Stream.concat(apis.stream().map(keys -> keys.format().section()), Stream.of(Users.SECTION))
+        List<String> sections = Stream.concat(
+                        apis.stream().map(keys -> keys.format().section()), Stream.of(Users.SECTION))
                 .toList();
         Section all = new Section(
-                content != null ? content : new Value.Entries(Location.of(file), List.of()), "the file", sections, problems);
+                content != null ? content : new Value.Entries(Location.of(file), List.of()),
+                "the file",
+                sections,
+                problems);
         List<Runnable> changes = new ArrayList<>();
         apis.forEach(keys -> changes.add(keys.read(all, name -> secret(path, name), problems)));
         changes.add(users.read(all, problems));

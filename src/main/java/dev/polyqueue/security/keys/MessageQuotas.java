@@ -1,10 +1,10 @@
 package dev.polyqueue.security.keys;
 
+import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.platform.metrics.DepthCache;
-import dev.polyqueue.api.ApiDescription;
 import java.time.Duration;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;

@@ -58,8 +58,6 @@ final class Quota {
                 : null;
     }
 
-
-
     boolean limitsMessages() {
         return maxMessages < Long.MAX_VALUE;
     }

@@ -25,7 +25,8 @@ final class LoginEntryPoint implements AuthenticationEntryPoint {
             throws IOException {
         if (failure instanceof TooManyLoginsException) {
             response.setHeader(HttpHeaders.RETRY_AFTER, "60");
-            Problem.of(429, "TooManyLogins", String.valueOf(failure.getMessage())).writeTo(response);
+            Problem.of(429, "TooManyLogins", String.valueOf(failure.getMessage()))
+                    .writeTo(response);
             return;
         }
         if (hasLoginPage && opensPage(request)) {

@@ -61,7 +61,8 @@ public class Logins {
 
     public void configure(HttpSecurity http) {
         LoginEntryPoint entryPoint = new LoginEntryPoint(hasConsole);
-        Bulkhead hashing = new Bulkhead(threads, Math.max(1, Runtime.getRuntime().availableProcessors() / 4));
+        Bulkhead hashing =
+                new Bulkhead(threads, Math.max(1, Runtime.getRuntime().availableProcessors() / 4));
         http.authenticationProvider(new PasswordAuthenticationProvider(
                         users, new BCryptPasswordEncoder(), hashing, TimeMeter.SYSTEM_NANOTIME))
                 .httpBasic(basic -> basic.authenticationEntryPoint(entryPoint))
@@ -85,8 +86,8 @@ public class Logins {
                         .logoutSuccessHandler(new HttpStatusReturningLogoutSuccessHandler(HttpStatus.NO_CONTENT)))
                 .csrf(csrf -> csrf.spa().requireCsrfProtectionMatcher(Logins::needsCsrfToken))
                 .addFilterAfter(new StaleSessionFilter(users, wallClock), SecurityContextHolderFilter.class);
-        registrations.ifAvailable(providers -> http.oauth2Login(
-                login -> new OidcLogin(providers, oidc, new Bulkhead(threads, threads), events).configure(login, sessions)));
+        registrations.ifAvailable(providers -> http.oauth2Login(login ->
+                new OidcLogin(providers, oidc, new Bulkhead(threads, threads), events).configure(login, sessions)));
     }
 
     /** Changes that use a session or begin one. Programs, which send their password every time, need no token. */

@@ -46,7 +46,11 @@ final class OidcLogin {
             .build();
 
     /** @param calls limits the threads that wait for a provider */
-    OidcLogin(ClientRegistrationRepository registrations, OidcSettings settings, Bulkhead calls, ApplicationEventPublisher events) {
+    OidcLogin(
+            ClientRegistrationRepository registrations,
+            OidcSettings settings,
+            Bulkhead calls,
+            ApplicationEventPublisher events) {
         this.events = events;
         this.registrations = registrations;
         this.settings = settings;

@@ -77,7 +77,8 @@ final class PasswordAuthenticationProvider implements AuthenticationProvider {
     /** Asks the cache again, because another request of the same program may have been verified during the wait. */
     private FileUser verify(Authentication login, String fingerprint) {
         return hashing.run(() -> remembered(fingerprint).orElseGet(() -> {
-            FileUser user = (FileUser) Objects.requireNonNull(hashes.authenticate(login).getPrincipal());
+            FileUser user =
+                    (FileUser) Objects.requireNonNull(hashes.authenticate(login).getPrincipal());
             verified.put(fingerprint, user);
             return user;
         }));

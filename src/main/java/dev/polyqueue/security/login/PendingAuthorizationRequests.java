@@ -61,7 +61,9 @@ final class PendingAuthorizationRequests implements AuthorizationRequestReposito
     @Override
     public @Nullable OAuth2AuthorizationRequest removeAuthorizationRequest(
             HttpServletRequest request, HttpServletResponse response) {
-        return loadAuthorizationRequest(request) == null ? null : pending.asMap().remove(id(request));
+        return loadAuthorizationRequest(request) == null
+                ? null
+                : pending.asMap().remove(id(request));
     }
 
     private static String id(HttpServletRequest request) {

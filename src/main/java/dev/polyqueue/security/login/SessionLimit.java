@@ -40,7 +40,9 @@ final class SessionLimit implements HttpSessionListener {
         if (own.size() <= PER_USER && sessions.size() <= TOTAL) {
             return Optional.empty();
         }
-        HttpSession oldest = own.size() > PER_USER ? own.get(0) : sessions.keySet().iterator().next();
+        HttpSession oldest = own.size() > PER_USER
+                ? own.get(0)
+                : sessions.keySet().iterator().next();
         sessions.remove(oldest);
         return Optional.of(oldest);
     }

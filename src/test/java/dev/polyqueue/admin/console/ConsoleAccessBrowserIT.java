@@ -1,9 +1,9 @@
 package dev.polyqueue.admin.console;
 
-import dev.polyqueue.testing.TestUsers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.TestUsers;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;

@@ -1,23 +1,17 @@
 package dev.polyqueue.admin.console;
 
-import dev.polyqueue.testing.TestUsers;
-import dev.polyqueue.platform.settings.ConsoleSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.platform.settings.ConsoleSettings;
 import dev.polyqueue.testing.TestServer;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
+import dev.polyqueue.testing.TestUsers;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who may use the console. */
 class ConsoleAccessIT {
 
     private static final String LIST = "/_polyqueue/queues";
-
-
 
     @Test
     void whatIsSwitchedOffHasNoBeansAndSaysHowToSwitchItOn() {
@@ -31,7 +25,8 @@ class ConsoleAccessIT {
                     .noneMatch(type -> type.matches(".*\\.admin\\.(console|testtools)\\..*|.*LoginOptionsController"));
             assertThat(client.request("GET", LIST, user).body()).contains("ConsoleOff");
             assertThat(client.request("GET", "/_polyqueue/events", user).body()).contains("TestToolsOff");
-            assertThat(client.request("GET", ConsoleSettings.PAGE, user).statusCode()).isEqualTo(404);
+            assertThat(client.request("GET", ConsoleSettings.PAGE, user).statusCode())
+                    .isEqualTo(404);
             assertThat(client.request("GET", "/", user).headers().firstValue("Location"))
                     .hasValueSatisfying(page -> assertThat(page).endsWith("/swagger-ui.html"));
             assertThat(client.request("GET", "/", Map.of("Accept", "text/html", "Accept-Language", "en"))

@@ -3,9 +3,9 @@ package dev.polyqueue.admin.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.aliyun.mns.model.Message;
-import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.mns.conformance.TestQueue;
+import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.time.Instant;

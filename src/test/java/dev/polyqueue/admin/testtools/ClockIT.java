@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.aliyun.mns.model.SubscriptionMeta.NotifyContentFormat;
 import com.aliyun.mns.model.SubscriptionMeta.NotifyStrategy;
-import dev.polyqueue.engine.message.Receivers;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.mns.conformance.Receiver;
 import dev.polyqueue.api.mns.conformance.TestTopic;
-import dev.polyqueue.admin.testtools.TestAccount.Reply;
+import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.time.Clocks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -2,8 +2,8 @@ package dev.polyqueue.admin.testtools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
+import dev.polyqueue.testing.TestServer;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

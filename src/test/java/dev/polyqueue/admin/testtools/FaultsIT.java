@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.aliyun.mns.common.ServiceException;
 import com.oracle.bmc.queue.model.GetMessage;
+import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.oci.Ocid;
 import dev.polyqueue.api.oci.conformance.Oci;
 import dev.polyqueue.testing.TestServer;
-import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

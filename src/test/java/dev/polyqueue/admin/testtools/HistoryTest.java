@@ -2,6 +2,8 @@ package dev.polyqueue.admin.testtools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.admin.testtools.MessageEvent.TracedMessage;
+import dev.polyqueue.admin.testtools.MessageEvent.Type;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.Message;
@@ -16,8 +18,6 @@ import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.SteadyClock;
 import dev.polyqueue.testing.PlainQueue;
-import dev.polyqueue.admin.testtools.MessageEvent.TracedMessage;
-import dev.polyqueue.admin.testtools.MessageEvent.Type;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;

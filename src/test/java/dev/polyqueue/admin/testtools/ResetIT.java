@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.mns.conformance.TestTopic;
 import dev.polyqueue.api.oci.conformance.Oci;
+import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
-import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -110,7 +110,8 @@ class MnsAccessIT {
 
         await().atMost(Duration.ofSeconds(40))
                 .untilAsserted(() -> assertThat(server.bean(PushSender.class).latestFailure(subscription))
-                        .hasValueSatisfying(failure -> assertThat(failure.reason()).contains("is not allowed")));
+                        .hasValueSatisfying(
+                                failure -> assertThat(failure.reason()).contains("is not allowed")));
         assertThat(receiver.posts()).isEmpty();
     }
 

@@ -459,7 +459,8 @@ class ConsumerGroupReceiversTest {
         @Test
         void aLongPollOfADeadLetterQueueGetsAMessageWhenItMovesThere() {
             QueueKey key = KEY.sibling("dead");
-            Queue dead = new Queue(2, key, QueueKind.STANDARD, queue.definition(), List.of(consumerGroup(SIDE)), 0, 0, 1);
+            Queue dead =
+                    new Queue(2, key, QueueKind.STANDARD, queue.definition(), List.of(consumerGroup(SIDE)), 0, 0, 1);
             when(queueStore.find(key)).thenReturn(Optional.of(dead));
             Queue strict = queue(1, PlainQueue.withRedrive(new Redrive("dead", 1)), consumerGroup(GROUP));
             messages.send(strict, List.of(message("a")));
@@ -689,7 +690,8 @@ class ConsumerGroupReceiversTest {
 
     /** Stores a message without telling the receivers, like another node. */
     private void sendElsewhere(String body, long delayMillis) {
-        RoutedMessage routed = new RoutedMessage(queue, message(body).withDelay(delayMillis), queue.allConsumerGroups());
+        RoutedMessage routed =
+                new RoutedMessage(queue, message(body).withDelay(delayMillis), queue.allConsumerGroups());
         store.send(List.of(queue), List.of(routed), sent -> {});
     }
 

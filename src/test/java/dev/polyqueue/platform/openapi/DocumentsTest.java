@@ -40,7 +40,9 @@ class DocumentsTest {
             assertThat(parser.apply(text))
                     .containsEntry("messages", List.of())
                     .containsEntry("version", "3.1.0")
-                    .containsEntry("paths", List.copyOf(Document.of(name).root().get("paths").propertyNames()));
+                    .containsEntry(
+                            "paths",
+                            List.copyOf(Document.of(name).root().get("paths").propertyNames()));
         }
     }
 

@@ -26,7 +26,10 @@ public final class SwaggerParser implements Function<String, Map<String, Object>
         List<URL> urls = new ArrayList<>();
         String classPath = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
         try (Stream<Path> older = Files.list(Path.of("target", "swagger-core-2"))) {
-            for (Path entry : Stream.concat(older, Stream.of(classPath.split(File.pathSeparator)).map(Path::of)).toList()) {
+            for (Path entry : Stream.concat(
+                            older,
+                            Stream.of(classPath.split(File.pathSeparator)).map(Path::of))
+                    .toList()) {
                 urls.add(entry.toUri().toURL());
             }
         }

@@ -3,8 +3,8 @@ package dev.polyqueue.platform.openapi;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.api.mns.MnsSettings;
+import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testing.Browser;
 import dev.polyqueue.testing.TestServer;
 import java.util.HashMap;

@@ -42,7 +42,9 @@ class XmlContentTest {
                     no XML          | {}
                     """)
     void xmlErrorsThatJsonSchemasCannotDescribeAreDetected(String problem, String xml) {
-        assertThatThrownBy(() -> read("ChangeMessageVisibilityResponse", xml)).as(problem).isInstanceOf(AssertionError.class);
+        assertThatThrownBy(() -> read("ChangeMessageVisibilityResponse", xml))
+                .as(problem)
+                .isInstanceOf(AssertionError.class);
     }
 
     /** An invalid number, a missing number and an unknown element. */
@@ -56,7 +58,8 @@ class XmlContentTest {
                         + "<NextVisibleTime>1767323045678</NextVisibleTime><A/></ChangeVisibility>"
             })
     void otherXmlErrorsAreDetectedByTheSchema(String xml) {
-        assertThat(document.problems(schema("ChangeMessageVisibilityResponse"), read("ChangeMessageVisibilityResponse", xml)))
+        assertThat(document.problems(
+                        schema("ChangeMessageVisibilityResponse"), read("ChangeMessageVisibilityResponse", xml)))
                 .isNotEmpty();
     }
 

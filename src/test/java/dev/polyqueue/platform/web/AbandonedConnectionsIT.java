@@ -194,7 +194,8 @@ class AbandonedConnectionsIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void silentConnectionsAreClosedButLongPollsAreNot(boolean tls) throws Exception {
-        List<String> settings = new ArrayList<>(List.of("polyqueue.idle-timeout=3s", "server.tomcat.connection-timeout=3s"));
+        List<String> settings =
+                new ArrayList<>(List.of("polyqueue.idle-timeout=3s", "server.tomcat.connection-timeout=3s"));
         if (tls) {
             settings.add("polyqueue.tls.certificate=" + directory.resolve("tls.crt"));
             settings.add("polyqueue.tls.key=" + directory.resolve("tls.key"));

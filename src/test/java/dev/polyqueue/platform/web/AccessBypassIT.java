@@ -1,12 +1,12 @@
 package dev.polyqueue.platform.web;
 
-import dev.polyqueue.testing.PathSpellings;
-import dev.polyqueue.testing.TestUsers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.testing.DataDirectory;
+import dev.polyqueue.testing.PathSpellings;
 import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.TestUsers;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -20,9 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import javax.net.SocketFactory;
@@ -98,10 +96,8 @@ class AccessBypassIT {
 
     @Test
     void noSpellingLeadsToWhatIsTurnedOff() throws Exception {
-        try (TestServer server = start(
-                        "polyqueue.console=off",
-                        "polyqueue.test-tools=false",
-                        TestUsers.keysFile("sqs: open"));
+        try (TestServer server =
+                        start("polyqueue.console=off", "polyqueue.test-tools=false", TestUsers.keysFile("sqs: open"));
                 Client client = new Client(server)) {
             client.assertRefused(login(TestUsers.OPERATOR), List.of(READS, PAGES, TEST_TOOLS, CHANGES));
         }
@@ -113,7 +109,7 @@ class AccessBypassIT {
                 Client client = new Client(server)) {
             client.assertRefused(Map.of(), List.of(READS, PAGES, TEST_TOOLS, CHANGES));
             client.assertRefused(login(TestUsers.VIEWER), List.of(CHANGES));
-            
+
             client.assertServed(login(TestUsers.OPERATOR), List.of(READS, PAGES, CHANGES));
         }
     }
@@ -160,7 +156,6 @@ class AccessBypassIT {
             }
         }
     }
-
 
     private record Response(int status, String text) {
 

@@ -22,7 +22,11 @@ final class Http2Connection implements AutoCloseable {
         socket = new Socket("localhost", port);
         socket.setSoTimeout(60_000);
         socket.getOutputStream().write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-        frame(SETTINGS, 0, 0, ByteBuffer.allocate(6).putShort((short) 4).putInt(window).array());
+        frame(
+                SETTINGS,
+                0,
+                0,
+                ByteBuffer.allocate(6).putShort((short) 4).putInt(window).array());
     }
 
     /** Sends a GET with a path of less than 127 bytes, and returns its stream. */

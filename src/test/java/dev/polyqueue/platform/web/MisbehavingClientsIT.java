@@ -1,14 +1,13 @@
 package dev.polyqueue.platform.web;
 
-import dev.polyqueue.engine.message.MemoryBudget;
-import dev.polyqueue.engine.message.Receivers;
-import dev.polyqueue.testing.TestServer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -104,7 +103,8 @@ class MisbehavingClientsIT {
                         .version(version)
                         .build();
                 String url = "https://localhost:" + secure.port();
-                assertThat(client.send(request(url + "/?Action=ListQueues"), BodyHandlers.discarding()).version())
+                assertThat(client.send(request(url + "/?Action=ListQueues"), BodyHandlers.discarding())
+                                .version())
                         .isEqualTo(version);
                 CompletableFuture<?> waiting = client.sendAsync(request(url + poll), BodyHandlers.discarding());
                 awaitWaiting(secure, 1);
@@ -133,7 +133,8 @@ class MisbehavingClientsIT {
         StringBuilder requests = new StringBuilder();
         for (int i = 0; i < 20; i++) {
             String body = "Action=SendMessage&MessageBody=number-" + i + ".";
-            requests.append(head("POST", queue, "Content-Length: " + body.length())).append(body);
+            requests.append(head("POST", queue, "Content-Length: " + body.length()))
+                    .append(body);
             requests.append(head("GET", poll));
         }
         requests.append(head("GET", "/?Action=ListQueues", "Connection: close"));
@@ -254,7 +255,8 @@ class MisbehavingClientsIT {
             awaitWaiting(server, limit);
 
             String wait = other + "?Action=ReceiveMessage&WaitTimeSeconds=20";
-            assertThat(HTTP.send(request(server.url() + wait), BodyHandlers.ofString()).body())
+            assertThat(HTTP.send(request(server.url() + wait), BodyHandlers.ofString())
+                            .body())
                     .contains("RequestThrottled");
             get(other + "?Action=SendMessage&MessageBody=served");
             assertThat(get(wait)).contains("served");
@@ -291,7 +293,9 @@ class MisbehavingClientsIT {
     }
 
     private static HttpRequest request(String url) {
-        return HttpRequest.newBuilder(URI.create(url)).timeout(Duration.ofSeconds(60)).build();
+        return HttpRequest.newBuilder(URI.create(url))
+                .timeout(Duration.ofSeconds(60))
+                .build();
     }
 
     private static String get(String target) throws Exception {
@@ -302,7 +306,9 @@ class MisbehavingClientsIT {
 
     private static String head(String method, String target, String... headers) {
         return method + " " + target + " HTTP/1.1\r\nHost: localhost\r\n"
-                + String.join("", List.of(headers).stream().map(header -> header + "\r\n").toList()) + "\r\n";
+                + String.join(
+                        "",
+                        List.of(headers).stream().map(header -> header + "\r\n").toList()) + "\r\n";
     }
 
     private static Socket connect(String text) throws IOException {

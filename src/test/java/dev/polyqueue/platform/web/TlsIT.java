@@ -1,30 +1,27 @@
 package dev.polyqueue.platform.web;
 
-import java.nio.file.Files;
-import dev.polyqueue.testing.ServerProcess;
-import java.time.Duration;
-import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.platform.settings.BadSetting;
 import dev.polyqueue.platform.settings.TlsSettings;
+import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
-import org.springframework.boot.availability.ApplicationAvailabilityBean;
-import org.springframework.boot.availability.AvailabilityChangeEvent;
-import org.springframework.boot.availability.ReadinessState;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpClient.Version;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
@@ -32,6 +29,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.availability.ApplicationAvailabilityBean;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
@@ -223,7 +223,10 @@ class TlsIT {
         Path key = other.resolve("tls.key");
         certificate.write(file, key);
         TestCertificate next = TestCertificate.create(directory, "EC");
-        try (TestServer renewed = TestServer.start("polyqueue.tls.certificate=" + file, "polyqueue.tls.key=" + key, "spring.ssl.bundle.watch.file.quiet-period=100ms")) {
+        try (TestServer renewed = TestServer.start(
+                "polyqueue.tls.certificate=" + file,
+                "polyqueue.tls.key=" + key,
+                "spring.ssl.bundle.watch.file.quiet-period=100ms")) {
             next.write(file, other.resolve("elsewhere.key"));
             await().during(Duration.ofSeconds(1))
                     .until(() -> certificateOf(renewed, certificate).equals(certificate.certificate));
@@ -239,7 +242,8 @@ class TlsIT {
     void anSslBundleOfSpringBootWorksToo() throws Exception {
         try (TestServer own = TestServer.start(
                 "server.ssl.bundle=own",
-                "spring.ssl.bundle.pem.own.keystore.certificate=" + certificateFile().toUri(),
+                "spring.ssl.bundle.pem.own.keystore.certificate="
+                        + certificateFile().toUri(),
                 "spring.ssl.bundle.pem.own.keystore.private-key=" + keyFile().toUri())) {
             assertThat(certificateOf(own, certificate)).isEqualTo(certificate.certificate);
         }

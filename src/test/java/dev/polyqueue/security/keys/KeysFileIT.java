@@ -3,11 +3,11 @@ package dev.polyqueue.security.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.api.aws.sqs.SqsKeys;
 import dev.polyqueue.api.mns.MnsKeys;
 import dev.polyqueue.api.oci.OciKeys;
 import dev.polyqueue.platform.settings.BadSetting;
-import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.TestUsers;
 import java.io.IOException;
@@ -156,7 +156,9 @@ class KeysFileIT {
     @ValueSource(strings = {"", "# nothing", "{}", "sqs:", "sqs: []", "mns: open"})
     void removingKeysAndUsersOpensNothing(String remainder) throws IOException {
         start("sqs: [{id: A, secret: one}]\n" + TestUsers.YAML);
-        assertThat(context.getBean(Users.class).find(TestUsers.VIEWER)).map(UserEntry::role).contains(Role.VIEWER);
+        assertThat(context.getBean(Users.class).find(TestUsers.VIEWER))
+                .map(UserEntry::role)
+                .contains(Role.VIEWER);
 
         write(remainder);
         refresh();
@@ -230,7 +232,9 @@ class KeysFileIT {
 
         write("sqs: []");
         refresh();
-        assertThat(keys("mns").find("A")).as("without the entry that restricted it").isNull();
+        assertThat(keys("mns").find("A"))
+                .as("without the entry that restricted it")
+                .isNull();
         assertThat(keys("mns").find("B")).isNotNull();
     }
 

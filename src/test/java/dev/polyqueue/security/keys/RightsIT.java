@@ -389,7 +389,11 @@ class RightsIT {
 
     private static String get(String path) throws IOException, InterruptedException {
         return HttpClient.newHttpClient()
-                .send(HttpRequest.newBuilder(URI.create(server.url() + path)).header("Authorization", TestUsers.basic(TestUsers.OPERATOR)).build(), BodyHandlers.ofString())
+                .send(
+                        HttpRequest.newBuilder(URI.create(server.url() + path))
+                                .header("Authorization", TestUsers.basic(TestUsers.OPERATOR))
+                                .build(),
+                        BodyHandlers.ofString())
                 .body();
     }
 }

@@ -71,7 +71,9 @@ class PasswordAuthenticationProviderTest {
     @Test
     void aCorrectPasswordIsHashedOnceAndNeverThrottled() {
         for (int i = 0; i < 2 * FAILURES_PER_NAME; i++) {
-            assertThat(logIn("a", VIEWER, PASSWORD).getAuthorities()).map(Object::toString).containsExactly("ROLE_VIEWER");
+            assertThat(logIn("a", VIEWER, PASSWORD).getAuthorities())
+                    .map(Object::toString)
+                    .containsExactly("ROLE_VIEWER");
         }
         assertThat(hashes).hasValue(1);
         guess("a", VIEWER);

@@ -22,7 +22,8 @@ class StaleSessionFilterTest {
         request.setSession(session);
         Instant now = Instant.ofEpochMilli(session.getCreationTime()).plus(age);
 
-        new StaleSessionFilter(new Users(), () -> now).doFilter(request, new MockHttpServletResponse(), new MockFilterChain());
+        new StaleSessionFilter(new Users(), () -> now)
+                .doFilter(request, new MockHttpServletResponse(), new MockFilterChain());
 
         assertThat(session.isInvalid()).isEqualTo(ended);
     }

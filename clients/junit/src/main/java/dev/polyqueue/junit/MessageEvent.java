@@ -42,7 +42,9 @@ public record MessageEvent(
 
     private static MessageEvent of(JsonNode json) {
         Map<String, String> attributes = new LinkedHashMap<>();
-        json.path("attributes").properties().forEach(each -> attributes.put(each.getKey(), each.getValue().asText()));
+        json.path("attributes")
+                .properties()
+                .forEach(each -> attributes.put(each.getKey(), each.getValue().asText()));
         return new MessageEvent(
                 json.required("type").asText(),
                 Instant.parse(json.required("time").asText()),

@@ -45,8 +45,9 @@ public final class PolyqueueTest {
         this.shared = shared;
         if (shared) {
             snapshot(BEFORE);
-            this.start =
-                    tools.get("events", Map.of("messageId", "none")).required("cursor").asText();
+            this.start = tools.get("events", Map.of("messageId", "none"))
+                    .required("cursor")
+                    .asText();
         } else {
             this.start = "0";
         }
@@ -235,7 +236,8 @@ public final class PolyqueueTest {
         if (faults.isEmpty()) {
             return Optional.empty();
         }
-        return StreamSupport.stream(tools.get("faults", Map.of()).required("faults").spliterator(), false)
+        return StreamSupport.stream(
+                        tools.get("faults", Map.of()).required("faults").spliterator(), false)
                 .filter(fault -> fault.required("hits").asInt() == 0 && fault.has("remaining"))
                 .map(fault -> faults.get(fault.required("id").asText()))
                 .filter(Objects::nonNull)

@@ -40,7 +40,8 @@ public record Credential(String keyId, @Nullable String region) {
             return NONE;
         }
         String name = scope.substring(region, end);
-        return name.chars().allMatch(c -> c > ' ' && c <= '~') ? new Credential(scope.substring(0, date - 1), name) : NONE;
+        return name.chars().allMatch(c -> c > ' ' && c <= '~')
+                ? new Credential(scope.substring(0, date - 1), name)
+                : NONE;
     }
 }
-

@@ -10,4 +10,3 @@ import java.time.Instant;
  * @param time when the signature was checked
  */
 public record Signer(Key<SigningSecret> key, String region, Instant time) {}
-

@@ -14,7 +14,8 @@ public enum AwsError {
     INTERNAL_FAILURE(
             AwsErrorShape.INTERNAL_FAILURE,
             "The request processing has failed because of an unknown error, exception or failure."),
-    SERVICE_UNAVAILABLE(AwsErrorShape.SERVICE_UNAVAILABLE, "The request has failed due to a temporary failure of the server."),
+    SERVICE_UNAVAILABLE(
+            AwsErrorShape.SERVICE_UNAVAILABLE, "The request has failed due to a temporary failure of the server."),
     MISSING_AUTHENTICATION_TOKEN(AwsErrorShape.MISSING_AUTHENTICATION_TOKEN, "Request is missing Authentication Token"),
     INCOMPLETE_SIGNATURE(AwsErrorShape.INCOMPLETE_SIGNATURE, "%s"),
     UNKNOWN_ACCESS_KEY(AwsErrorShape.UNRECOGNIZED_CLIENT, "The security token included in the request is invalid."),

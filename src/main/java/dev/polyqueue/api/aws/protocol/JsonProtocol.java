@@ -18,7 +18,9 @@ public final class JsonProtocol implements Protocol {
     private static final byte[] NO_PARAMETERS = {'{', '}'};
     private static final byte[] NO_OUTPUT = {};
 
-    private record ErrorBody(@JsonProperty("__type") String type, @JsonProperty("message") String message) {}
+    private record ErrorBody(
+            @JsonProperty("__type") String type,
+            @JsonProperty("message") String message) {}
 
     /**
      * The body of a request as a record. Members that it has no component for are ignored.
@@ -67,6 +69,7 @@ public final class JsonProtocol implements Protocol {
 
     @Override
     public byte[] error(ErrorResponse error, String requestId) {
-        return AwsJsonMapper.INSTANCE.writeValueAsBytes(new ErrorBody(error.shape().type(), error.message()));
+        return AwsJsonMapper.INSTANCE.writeValueAsBytes(
+                new ErrorBody(error.shape().type(), error.message()));
     }
 }

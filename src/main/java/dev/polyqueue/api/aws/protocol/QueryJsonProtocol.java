@@ -45,7 +45,8 @@ public final class QueryJsonProtocol implements Protocol {
 
     @Override
     public byte[] error(ErrorResponse error, String requestId) {
-        ErrorBody body = new ErrorBody(new ErrorDetails(error.shape().code(), error.message(), error.fault()), requestId);
+        ErrorBody body =
+                new ErrorBody(new ErrorDetails(error.shape().code(), error.message(), error.fault()), requestId);
         return AwsJsonMapper.INSTANCE.writeValueAsBytes(namedAsElements ? Map.of("ErrorResponse", body) : body);
     }
 
@@ -68,7 +69,9 @@ public final class QueryJsonProtocol implements Protocol {
         return switch (member.kind()) {
             case SINGLE -> converted(content);
             case LIST -> ((List<?>) content).stream().map(this::converted).toList();
-            case MAP -> ((Map<?, ?>) content).entrySet().stream().map(entry -> entry(member, entry)).toList();
+            case MAP ->
+                ((Map<?, ?>) content)
+                        .entrySet().stream().map(entry -> entry(member, entry)).toList();
         };
     }
 

@@ -25,7 +25,10 @@ public final class QueryProtocol implements Protocol {
         if (result != null) {
             xml.element(action + "Result", result);
         }
-        return xml.open("ResponseMetadata").element("RequestId", requestId).close("ResponseMetadata").finish();
+        return xml.open("ResponseMetadata")
+                .element("RequestId", requestId)
+                .close("ResponseMetadata")
+                .finish();
     }
 
     @Override

@@ -78,8 +78,12 @@ final class XmlWriter {
         switch (member.kind()) {
             case SINGLE -> element(name, content);
             case LIST -> ((List<?>) content).forEach(item -> element(name, item));
-            case MAP -> ((Map<?, ?>) content)
-                    .forEach((key, value) -> open(name).element(member.keyName(), key).element("Value", value).close(name));
+            case MAP ->
+                ((Map<?, ?>) content)
+                        .forEach((key, value) -> open(name)
+                                .element(member.keyName(), key)
+                                .element("Value", value)
+                                .close(name));
         }
     }
 

@@ -59,7 +59,8 @@ public enum SqsError {
     PRINCIPALS("Value %s for parameter PrincipalId is invalid. Reason: Unable to verify."),
 
     // move tasks (contract sections 2.18, 2.19)
-    RESOURCE_MISSING(SqsErrorShape.RESOURCE_NOT_FOUND, "The resource that you specified for the %s parameter doesn't exist."),
+    RESOURCE_MISSING(
+            SqsErrorShape.RESOURCE_NOT_FOUND, "The resource that you specified for the %s parameter doesn't exist."),
     ARN_FORMAT("You must use this format to specify the %s: "
             + "arn:<partition>:<service>:<region>:<account-id>:<resource-id>"),
     NOT_A_DEAD_LETTER_QUEUE("Source queue must be configured as a Dead Letter Queue."),
@@ -136,7 +137,8 @@ public enum SqsError {
     ATTRIBUTE_NUMBER("Can't cast the value of message (%s) attribute '%s' to a number."),
     ATTRIBUTE_CHARACTERS(MESSAGE_CONTENTS.text),
     ATTRIBUTE_LISTS(
-            SqsErrorShape.UNSUPPORTED_OPERATION, "Message attribute list values in SendMessage operation are not supported."),
+            SqsErrorShape.UNSUPPORTED_OPERATION,
+            "Message attribute list values in SendMessage operation are not supported."),
 
     // batches (contract sections 2.12, 2.15, 2.17)
     EMPTY_BATCH(SqsErrorShape.EMPTY_BATCH_REQUEST, "There should be at least one %s in the request."),
@@ -147,7 +149,8 @@ public enum SqsError {
                     + "It can be at most 80 letters long."),
     REPEATED_ENTRY_ID(SqsErrorShape.BATCH_ENTRY_IDS_NOT_DISTINCT, "Id %s repeated."),
     BATCH_TOO_LONG(
-            SqsErrorShape.BATCH_REQUEST_TOO_LONG, "Batch requests cannot be longer than %s bytes. You have sent %s bytes."),
+            SqsErrorShape.BATCH_REQUEST_TOO_LONG,
+            "Batch requests cannot be longer than %s bytes. You have sent %s bytes."),
 
     // receiving, deleting and changing visibility (contract sections 2.13 to 2.17)
     MAX_NUMBER_OF_MESSAGES(
@@ -167,7 +170,8 @@ public enum SqsError {
             + "VisibilityTimeout must be an integer between 0 and 43200."),
     TOTAL_VISIBILITY_TIMEOUT("Value %s for parameter VisibilityTimeout is invalid. Reason: "
             + "Total VisibilityTimeout for the message is beyond the limit [43200 seconds]"),
-    RECEIPT_HANDLE(SqsErrorShape.RECEIPT_HANDLE_IS_INVALID, "The input receipt handle \"%s\" is not a valid receipt handle."),
+    RECEIPT_HANDLE(
+            SqsErrorShape.RECEIPT_HANDLE_IS_INVALID, "The input receipt handle \"%s\" is not a valid receipt handle."),
     RECEIPT_HANDLE_OF_OTHER_QUEUE(
             SqsErrorShape.RECEIPT_HANDLE_IS_INVALID, "The receipt handle \"%s\" is not valid for this queue."),
     RECEIPT_HANDLE_EXPIRED("Value %s for parameter ReceiptHandle is invalid. Reason: The receipt handle has expired."),

@@ -32,14 +32,16 @@ public class SqsValidator {
      */
     public record Violation(String parameter, AwsException error) {}
 
-    private static final Comparator<ConstraintViolation<?>> PRECEDENCE = Comparator
-            .<ConstraintViolation<?>>comparingInt(violation -> memberOf(violation).position())
-            .thenComparing(SqsValidator::errorOf);
+    private static final Comparator<ConstraintViolation<?>> PRECEDENCE =
+            Comparator.<ConstraintViolation<?>>comparingInt(
+                            violation -> memberOf(violation).position())
+                    .thenComparing(SqsValidator::errorOf);
 
     private final Validator validator;
 
     public SqsValidator(ValidatorFactory factory) {
-        this.validator = factory.usingContext().traversableResolver(new NoEntities()).getValidator();
+        this.validator =
+                factory.usingContext().traversableResolver(new NoEntities()).getValidator();
     }
 
     /** @throws AwsException if the request violates a constraint */
@@ -61,7 +63,8 @@ public class SqsValidator {
         SqsError error = errorOf(violation);
         Member member = memberOf(violation);
         Object value = violation.getInvalidValue();
-        String max = String.valueOf(violation.getConstraintDescriptor().getAttributes().get("max"));
+        String max = String.valueOf(
+                violation.getConstraintDescriptor().getAttributes().get("max"));
         AwsException exception = switch (error) {
             case MISSING_PARAMETER -> error.exception(prefix + member.name());
             case EMPTY_BATCH -> error.exception(member.queryName());
@@ -78,7 +81,8 @@ public class SqsValidator {
     }
 
     private static Member memberOf(ConstraintViolation<?> violation) {
-        return Member.of(violation.getRootBeanClass(), violation.getPropertyPath().toString());
+        return Member.of(
+                violation.getRootBeanClass(), violation.getPropertyPath().toString());
     }
 
     private static int size(Object value) {

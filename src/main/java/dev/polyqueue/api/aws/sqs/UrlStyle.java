@@ -9,4 +9,3 @@ public enum UrlStyle {
     /** {@code http://host:port/queue/<region>/<account>/<name>}. */
     REGION
 }
-

@@ -37,7 +37,9 @@ class MnsAccountController {
     }
 
     /** Get the account ID. Used by old Java clients. */
-    @GetMapping(path = "/", params = {"account", "accountmeta!=true"})
+    @GetMapping(
+            path = "/",
+            params = {"account", "accountmeta!=true"})
     GetAccountResponse getAccount(MnsCaller caller) {
         return new GetAccountResponse(caller.account().id());
     }

@@ -1,5 +1,9 @@
 package dev.polyqueue.api.mns.description;
 
+import dev.polyqueue.api.ApiDescription;
+import dev.polyqueue.api.ApiDescription.TopicActions;
+import dev.polyqueue.api.OutgoingMessage;
+import dev.polyqueue.api.OutgoingMessage.Field;
 import dev.polyqueue.api.mns.Ids;
 import dev.polyqueue.api.mns.MnsKeys;
 import dev.polyqueue.api.mns.MnsSettings;
@@ -25,11 +29,7 @@ import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
-import dev.polyqueue.api.ApiDescription;
-import dev.polyqueue.api.ApiDescription.TopicActions;
 import dev.polyqueue.platform.web.InvalidRequest;
-import dev.polyqueue.api.OutgoingMessage;
-import dev.polyqueue.api.OutgoingMessage.Field;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;

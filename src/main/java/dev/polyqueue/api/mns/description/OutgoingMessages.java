@@ -1,10 +1,10 @@
 package dev.polyqueue.api.mns.description;
 
+import dev.polyqueue.api.OutgoingMessage;
+import dev.polyqueue.api.OutgoingMessage.Attribute;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.xml.XmlElement;
 import dev.polyqueue.api.mns.xml.XmlWriter;
-import dev.polyqueue.api.OutgoingMessage;
-import dev.polyqueue.api.OutgoingMessage.Attribute;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

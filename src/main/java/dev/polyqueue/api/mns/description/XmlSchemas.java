@@ -67,7 +67,8 @@ final class XmlSchemas implements OperationCustomizer, OpenApiCustomizer {
     }
 
     private static void declareXml(Content content) {
-        content.addMediaType(TEXT_XML, content.remove(content.keySet().iterator().next()));
+        content.addMediaType(
+                TEXT_XML, content.remove(content.keySet().iterator().next()));
     }
 
     private void collect(Class<?> type) {
@@ -86,7 +87,10 @@ final class XmlSchemas implements OperationCustomizer, OpenApiCustomizer {
         for (Class<?> type : types) {
             Schema<?> generated = components.getSchemas().get(type.getSimpleName());
             Schema<?> schema = type.isInterface()
-                    ? new JsonSchema().oneOf(Arrays.stream(type.getPermittedSubclasses()).<Schema>map(XmlSchemas::reference).toList())
+                    ? new JsonSchema()
+                            .oneOf(Arrays.stream(type.getPermittedSubclasses())
+                                    .<Schema>map(XmlSchemas::reference)
+                                    .toList())
                     : describe(type, Objects.requireNonNull(generated, type::getName));
             components.addSchemas(type.getSimpleName(), schema);
         }
@@ -94,14 +98,17 @@ final class XmlSchemas implements OperationCustomizer, OpenApiCustomizer {
 
     private Schema<?> describe(Class<?> record, Schema<?> generated) {
         // for the implementation of a sealed interface, Springdoc has put the properties into the last of several parts
-        Schema<?> own = generated.getAllOf() == null ? generated : generated.getAllOf().get(generated.getAllOf().size() - 1);
+        Schema<?> own = generated.getAllOf() == null
+                ? generated
+                : generated.getAllOf().get(generated.getAllOf().size() - 1);
         Schema<?> schema = new JsonSchema().typesItem("object").description(generated.getDescription());
         XmlRoot root = record.getAnnotation(XmlRoot.class);
         if (root != null) {
             schema.xml(new XML().name(root.value()).namespace(root.namespace()));
         }
         for (Property property : XmlBinder.properties(record)) {
-            Schema<?> value = Objects.requireNonNull(own.getProperties().get(property.component().getName()));
+            Schema<?> value = Objects.requireNonNull(
+                    own.getProperties().get(property.component().getName()));
             schema.addProperty(property.element(), describe(property, value));
             boolean required = property.repeated()
                     ? value.getMinItems() != null && value.getMinItems() > 0

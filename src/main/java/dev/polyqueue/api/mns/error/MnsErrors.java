@@ -165,7 +165,8 @@ public final class MnsErrors {
     }
 
     public static MnsException subscriptionNameLength() {
-        return new MnsException(ErrorCode.SUBSCRIPTION_NAME_LENGTH_ERROR, "A subscription name must have 1 to 255 characters");
+        return new MnsException(
+                ErrorCode.SUBSCRIPTION_NAME_LENGTH_ERROR, "A subscription name must have 1 to 255 characters");
     }
 
     public static MnsException noSubscription() {
@@ -211,5 +212,4 @@ public final class MnsErrors {
     public static MnsException internal() {
         return new MnsException(ErrorCode.INTERNAL_SERVER_ERROR, "Internal error");
     }
-
 }

@@ -83,8 +83,9 @@ class MnsMessageService {
                 throw MnsErrors.invalidArgument(
                         "The messages must not be larger than " + Limits.MAX_MESSAGE_BYTES + " bytes in total");
             }
-            CompletableFuture<List<SentMessage>> stored =
-                    accepted.isEmpty() ? CompletableFuture.completedFuture(List.of()) : messages.send(current, accepted);
+            CompletableFuture<List<SentMessage>> stored = accepted.isEmpty()
+                    ? CompletableFuture.completedFuture(List.of())
+                    : messages.send(current, accepted);
             return stored.thenApply(sent -> batchResponse(current, entries, sent));
         });
     }

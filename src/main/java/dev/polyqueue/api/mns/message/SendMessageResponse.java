@@ -14,8 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 @XmlRoot("Message")
 record SendMessageResponse(
-        String messageId, String messageBodyMD5, @Nullable String receiptHandle, @Nullable String messageGroupId)
-        implements BatchSendResult {
+        String messageId,
+        String messageBodyMD5,
+        @Nullable String receiptHandle,
+        @Nullable String messageGroupId) implements BatchSendResult {
 
     static SendMessageResponse of(long id, byte[] body, @Nullable String handle, @Nullable String messageGroupId) {
         return new SendMessageResponse(Ids.ofMessage(id), Digest.of(body), handle, messageGroupId);

@@ -11,13 +11,13 @@ import dev.polyqueue.engine.topic.Subscription.Endpoint;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.engine.topic.TopicService;
-import dev.polyqueue.provisioning.DialectSection.Declared;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
-import dev.polyqueue.provisioning.Report;
-import dev.polyqueue.provisioning.Report.Change;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.provisioning.DialectSection.Declared;
+import dev.polyqueue.provisioning.Report;
+import dev.polyqueue.provisioning.Report.Change;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +54,8 @@ record DeclaredSubscription(
     private static final Map<String, String> ANY_ENDPOINT = Map.of(ENDPOINT, "mail:directmail:x");
 
     /** Reads the subscriptions of a topic. Invalid ones are added to the problems and left out. */
-    static List<DeclaredSubscription> readAll(List<Value> values, TopicKey topic, RequestReader requests, Problems problems) {
+    static List<DeclaredSubscription> readAll(
+            List<Value> values, TopicKey topic, RequestReader requests, Problems problems) {
         Map<String, DeclaredSubscription> subscriptions = new LinkedHashMap<>();
         for (Value value : values) {
             DeclaredSubscription subscription = read(value, topic, requests, problems);
@@ -66,9 +67,11 @@ record DeclaredSubscription(
         return List.copyOf(subscriptions.values());
     }
 
-    private static @Nullable DeclaredSubscription read(Value value, TopicKey topic, RequestReader requests, Problems problems) {
+    private static @Nullable DeclaredSubscription read(
+            Value value, TopicKey topic, RequestReader requests, Problems problems) {
         Section section = new Section(value, "an MNS subscription", KEYS, problems);
-        SectionReader<SubscribeRequest> reader = new SectionReader<>(section, SubscribeRequest.class, requests, problems);
+        SectionReader<SubscribeRequest> reader =
+                new SectionReader<>(section, SubscribeRequest.class, requests, problems);
         int before = problems.count();
         Map<String, UnaryOperator<Subscription.Definition>> byKey = reader.readEach(ANY_ENDPOINT, only -> {
             only.toDraft("any"); // checks the endpoint
@@ -110,8 +113,7 @@ record DeclaredSubscription(
                     + draft.endpoint().address();
             report.differs(endpointLocation, this, "Endpoint is " + change + CREATE_AGAIN);
         }
-        if (byKey.containsKey(FORMAT)
-                && !present.format().equals(draft.format())) {
+        if (byKey.containsKey(FORMAT) && !present.format().equals(draft.format())) {
             String change = present.format() + " and cannot be changed to " + draft.format();
             report.differs(formatLocation, this, "NotifyContentFormat is " + change + CREATE_AGAIN);
         }

@@ -20,13 +20,13 @@ import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.engine.topic.TopicService;
-import dev.polyqueue.provisioning.DialectSection;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
-import dev.polyqueue.provisioning.Report;
-import dev.polyqueue.provisioning.Report.Change;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.provisioning.DialectSection;
+import dev.polyqueue.provisioning.Report;
+import dev.polyqueue.provisioning.Report.Change;
 import jakarta.validation.Validation;
 import jakarta.validation.Validator;
 import java.util.LinkedHashMap;
@@ -153,7 +153,10 @@ public final class MnsSection implements DialectSection {
 
     /** @param byKey for each key in the file, how it changes a queue */
     private record DeclaredQueue(
-            Location location, QueueKey key, QueueAttributes attributes, Map<String, UnaryOperator<QueueDefinition>> byKey)
+            Location location,
+            QueueKey key,
+            QueueAttributes attributes,
+            Map<String, UnaryOperator<QueueDefinition>> byKey)
             implements Declared {
 
         private static final List<String> KEYS = Stream.concat(
@@ -161,22 +164,20 @@ public final class MnsSection implements DialectSection {
                 .toList();
 
         /** Returns null if the declaration is invalid, and adds the reasons to the problems. */
-        static @Nullable DeclaredQueue read(Value value, MnsSettings settings, RequestReader requests, Problems problems) {
+        static @Nullable DeclaredQueue read(
+                Value value, MnsSettings settings, RequestReader requests, Problems problems) {
             Section section = new Section(value, "an MNS queue", KEYS, problems);
-            SectionReader<QueueAttributes> reader = new SectionReader<>(section, QueueAttributes.class, requests, problems);
+            SectionReader<QueueAttributes> reader =
+                    new SectionReader<>(section, QueueAttributes.class, requests, problems);
             int before = problems.count();
-            Map<String, UnaryOperator<QueueDefinition>> byKey =
-                    reader.readEach(Map.of(), only -> only::applyTo);
+            Map<String, UnaryOperator<QueueDefinition>> byKey = reader.readEach(Map.of(), only -> only::applyTo);
             String name = reader.name(Names::checkQueue);
             String account = reader.account(settings);
             String region = reader.region(settings);
             return name == null || problems.count() > before
                     ? null
                     : new DeclaredQueue(
-                            section.location(),
-                            new QueueKey(Dialect.MNS, account, region, name),
-                            reader.read(),
-                            byKey);
+                            section.location(), new QueueKey(Dialect.MNS, account, region, name), reader.read(), byKey);
         }
 
         @Override
@@ -210,12 +211,13 @@ public final class MnsSection implements DialectSection {
                 .toList();
 
         /** Returns null if the declaration is invalid, and adds the reasons to the problems. */
-        static @Nullable DeclaredTopic read(Value value, MnsSettings settings, RequestReader requests, Problems problems) {
+        static @Nullable DeclaredTopic read(
+                Value value, MnsSettings settings, RequestReader requests, Problems problems) {
             Section section = new Section(value, "an MNS topic", KEYS, problems);
-            SectionReader<TopicAttributes> reader = new SectionReader<>(section, TopicAttributes.class, requests, problems);
+            SectionReader<TopicAttributes> reader =
+                    new SectionReader<>(section, TopicAttributes.class, requests, problems);
             int before = problems.count();
-            Map<String, UnaryOperator<TopicDefinition>> byKey =
-                    reader.readEach(Map.of(), only -> only::applyTo);
+            Map<String, UnaryOperator<TopicDefinition>> byKey = reader.readEach(Map.of(), only -> only::applyTo);
             List<Value> subscriptions = section.items(SUBSCRIPTIONS);
             String name = reader.name(Names::checkTopic);
             TopicKey key = new TopicKey(

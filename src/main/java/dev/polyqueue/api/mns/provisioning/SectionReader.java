@@ -63,7 +63,9 @@ record SectionReader<R>(Section section, Class<R> type, RequestReader requests, 
     @Nullable
     String name(UnaryOperator<String> check) {
         String given = section.requiredText(NAME);
-        return given == null ? null : problems.check(section.location(NAME), MnsException.class, () -> check.apply(given));
+        return given == null
+                ? null
+                : problems.check(section.location(NAME), MnsException.class, () -> check.apply(given));
     }
 
     /** The account; by default that of the settings. */

@@ -62,7 +62,8 @@ class MnsPushSender implements PushSender {
     /** Uses the queue's delay and the default priority (contract section 4.4). */
     @Override
     public NewMessage write(Push push, Queue queue) {
-        NotifyContentFormat format = NotifyContentFormat.valueOf(push.subscription().format());
+        NotifyContentFormat format =
+                NotifyContentFormat.valueOf(push.subscription().format());
         return new NewMessage(
                 Notification.of(push).body(format),
                 push.publication().draft().attributes(),
@@ -131,5 +132,4 @@ class MnsPushSender implements PushSender {
             pushLog.failed(push, PushLog.reason(failure, settings.timeout()));
         }
     }
-
 }

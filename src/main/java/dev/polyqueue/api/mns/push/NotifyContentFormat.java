@@ -19,4 +19,3 @@ public enum NotifyContentFormat {
         return contentType;
     }
 }
-

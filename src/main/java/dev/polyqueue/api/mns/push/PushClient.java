@@ -135,7 +135,8 @@ class PushClient implements AutoCloseable {
         });
     }
 
-    private record Completion(CompletableFuture<Integer> accepted) implements FutureCallback<Message<HttpResponse, Void>> {
+    private record Completion(CompletableFuture<Integer> accepted)
+            implements FutureCallback<Message<HttpResponse, Void>> {
 
         @Override
         public void completed(Message<HttpResponse, Void> response) {

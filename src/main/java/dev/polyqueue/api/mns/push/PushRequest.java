@@ -31,7 +31,8 @@ record PushRequest(HttpAddress to, Map<String, String> headers, byte[] body) {
     /** @param now epoch milliseconds */
     static PushRequest of(Push push, SigningKey key, long now) {
         Notification notification = Notification.of(push);
-        NotifyContentFormat format = NotifyContentFormat.valueOf(push.subscription().format());
+        NotifyContentFormat format =
+                NotifyContentFormat.valueOf(push.subscription().format());
         HttpAddress to = address(push.subscription().endpoint().address());
         byte[] body = notification.body(format);
         String certificate = push.publication().draft().origin() + SigningCertificate.PATH;
@@ -93,5 +94,4 @@ record PushRequest(HttpAddress to, Map<String, String> headers, byte[] body) {
         boolean carried = text.equals(text.strip()) && text.chars().allMatch(c -> c >= ' ' && c <= '~');
         return carried ? text : UriUtils.encode(text, StandardCharsets.UTF_8);
     }
-
 }

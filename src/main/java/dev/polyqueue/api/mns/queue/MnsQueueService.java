@@ -84,7 +84,9 @@ public class MnsQueueService {
         }
         return CompletableFuture.allOf(entries.toArray(CompletableFuture[]::new))
                 .thenApply(done -> new ListQueueResponse(
-                        entries.stream().<ListedQueue>map(CompletableFuture::join).toList(),
+                        entries.stream()
+                                .<ListedQueue>map(CompletableFuture::join)
+                                .toList(),
                         listing.nextMarker(found, MnsQueueService::name)));
     }
 

@@ -11,4 +11,5 @@ import org.jspecify.annotations.Nullable;
  * @param nextMarker the value for {@code x-mns-marker} in the next request; absent on the last page
  */
 @XmlRoot("Subscriptions")
-record ListSubscriptionResponse(List<ListedSubscription> subscription, @Nullable String nextMarker) {}
+record ListSubscriptionResponse(
+        List<ListedSubscription> subscription, @Nullable String nextMarker) {}

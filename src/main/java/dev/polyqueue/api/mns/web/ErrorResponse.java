@@ -14,4 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 @XmlRoot("Error")
 public record ErrorResponse(
-        String code, String message, String requestId, String hostId, @Nullable String stringToSign) {}
+        String code,
+        String message,
+        String requestId,
+        String hostId,
+        @Nullable String stringToSign) {}

@@ -56,7 +56,8 @@ class MnsControllerAdvice {
     @ExceptionHandler
     ResponseEntity<ErrorResponse> invalidParameter(HandlerMethodValidationException invalid, MnsCall call) {
         ParameterValidationResult first = invalid.getParameterValidationResults().stream()
-                .min(Comparator.comparingInt(result -> result.getMethodParameter().getParameterIndex()))
+                .min(Comparator.comparingInt(
+                        result -> result.getMethodParameter().getParameterIndex()))
                 .orElseThrow();
         ConstraintViolation<?> violation =
                 first.unwrap(first.getResolvableErrors().get(0), ConstraintViolation.class);

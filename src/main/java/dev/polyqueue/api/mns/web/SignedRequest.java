@@ -67,4 +67,3 @@ record SignedRequest(
         return selected;
     }
 }
-

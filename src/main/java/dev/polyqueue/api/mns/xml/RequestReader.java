@@ -23,8 +23,10 @@ import org.springframework.util.StringUtils;
 public final class RequestReader {
 
     private static final Comparator<ConstraintViolation<?>> BY_ELEMENT = Comparator.comparing(
-                    (ConstraintViolation<?> violation) -> violation.getPropertyPath().toString())
-            .thenComparing(violation -> violation.getConstraintDescriptor().getGroups().contains(Default.class))
+                    (ConstraintViolation<?> violation) ->
+                            violation.getPropertyPath().toString())
+            .thenComparing(
+                    violation -> violation.getConstraintDescriptor().getGroups().contains(Default.class))
             .thenComparing(ConstraintViolation::getMessage);
 
     private final Validator validator;
@@ -33,8 +35,9 @@ public final class RequestReader {
     /** @param strictRetention whether the constraints of {@link StrictRetention} apply too */
     public RequestReader(Validator validator, boolean strictRetention) {
         this.validator = validator;
-        this.groups =
-                strictRetention ? new Class<?>[] {Default.class, StrictRetention.class} : new Class<?>[] {Default.class};
+        this.groups = strictRetention
+                ? new Class<?>[] {Default.class, StrictRetention.class}
+                : new Class<?>[] {Default.class};
     }
 
     /** @throws MnsException if the document is not that of the record, or violates one of its constraints */

@@ -41,7 +41,8 @@ public final class XmlBinder {
      *
      * @param type the type of its value, or of the items if it is a list
      */
-    public record Property(String element, Class<?> type, boolean repeated, RecordComponent component, Method accessor) {
+    public record Property(
+            String element, Class<?> type, boolean repeated, RecordComponent component, Method accessor) {
 
         static Property of(RecordComponent component) {
             boolean repeated = component.getType() == List.class;
@@ -50,7 +51,9 @@ public final class XmlBinder {
             return new Property(
                     StringUtils.capitalize(component.getName()),
                     repeated
-                            ? ResolvableType.forMethodReturnType(accessor).getGeneric(0).toClass()
+                            ? ResolvableType.forMethodReturnType(accessor)
+                                    .getGeneric(0)
+                                    .toClass()
                             : component.getType(),
                     repeated,
                     component,

@@ -52,5 +52,4 @@ public record XmlElement(String name, String text, List<XmlElement> children) {
         }
         return text;
     }
-
 }

@@ -51,7 +51,10 @@ class ConsumerGroupController {
     @PostMapping // contract section 2.4
     ResponseEntity<Void> createConsumerGroup(
             @Valid @RequestBody CreateConsumerGroupDetails details,
-            @RequestHeader(name = OciHttp.RETRY_TOKEN, required = false) @CodePointLength(max = RetryToken.MAX_LENGTH) @Nullable String retryToken,
+            @RequestHeader(name = OciHttp.RETRY_TOKEN, required = false)
+                    @CodePointLength(max = RetryToken.MAX_LENGTH)
+                    @Nullable
+                    String retryToken,
             OciCaller caller) {
         return accepted(consumerGroups.create(details, retryToken, caller));
     }

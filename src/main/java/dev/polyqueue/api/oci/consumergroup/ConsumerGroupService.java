@@ -1,6 +1,5 @@
 package dev.polyqueue.api.oci.consumergroup;
 
-import dev.polyqueue.engine.database.DatabaseTimeouts;
 import dev.polyqueue.api.oci.OciCaller;
 import dev.polyqueue.api.oci.OciErrors;
 import dev.polyqueue.api.oci.OciException;
@@ -21,6 +20,7 @@ import dev.polyqueue.api.oci.workrequest.OciWorkRequestService;
 import dev.polyqueue.api.oci.workrequest.OperationType;
 import dev.polyqueue.api.oci.workrequest.RetryToken;
 import dev.polyqueue.api.oci.workrequest.Work;
+import dev.polyqueue.engine.database.DatabaseTimeouts;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.Revision;
 import dev.polyqueue.engine.time.Clock;
@@ -79,7 +79,8 @@ public class ConsumerGroupService {
                     OciQueue queue = relatedQueue(details.queueId());
                     return new NewResource(Ocid.newConsumerGroup(queue.ocid()), queue.compartment());
                 },
-                (id, work) -> addUnlessPresent(details, Objects.requireNonNull(Ocid.parse(Ocid.CONSUMER_GROUP, id)), work));
+                (id, work) ->
+                        addUnlessPresent(details, Objects.requireNonNull(Ocid.parse(Ocid.CONSUMER_GROUP, id)), work));
     }
 
     private void addUnlessPresent(CreateConsumerGroupDetails details, Ocid ocid, Work work) {
@@ -124,11 +125,13 @@ public class ConsumerGroupService {
     }
 
     /** Lists the consumer groups of the queues that the caller may use. */
-    Page<ConsumerGroupSummary> list(@Nullable String queueId, ResourceFilter filter, Listing listing, OciCaller caller) {
+    Page<ConsumerGroupSummary> list(
+            @Nullable String queueId, ResourceFilter filter, Listing listing, OciCaller caller) {
         long now = clock.now();
         List<OciConsumerGroup> found = candidates(queueId, filter.id())
                 .filter(candidate -> filter.matches(candidate, now))
-                .filter(candidate -> caller.rights().allowsQueue(candidate.queue().displayName()))
+                .filter(candidate ->
+                        caller.rights().allowsQueue(candidate.queue().displayName()))
                 .toList();
         return listing.page(found).map(consumerGroup -> ConsumerGroupSummary.of(consumerGroup, now));
     }
@@ -155,7 +158,8 @@ public class ConsumerGroupService {
     }
 
     @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
-    public String update(OciConsumerGroup consumerGroup, UpdateConsumerGroupDetails details, Precondition precondition) {
+    public String update(
+            OciConsumerGroup consumerGroup, UpdateConsumerGroupDetails details, Precondition precondition) {
         if (consumerGroup.isPrimary()) {
             checkFitsPrimary(details);
         }
@@ -179,7 +183,8 @@ public class ConsumerGroupService {
         }
         Work work = workRequests.accept(OperationType.DELETE_CONSUMER_GROUP);
         // Once disabled, it receives no more messages while its deletion is in progress.
-        resources.change(consumerGroup, work, precondition, before -> before.definition().withEnabled(false));
+        resources.change(
+                consumerGroup, work, precondition, before -> before.definition().withEnabled(false));
         if (work.isImmediate()) {
             resources.remove(consumerGroup);
         }

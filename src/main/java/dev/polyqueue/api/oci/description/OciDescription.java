@@ -1,5 +1,9 @@
 package dev.polyqueue.api.oci.description;
 
+import dev.polyqueue.api.ApiDescription;
+import dev.polyqueue.api.ApiDescription.ConsumerGroupActions;
+import dev.polyqueue.api.OutgoingMessage;
+import dev.polyqueue.api.OutgoingMessage.Field;
 import dev.polyqueue.api.oci.OciException;
 import dev.polyqueue.api.oci.OciSettings;
 import dev.polyqueue.api.oci.Ocid;
@@ -27,11 +31,7 @@ import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.api.ApiDescription;
-import dev.polyqueue.api.ApiDescription.ConsumerGroupActions;
 import dev.polyqueue.platform.web.InvalidRequest;
-import dev.polyqueue.api.OutgoingMessage;
-import dev.polyqueue.api.OutgoingMessage.Field;
 import jakarta.validation.Validator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -105,7 +105,9 @@ final class OciDescription extends ApiDescription implements ConsumerGroupAction
         if (view.customEncryptionKeyId() != null) {
             attributes.put(ResourceAttributes.ENCRYPTION_KEY, view.customEncryptionKeyId());
         }
-        attributes.put(ResourceAttributes.CAPABILITIES, StringUtils.collectionToDelimitedString(new OciQueue(queue).capabilities(), ", "));
+        attributes.put(
+                ResourceAttributes.CAPABILITIES,
+                StringUtils.collectionToDelimitedString(new OciQueue(queue).capabilities(), ", "));
         return attributes;
     }
 
@@ -197,8 +199,8 @@ final class OciDescription extends ApiDescription implements ConsumerGroupAction
     public NewMessage newMessage(Queue queue, OutgoingMessage message) {
         Map<String, String> properties = new LinkedHashMap<>();
         message.attributes()
-                .forEach(property -> properties.put(
-                        Objects.toString(property.name(), ""), Objects.toString(property.value(), "")));
+                .forEach(property ->
+                        properties.put(Objects.toString(property.name(), ""), Objects.toString(property.value(), "")));
         Map<String, @Nullable Object> entry = new HashMap<>();
         entry.put("content", message.body());
         if (message.channel() != null || !properties.isEmpty()) {

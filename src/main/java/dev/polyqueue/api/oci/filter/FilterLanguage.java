@@ -1,10 +1,10 @@
 package dev.polyqueue.api.oci.filter;
 
-import dev.polyqueue.engine.message.AttributeFilter;
-import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.api.oci.filter.grammar.FilterLexer;
 import dev.polyqueue.api.oci.filter.grammar.FilterParser;
 import dev.polyqueue.api.oci.filter.grammar.FilterParser.ExpressionContext;
+import dev.polyqueue.engine.message.AttributeFilter;
+import dev.polyqueue.engine.queue.Dialect;
 import java.util.List;
 import org.antlr.v4.runtime.CharStreams;
 import org.antlr.v4.runtime.CommonTokenStream;

@@ -6,4 +6,5 @@ import jakarta.validation.constraints.Size;
 import java.util.List;
 
 /** The body of DeleteMessages. */
-record DeleteMessagesDetails(@NotNull @Size(min = 1, max = 20) List<@Valid DeleteMessagesDetailsEntry> entries) {}
+record DeleteMessagesDetails(
+        @NotNull @Size(min = 1, max = 20) List<@Valid DeleteMessagesDetailsEntry> entries) {}

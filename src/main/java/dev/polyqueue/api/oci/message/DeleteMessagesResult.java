@@ -7,7 +7,8 @@ record DeleteMessagesResult(long serverFailures, long clientFailures, List<Delet
 
     /** No single entry is a server failure, because the server fails the whole request. */
     static DeleteMessagesResult of(List<DeleteMessagesResultEntry> entries) {
-        long failed = entries.stream().filter(entry -> entry.errorCode() != null).count();
+        long failed =
+                entries.stream().filter(entry -> entry.errorCode() != null).count();
         return new DeleteMessagesResult(0, failed, entries);
     }
 }

@@ -9,8 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param errorCode 404 for an invalid or expired receipt
  */
 record DeleteMessagesResultEntry(
-        @Nullable Integer errorCode,
-        @Nullable String errorMessage) {
+        @Nullable Integer errorCode, @Nullable String errorMessage) {
 
     static final DeleteMessagesResultEntry DELETED = new DeleteMessagesResultEntry(null, null);
 

@@ -21,7 +21,9 @@ import tools.jackson.databind.annotation.JsonDeserialize;
  */
 public record MessageMetadata(
         @ChannelId @Nullable String channelId,
-        @JsonDeserialize(contentUsing = CustomPropertyDeserializer.class) @Nullable Map<@NotEmpty(message = "must not be empty") String, String> customProperties) {
+
+        @JsonDeserialize(contentUsing = CustomPropertyDeserializer.class) @Nullable
+        Map<@NotEmpty(message = "must not be empty") String, String> customProperties) {
 
     private static final String NO_TYPE = "";
 
@@ -32,7 +34,9 @@ public record MessageMetadata(
     static @Nullable MessageMetadata of(Message message) {
         Channel channel = message.channel();
         List<Attribute> attributes = message.attributes().user();
-        if (channel == null && attributes.isEmpty() && message.attributes().system().isEmpty()) {
+        if (channel == null
+                && attributes.isEmpty()
+                && message.attributes().system().isEmpty()) {
             return null;
         }
         Map<String, String> properties = new LinkedHashMap<>();

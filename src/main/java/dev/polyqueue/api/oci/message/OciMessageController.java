@@ -41,9 +41,7 @@ class OciMessageController {
      */
     @PostMapping("/messages") // contract section 3.2
     CompletableFuture<PutMessages> putMessages(
-            @PathVariable String queueId,
-            @Valid @RequestBody PutMessagesDetails details,
-            OciCaller caller) {
+            @PathVariable String queueId, @Valid @RequestBody PutMessagesDetails details, OciCaller caller) {
         return messages.put(queueId, details, caller);
     }
 
@@ -54,7 +52,8 @@ class OciMessageController {
     @GetMapping("/messages") // contract section 3.3
     CompletableFuture<GetMessages> getMessages(
             @PathVariable String queueId,
-            @RequestParam(required = false) @Range(min = 0, max = OciMessageService.MAX_VISIBILITY_SECONDS) @Nullable Integer visibilityInSeconds,
+            @RequestParam(required = false) @Range(min = 0, max = OciMessageService.MAX_VISIBILITY_SECONDS) @Nullable
+                    Integer visibilityInSeconds,
             @RequestParam(required = false) @Range(min = 0, max = 30) @Nullable Integer timeoutInSeconds,
             @RequestParam(defaultValue = "1") @Range(min = 1, max = 20) int limit,
             @RequestParam(required = false) @ChannelId @Nullable String channelFilter,

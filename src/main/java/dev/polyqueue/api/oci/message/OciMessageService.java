@@ -114,7 +114,11 @@ class OciMessageService {
     }
 
     CompletableFuture<UpdatedMessage> update(
-            String queueId, @Nullable String consumerGroupId, String receipt, int visibilityInSeconds, OciCaller caller) {
+            String queueId,
+            @Nullable String consumerGroupId,
+            String receipt,
+            int visibilityInSeconds,
+            OciCaller caller) {
         OciConsumerGroup source = directory.openConsumerGroupOrDeadLetters(queueId, consumerGroupId, caller);
         List<VisibilityChange> change = List.of(visibilityChange(source, receipt, visibilityInSeconds));
         return messages.changeVisibility(source.engineQueue(), change, ReceiptRule.LATEST)
@@ -186,7 +190,8 @@ class OciMessageService {
     private Receipt decode(OciConsumerGroup source, String text) {
         return receipts.decode(text)
                 .filter(receipt -> receipt.queueId() == source.engineQueue().id()
-                        && receipt.consumerGroupId() == source.engineConsumerGroup().id())
+                        && receipt.consumerGroupId()
+                                == source.engineConsumerGroup().id())
                 .orElseThrow(OciMessageService::unknownReceipt);
     }
 

@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param content at most 262144 bytes in UTF-8, including attributes
  */
 public record PutMessagesDetailsEntry(
-        @NotNull String content,
-        @Valid @Nullable MessageMetadata metadata) {
+        @NotNull String content, @Valid @Nullable MessageMetadata metadata) {
 
     /**
      * Creates the message for the engine. Its size is no constraint, because the limit depends on the queue.

@@ -3,4 +3,8 @@ package dev.polyqueue.api.oci.message;
 import org.jspecify.annotations.Nullable;
 
 /** The body of GetStats. The IDs are there if the request has named them. */
-record QueueStats(Stats queue, Stats dlq, @Nullable String channelId, @Nullable String consumerGroupId) {}
+record QueueStats(
+        Stats queue,
+        Stats dlq,
+        @Nullable String channelId,
+        @Nullable String consumerGroupId) {}

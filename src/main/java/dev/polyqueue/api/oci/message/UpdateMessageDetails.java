@@ -9,4 +9,5 @@ import org.hibernate.validator.constraints.Range;
  * @param visibilityInSeconds from now
  */
 record UpdateMessageDetails(
-        @NotNull @Range(min = 0, max = OciMessageService.MAX_VISIBILITY_SECONDS) Integer visibilityInSeconds) {}
+        @NotNull @Range(min = 0, max = OciMessageService.MAX_VISIBILITY_SECONDS)
+        Integer visibilityInSeconds) {}

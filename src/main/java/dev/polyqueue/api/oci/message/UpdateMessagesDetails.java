@@ -6,4 +6,5 @@ import jakarta.validation.constraints.Size;
 import java.util.List;
 
 /** The body of UpdateMessages. */
-record UpdateMessagesDetails(@NotNull @Size(min = 1, max = 20) List<@Valid UpdateMessagesDetailsEntry> entries) {}
+record UpdateMessagesDetails(
+        @NotNull @Size(min = 1, max = 20) List<@Valid UpdateMessagesDetailsEntry> entries) {}

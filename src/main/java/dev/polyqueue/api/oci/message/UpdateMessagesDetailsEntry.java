@@ -8,5 +8,4 @@ import jakarta.validation.constraints.NotNull;
  * @param visibilityInSeconds from now; 0 to 43200
  */
 record UpdateMessagesDetailsEntry(
-        @NotNull String receipt,
-        @NotNull Integer visibilityInSeconds) {}
+        @NotNull String receipt, @NotNull Integer visibilityInSeconds) {}

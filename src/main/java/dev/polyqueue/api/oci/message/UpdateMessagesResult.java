@@ -7,7 +7,8 @@ record UpdateMessagesResult(long serverFailures, long clientFailures, List<Updat
 
     /** No single entry is a server failure, because the server fails the whole request. */
     static UpdateMessagesResult of(List<UpdateMessagesResultEntry> entries) {
-        long failed = entries.stream().filter(entry -> entry.errorCode() != null).count();
+        long failed =
+                entries.stream().filter(entry -> entry.errorCode() != null).count();
         return new UpdateMessagesResult(0, failed, entries);
     }
 }

@@ -69,4 +69,3 @@ public record PageToken(String list, String id, String key) {
         }
     }
 }
-

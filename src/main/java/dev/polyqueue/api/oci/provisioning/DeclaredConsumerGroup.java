@@ -2,8 +2,8 @@ package dev.polyqueue.api.oci.provisioning;
 
 import dev.polyqueue.api.oci.consumergroup.CreateConsumerGroupDetails;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
-import dev.polyqueue.provisioning.DialectSection.Declared;
 import dev.polyqueue.platform.yaml.Location;
+import dev.polyqueue.provisioning.DialectSection.Declared;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
@@ -15,7 +15,10 @@ import java.util.function.UnaryOperator;
  * @param byKey for each key in the file, how it changes a consumer group
  */
 record DeclaredConsumerGroup(
-        Location location, String queue, CreateConsumerGroupDetails details, Map<String, UnaryOperator<ConsumerGroupDefinition>> byKey)
+        Location location,
+        String queue,
+        CreateConsumerGroupDetails details,
+        Map<String, UnaryOperator<ConsumerGroupDefinition>> byKey)
         implements Declared {
 
     String displayName() {

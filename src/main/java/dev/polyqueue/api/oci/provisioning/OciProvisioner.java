@@ -92,11 +92,14 @@ class OciProvisioner {
 
     /** Finds a declared queue by its OCID, or else the oldest queue with its display name in its compartment. */
     private Optional<OciQueue> find(DeclaredQueue declared) {
-        return directory.findQueue(declared.ocid().toString()).or(() -> directory.queues().stream()
-                .filter(other -> other.displayName().equals(declared.details().displayName())
-                        && other.compartment().equals(declared.details().compartmentId())
-                        && !isDeleting(other))
-                .min(Comparator.comparingLong(OciQueue::timeCreated)));
+        return directory
+                .findQueue(declared.ocid().toString())
+                .or(() -> directory.queues().stream()
+                        .filter(other -> other.displayName()
+                                        .equals(declared.details().displayName())
+                                && other.compartment().equals(declared.details().compartmentId())
+                                && !isDeleting(other))
+                        .min(Comparator.comparingLong(OciQueue::timeCreated)));
     }
 
     private Optional<OciQueue> create(DeclaredQueue declared) {
@@ -158,10 +161,12 @@ class OciProvisioner {
         Ocid ocid = Ocid.deriveConsumerGroup(queue.ocid(), declared.displayName());
         Optional<Queue> revised = queues.revise(queue.key(), current -> {
             boolean exists = current.consumerGroup(ocid.unique()).isPresent()
-                    || named(declared, new OciQueue(current).consumerGroups(work.acceptedAt())).isPresent();
+                    || named(declared, new OciQueue(current).consumerGroups(work.acceptedAt()))
+                            .isPresent();
             return exists
                     ? Optional.empty()
-                    : Optional.of(Revision.of(current).withNewConsumerGroup(declared.details().toDraft(ocid, work)));
+                    : Optional.of(Revision.of(current)
+                            .withNewConsumerGroup(declared.details().toDraft(ocid, work)));
         });
         revised.ifPresent(after -> workRequests.record(work, queue.compartment(), ocid.toString()));
         return revised.flatMap(after -> named(declared, new OciQueue(after).consumerGroups(work.acceptedAt())));

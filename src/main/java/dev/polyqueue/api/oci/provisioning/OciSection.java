@@ -6,11 +6,11 @@ import dev.polyqueue.api.oci.Ocid;
 import dev.polyqueue.api.oci.queue.CreateQueueDetails;
 import dev.polyqueue.api.oci.resource.ResourceAttributes;
 import dev.polyqueue.api.oci.validation.DetailsReader;
-import dev.polyqueue.provisioning.DialectSection;
 import dev.polyqueue.platform.yaml.Problems;
-import dev.polyqueue.provisioning.Report;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.provisioning.DialectSection;
+import dev.polyqueue.provisioning.Report;
 import jakarta.validation.Validation;
 import jakarta.validation.ValidatorFactory;
 import java.util.LinkedHashMap;
@@ -44,7 +44,8 @@ public final class OciSection implements DialectSection {
         }
     }
 
-    private static List<DeclaredQueue> queues(List<Value> parts, DetailsReader details, String region, Problems problems) {
+    private static List<DeclaredQueue> queues(
+            List<Value> parts, DetailsReader details, String region, Problems problems) {
         QueueReader reader = new QueueReader(details, region, problems);
         Map<Ocid, DeclaredQueue> queues = new LinkedHashMap<>();
         for (Value part : parts) {
@@ -54,7 +55,8 @@ public final class OciSection implements DialectSection {
                 problems.check(
                         section.location(ResourceAttributes.COMPARTMENT),
                         OciException.class,
-                        () -> details.readPart(Map.of(ResourceAttributes.COMPARTMENT, compartment), CreateQueueDetails.class));
+                        () -> details.readPart(
+                                Map.of(ResourceAttributes.COMPARTMENT, compartment), CreateQueueDetails.class));
             }
             for (Value value : section.items(QUEUES)) {
                 DeclaredQueue queue = reader.read(value, compartment);
@@ -72,15 +74,15 @@ public final class OciSection implements DialectSection {
         @Override
         public void check(EngineServices engine, Problems problems) {
             OciProvisioner provisioner = engine.beans().getBean(OciProvisioner.class);
-            queues.forEach(queue -> problems.check(queue.location(), OciException.class, () -> provisioner.check(queue)));
+            queues.forEach(
+                    queue -> problems.check(queue.location(), OciException.class, () -> provisioner.check(queue)));
         }
 
         @Override
         public void apply(EngineServices engine, Report report, Problems problems) {
             OciProvisioner provisioner = engine.beans().getBean(OciProvisioner.class);
-            queues.forEach(
-                    queue -> problems.check(queue.location(), OciException.class, () -> provisioner.apply(queue, report)));
+            queues.forEach(queue ->
+                    problems.check(queue.location(), OciException.class, () -> provisioner.apply(queue, report)));
         }
     }
-
 }

@@ -61,8 +61,10 @@ final class QueueReader {
         }
         section.items(ResourceAttributes.CAPABILITIES)
                 .forEach(capability -> new Section(capability, "a capability", CAPABILITY_KEYS, problems));
-        Map<String, UnaryOperator<QueueDefinition>> byKey =
-                readEach(section, ATTRIBUTES, field -> reader.readPart(field, CreateQueueDetails.class).asUpdate()::applyTo);
+        Map<String, UnaryOperator<QueueDefinition>> byKey = readEach(
+                section,
+                ATTRIBUTES,
+                field -> reader.readPart(field, CreateQueueDetails.class).asUpdate()::applyTo);
         byKey.keySet().removeAll(List.of(ResourceAttributes.COMPARTMENT, RETENTION));
         if (name == null || problems.count() > before) {
             consumerGroups(section, null);
@@ -87,13 +89,14 @@ final class QueueReader {
         Capabilities known = Objects.requireNonNullElse(capabilities, Capabilities.of(null));
         Map<String, DeclaredConsumerGroup> consumerGroups = new LinkedHashMap<>();
         for (Value value : section.items(CONSUMER_GROUPS)) {
-            DeclaredConsumerGroup consumerGroup = consumerGroup(value, String.valueOf(section.text(ResourceAttributes.DISPLAY_NAME)));
+            DeclaredConsumerGroup consumerGroup =
+                    consumerGroup(value, String.valueOf(section.text(ResourceAttributes.DISPLAY_NAME)));
             if (consumerGroup != null) {
                 add(consumerGroup, consumerGroups, known.primaryName());
             }
         }
-        boolean lacksCapability =
-                section.value(ResourceAttributes.CAPABILITIES) == null || capabilities != null && !known.supportsConsumerGroups();
+        boolean lacksCapability = section.value(ResourceAttributes.CAPABILITIES) == null
+                || capabilities != null && !known.supportsConsumerGroups();
         if (!consumerGroups.isEmpty() && lacksCapability) { // D11
             problems.add(
                     section.location(CONSUMER_GROUPS),
@@ -107,17 +110,24 @@ final class QueueReader {
         Section section = new Section(value, "an OCI consumer group", CONSUMER_GROUP_KEYS, problems);
         String name = section.requiredText(ResourceAttributes.DISPLAY_NAME);
         int before = problems.count();
-        Map<String, UnaryOperator<ConsumerGroupDefinition>> byKey =
-                readEach(section, CONSUMER_GROUP_KEYS, field -> reader.readPart(field, CreateConsumerGroupDetails.class).asUpdate()::applyTo);
+        Map<String, UnaryOperator<ConsumerGroupDefinition>> byKey = readEach(
+                section,
+                CONSUMER_GROUP_KEYS,
+                field ->
+                        reader.readPart(field, CreateConsumerGroupDetails.class).asUpdate()::applyTo);
         if (name == null || problems.count() > before) {
             return null;
         }
-        CreateConsumerGroupDetails details = OciJson.convert(fields(section, CONSUMER_GROUP_KEYS), CreateConsumerGroupDetails.class);
+        CreateConsumerGroupDetails details =
+                OciJson.convert(fields(section, CONSUMER_GROUP_KEYS), CreateConsumerGroupDetails.class);
         return new DeclaredConsumerGroup(section.location(), queue, details, byKey);
     }
 
     /** @param primaryName display name of the primary consumer group, which no other can have */
-    private void add(DeclaredConsumerGroup consumerGroup, Map<String, DeclaredConsumerGroup> consumerGroups, String primaryName) {
+    private void add(
+            DeclaredConsumerGroup consumerGroup,
+            Map<String, DeclaredConsumerGroup> consumerGroups,
+            String primaryName) {
         if (consumerGroup.displayName().equalsIgnoreCase(primaryName)) {
             problems.add(
                     consumerGroup.location(),
@@ -147,7 +157,6 @@ final class QueueReader {
      */
     private static <D> Map<String, UnaryOperator<D>> readEach(
             Section section, List<String> keys, Function<Map<String, Object>, UnaryOperator<D>> read) {
-        return section.readEach(
-                keys, OciException.class, key -> read.apply(fields(section, List.of(key))));
+        return section.readEach(keys, OciException.class, key -> read.apply(fields(section, List.of(key))));
     }
 }

@@ -19,9 +19,13 @@ public record CapabilityDetails(
         @NotNull QueueCapability type,
         @Nullable Boolean isPrimaryConsumerGroupEnabled,
         @DisplayName @Nullable String primaryConsumerGroupDisplayName,
+
         @Schema(hidden = true)
-                @Size(max = 0, message = "must be empty: the primary consumer group cannot have a filter")
-                @Nullable String primaryConsumerGroupFilter,
+        @Size(max = 0, message = "must be empty: the primary consumer group cannot have a filter")
+        @Nullable
+        String primaryConsumerGroupFilter,
+
         @Schema(hidden = true)
-                @Null(message = "cannot be set: the primary consumer group has the count of its queue")
-                @Nullable Integer primaryConsumerGroupDeadLetterQueueDeliveryCount) {}
+        @Null(message = "cannot be set: the primary consumer group has the count of its queue")
+        @Nullable
+        Integer primaryConsumerGroupDeadLetterQueueDeliveryCount) {}

@@ -70,7 +70,10 @@ class OciPurgeService {
             Queue queue = resources.markBusy(target, work, precondition).engineQueue();
             List<Channel> channels =
                     details.channelIds().stream().map(Channel::named).toList();
-            messages.purge(queue, queue.allConsumerGroups().stream().filter(chosen).toList(), channels)
+            messages.purge(
+                            queue,
+                            queue.allConsumerGroups().stream().filter(chosen).toList(),
+                            channels)
                     .join();
         }
         return work.id();

@@ -50,7 +50,10 @@ class OciQueueController {
     @PostMapping // contract section 2.2
     ResponseEntity<Void> createQueue(
             @Valid @RequestBody CreateQueueDetails details,
-            @RequestHeader(name = OciHttp.RETRY_TOKEN, required = false) @CodePointLength(max = RetryToken.MAX_LENGTH) @Nullable String retryToken,
+            @RequestHeader(name = OciHttp.RETRY_TOKEN, required = false)
+                    @CodePointLength(max = RetryToken.MAX_LENGTH)
+                    @Nullable
+                    String retryToken,
             OciCaller caller) {
         return accepted(queues.create(details, retryToken, caller));
     }
@@ -104,7 +107,8 @@ class OciQueueController {
             @Valid @RequestBody ChangeQueueCompartmentDetails details,
             @RequestHeader(name = OciHttp.IF_MATCH, required = false) @Nullable String ifMatch,
             OciCaller caller) {
-        return accepted(queues.changeCompartment(queueId, details.compartmentId(), Precondition.ifMatch(ifMatch), caller));
+        return accepted(
+                queues.changeCompartment(queueId, details.compartmentId(), Precondition.ifMatch(ifMatch), caller));
     }
 
     /** Deletes all or some messages of a queue. */

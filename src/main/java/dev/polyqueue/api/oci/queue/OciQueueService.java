@@ -1,6 +1,5 @@
 package dev.polyqueue.api.oci.queue;
 
-import dev.polyqueue.engine.database.DatabaseTimeouts;
 import dev.polyqueue.api.oci.OciCaller;
 import dev.polyqueue.api.oci.OciErrors;
 import dev.polyqueue.api.oci.OciSettings;
@@ -20,6 +19,7 @@ import dev.polyqueue.api.oci.workrequest.OciWorkRequestService;
 import dev.polyqueue.api.oci.workrequest.OperationType;
 import dev.polyqueue.api.oci.workrequest.RetryToken;
 import dev.polyqueue.api.oci.workrequest.Work;
+import dev.polyqueue.engine.database.DatabaseTimeouts;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.Revision;

@@ -84,7 +84,9 @@ public record UpdateQueueDetails(
             attributes.remove(ResourceAttributes.ENCRYPTION_KEY, "");
         }
         if (capabilities != null) {
-            attributes.put(ResourceAttributes.CAPABILITIES, Capabilities.of(capabilities).names());
+            attributes.put(
+                    ResourceAttributes.CAPABILITIES,
+                    Capabilities.of(capabilities).names());
         }
         if (definedTags != null) {
             definedTags.addTo(attributes);
@@ -98,7 +100,9 @@ public record UpdateQueueDetails(
                 visibilityInSeconds == null ? before.visibilityTimeout() : Duration.ofSeconds(visibilityInSeconds),
                 before.retention(),
                 timeoutInSeconds == null ? before.receiveWait() : Duration.ofSeconds(timeoutInSeconds),
-                capabilities == null ? before.maximumMessageSize() : Capabilities.of(capabilities).maxMessageBytes(),
+                capabilities == null
+                        ? before.maximumMessageSize()
+                        : Capabilities.of(capabilities).maxMessageBytes(),
                 redrive(before.redrive()),
                 before.deduplicationScope(),
                 before.bucketing());

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Lifecycle(LifecycleState state, @Nullable String details, long until) {
 
-
     /** No operation is in progress. */
     static final Lifecycle IDLE = new Lifecycle(LifecycleState.ACTIVE, null, 0);
 
@@ -35,7 +34,8 @@ public record Lifecycle(LifecycleState state, @Nullable String details, long unt
             return IDLE;
         }
         String[] parts = text.split(" ", 3);
-        return new Lifecycle(LifecycleState.valueOf(parts[0]), parts.length == 3 ? parts[2] : null, Long.parseLong(parts[1]));
+        return new Lifecycle(
+                LifecycleState.valueOf(parts[0]), parts.length == 3 ? parts[2] : null, Long.parseLong(parts[1]));
     }
 
     String text() {

@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 public record Listing(
         SortBy by, SortOrder order, int limit, @Nullable PageToken after) {
 
-
-
     /**
      * Reads the parameters of a request. By default, the newest entries come first, and names are in ascending order.
      *
@@ -51,7 +49,4 @@ public record Listing(
     private static String name(SortBy by, SortOrder order) {
         return by + " " + order;
     }
-
-
-
 }

@@ -146,7 +146,8 @@ public class OciQueueDirectory {
     /** Finds the queue by the start of its name, which is part of the consumer group's OCID. */
     private Optional<OciQueue> queueOf(Ocid consumerGroup) {
         return list(consumerGroup.queuePrefix(), null).stream()
-                .filter(candidate -> candidate.consumerGroup(consumerGroup.unique()).isPresent())
+                .filter(candidate ->
+                        candidate.consumerGroup(consumerGroup.unique()).isPresent())
                 .findFirst()
                 .flatMap(this::removeIfDeleted);
     }

@@ -34,15 +34,17 @@ public class OciResourceService {
      * @throws OciException if the queue no longer exists or the precondition does not hold
      */
     public OciQueue change(OciQueue target, Work work, Precondition precondition, Function<OciQueue, Revision> change) {
-        OciQueue after = queues.revise(target.key(), current -> Optional.of(new OciQueue(current))
-                        .filter(before -> !before.lifecycle().isDeleted(work.acceptedAt()))
-                        .map(before -> {
-                            precondition.check(before, work.acceptedAt());
-                            Revision revision = change.apply(before);
-                            QueueDefinition changed = revision.definition();
-                            return revision.withDefinition(
-                                    changed.withAttributes(ResourceAttributes.changed(changed.attributes(), work)));
-                        }))
+        OciQueue after = queues.revise(
+                        target.key(),
+                        current -> Optional.of(new OciQueue(current))
+                                .filter(before -> !before.lifecycle().isDeleted(work.acceptedAt()))
+                                .map(before -> {
+                                    precondition.check(before, work.acceptedAt());
+                                    Revision revision = change.apply(before);
+                                    QueueDefinition changed = revision.definition();
+                                    return revision.withDefinition(changed.withAttributes(
+                                            ResourceAttributes.changed(changed.attributes(), work)));
+                                }))
                 .map(OciQueue::new)
                 .orElseThrow(() -> OciErrors.notFound("queue " + target.id()));
         workRequests.record(work, after.compartment(), target.id());
@@ -65,14 +67,16 @@ public class OciResourceService {
             Work work,
             Precondition precondition,
             Function<OciConsumerGroup, ConsumerGroupDefinition> change) {
-        OciQueue after = queues.revise(target.queue().key(), current -> new OciQueue(current)
-                        .consumerGroups(work.acceptedAt()).stream()
-                                .filter(candidate -> candidate.id().equals(target.id()))
-                                .findFirst()
-                                .map(before -> {
-                                    precondition.check(before, work.acceptedAt());
-                                    return revision(before, change.apply(before), work);
-                                }))
+        OciQueue after = queues.revise(
+                        target.queue().key(),
+                        current -> new OciQueue(current)
+                                .consumerGroups(work.acceptedAt()).stream()
+                                        .filter(candidate -> candidate.id().equals(target.id()))
+                                        .findFirst()
+                                        .map(before -> {
+                                            precondition.check(before, work.acceptedAt());
+                                            return revision(before, change.apply(before), work);
+                                        }))
                 .map(OciQueue::new)
                 .orElseThrow(() -> OciErrors.notFound("consumer group " + target.id()));
         workRequests.record(work, after.compartment(), target.id());
@@ -93,7 +97,8 @@ public class OciResourceService {
 
     /** Removes a consumer group permanently and invalidates the retry token that it was created with. */
     public void remove(OciConsumerGroup consumerGroup) {
-        queues.removeConsumerGroup(consumerGroup.queue().key(), consumerGroup.engineConsumerGroup().name());
+        queues.removeConsumerGroup(
+                consumerGroup.queue().key(), consumerGroup.engineConsumerGroup().name());
         invalidateRetryToken(consumerGroup);
     }
 

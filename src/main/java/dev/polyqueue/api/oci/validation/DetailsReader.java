@@ -19,7 +19,9 @@ public final class DetailsReader {
 
     /** The names of the fields of a body, in their order. */
     public static List<String> fieldNames(Class<? extends Record> type) {
-        return Stream.of(type.getRecordComponents()).map(RecordComponent::getName).toList();
+        return Stream.of(type.getRecordComponents())
+                .map(RecordComponent::getName)
+                .toList();
     }
 
     /** @throws OciException with the error that a client would get for a body with these fields */

@@ -2,10 +2,10 @@ package dev.polyqueue.api.oci.web;
 
 import dev.polyqueue.api.oci.OciErrors;
 import dev.polyqueue.api.oci.OciKeys;
+import dev.polyqueue.api.oci.OciSettings;
 import dev.polyqueue.api.oci.auth.NotAuthenticatedException;
 import dev.polyqueue.api.oci.auth.SignatureVerifier;
 import dev.polyqueue.api.oci.auth.SignatureVerifier.SignedRequest;
-import dev.polyqueue.api.oci.OciSettings;
 import dev.polyqueue.platform.web.ApiRequest;
 import dev.polyqueue.platform.web.CallerAddress;
 import dev.polyqueue.security.ApiAuthenticator;

@@ -1,12 +1,12 @@
 package dev.polyqueue.api.oci.web;
 
-import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.api.oci.OciSettings;
 import dev.polyqueue.api.oci.filter.FilterLanguage;
 import dev.polyqueue.api.oci.resource.LifecycleState;
 import dev.polyqueue.api.oci.resource.OciQueueDirectory;
 import dev.polyqueue.api.oci.resource.SortBy;
 import dev.polyqueue.api.oci.resource.SortOrder;
+import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.platform.web.ApiDetector;
 import dev.polyqueue.platform.web.RequestObserver;
 import java.util.stream.Stream;
@@ -37,7 +37,6 @@ class OciConfiguration implements WebMvcConfigurer {
         return new RequestObserver(Dialect.OCI);
     }
 
-
     @Bean
     FilterLanguage ociFilterLanguage() {
         return new FilterLanguage();
@@ -52,9 +51,12 @@ class OciConfiguration implements WebMvcConfigurer {
 
     /** Query parameters name the constants of an enum in any case, with or without underscores. */
     private static <E extends Enum<E>> void addConverter(FormatterRegistry registry, Class<E> type) {
-        registry.addConverter(String.class, type, text -> Stream.of(type.getEnumConstants())
-                .filter(constant -> constant.name().replace("_", "").equalsIgnoreCase(text.replace("_", "")))
-                .findFirst()
-                .orElseThrow(IllegalArgumentException::new));
+        registry.addConverter(
+                String.class,
+                type,
+                text -> Stream.of(type.getEnumConstants())
+                        .filter(constant -> constant.name().replace("_", "").equalsIgnoreCase(text.replace("_", "")))
+                        .findFirst()
+                        .orElseThrow(IllegalArgumentException::new));
     }
 }

@@ -28,14 +28,17 @@ class OciExceptionHandler {
 
     @ExceptionHandler
     ResponseEntity<OciError> refused(OciException error) {
-        return ResponseEntity.status(error.status()).body(new OciError(error.code(), String.valueOf(error.getMessage())));
+        return ResponseEntity.status(error.status())
+                .body(new OciError(error.code(), String.valueOf(error.getMessage())));
     }
 
     /** A query parameter or a header violates a constraint. */
     @ExceptionHandler
     ResponseEntity<OciError> invalidParameter(HandlerMethodValidationException invalid) {
-        ParameterValidationResult first = invalid.getParameterValidationResults().get(0);
-        ConstraintViolation<?> violation = first.unwrap(first.getResolvableErrors().get(0), ConstraintViolation.class);
+        ParameterValidationResult first =
+                invalid.getParameterValidationResults().get(0);
+        ConstraintViolation<?> violation =
+                first.unwrap(first.getResolvableErrors().get(0), ConstraintViolation.class);
         RequestHeader header = first.getMethodParameter().getParameterAnnotation(RequestHeader.class);
         return refused(header == null ? Violations.error(violation) : Violations.error(violation, header.name()));
     }

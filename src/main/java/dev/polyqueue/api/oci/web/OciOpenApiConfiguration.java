@@ -41,7 +41,9 @@ class OciOpenApiConfiguration {
     /** A {@code @Nullable} parameter can be absent, but a URL or a header has no null. */
     private static void removeNull(Schema<?> schema) {
         if (schema.getTypes() != null) {
-            schema.setTypes(schema.getTypes().stream().filter(type -> !type.equals("null")).collect(Collectors.toSet()));
+            schema.setTypes(schema.getTypes().stream()
+                    .filter(type -> !type.equals("null"))
+                    .collect(Collectors.toSet()));
         }
     }
 
@@ -70,10 +72,13 @@ class OciOpenApiConfiguration {
             schema.setMinimum(BigDecimal.valueOf(range.min()));
             schema.setMaximum(BigDecimal.valueOf(range.max()));
         });
-        constraints.get(CodePointLength.class).synthesize(MergedAnnotation::isPresent).ifPresent(length -> {
-            schema.setMinLength(length.min());
-            schema.setMaxLength(length.max());
-        });
+        constraints
+                .get(CodePointLength.class)
+                .synthesize(MergedAnnotation::isPresent)
+                .ifPresent(length -> {
+                    schema.setMinLength(length.min());
+                    schema.setMaxLength(length.max());
+                });
         if (constraints.isPresent(FilterExpression.class)) {
             schema.setMaxLength(FilterLanguage.MAX_LENGTH);
         }

@@ -25,7 +25,9 @@ record OciPath(String prefix, String operation) {
     /** Returns null if the path is not one of OCI Queue. */
     static @Nullable OciPath of(String uri) {
         int at = uri.equals(OciHttp.VERSION) ? 0 : uri.indexOf(OciHttp.VERSION + "/");
-        return at < 0 ? null : new OciPath(StringUtils.trimTrailingCharacter(uri.substring(0, at), '/'), uri.substring(at));
+        return at < 0
+                ? null
+                : new OciPath(StringUtils.trimTrailingCharacter(uri.substring(0, at), '/'), uri.substring(at));
     }
 
     /**

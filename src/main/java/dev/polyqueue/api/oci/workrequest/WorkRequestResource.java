@@ -8,7 +8,9 @@ import io.swagger.v3.oas.annotations.media.Schema;
  * @param identifier the OCID of the resource
  */
 record WorkRequestResource(
-        @Schema(allowableValues = {"queue", "consumergroup"}) String entityType,
+        @Schema(allowableValues = {"queue", "consumergroup"})
+        String entityType,
+
         ActionType actionType,
         String identifier,
         String entityUri) {}

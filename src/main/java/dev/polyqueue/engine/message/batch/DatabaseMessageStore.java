@@ -88,17 +88,19 @@ class DatabaseMessageStore implements MessageStore {
             writer.claim(claim);
             return;
         }
-        deadLetterSome(queue, source, consumerGroup, queue.maxReceiveCount(source)).whenComplete((moved, failure) -> {
-            if (failure == null) {
-                writer.claim(claim);
-            } else {
-                claim.failed(failure instanceof EngineException known ? known : new StoreUnavailable(failure));
-            }
-        });
+        deadLetterSome(queue, source, consumerGroup, queue.maxReceiveCount(source))
+                .whenComplete((moved, failure) -> {
+                    if (failure == null) {
+                        writer.claim(claim);
+                    } else {
+                        claim.failed(failure instanceof EngineException known ? known : new StoreUnavailable(failure));
+                    }
+                });
     }
 
     @Override
-    public CompletableFuture<Attempt> repeat(Queue queue, ConsumerGroup consumerGroup, String attemptId, long timeoutMillis) {
+    public CompletableFuture<Attempt> repeat(
+            Queue queue, ConsumerGroup consumerGroup, String attemptId, long timeoutMillis) {
         return writer.submit(new CallbackJob<Attempt>(
                 queue.id(),
                 job -> attempts.repeat(

@@ -105,7 +105,9 @@ class MessageBatchService {
      */
     private long claim(ClaimJob job, long claimedBytes) {
         ClaimRequest request = job.request();
-        if (request == null || !request.consumerGroup().enabled() && !request.consumerGroup().isDeadLetterGroup()) {
+        if (request == null
+                || !request.consumerGroup().enabled()
+                        && !request.consumerGroup().isDeadLetterGroup()) {
             job.setResult(ClaimResult.empty(request == null ? 0 : request.limits().length));
             return 0;
         }

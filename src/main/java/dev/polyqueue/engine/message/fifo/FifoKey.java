@@ -7,6 +7,7 @@ import java.util.Objects;
 public record FifoKey(int consumerGroupId, String messageGroup, long sequence) {
 
     static FifoKey of(Receipt receipt) {
-        return new FifoKey(receipt.consumerGroupId(), Objects.requireNonNullElse(receipt.messageGroup(), ""), receipt.id());
+        return new FifoKey(
+                receipt.consumerGroupId(), Objects.requireNonNullElse(receipt.messageGroup(), ""), receipt.id());
     }
 }

@@ -123,7 +123,8 @@ class MessageMaintenanceRepository {
               SELECT ctid FROM payload WHERE queue_id = :queueId LIMIT :limit))
             """;
 
-    private static final String FORGET_GROUP = "DELETE FROM discarded_consumer_group WHERE consumer_group_id = :consumerGroupId";
+    private static final String FORGET_GROUP =
+            "DELETE FROM discarded_consumer_group WHERE consumer_group_id = :consumerGroupId";
 
     private static final String OLD_DEDUPLICATION = """
             DELETE FROM fifo_deduplication WHERE ctid = ANY (ARRAY(
@@ -235,7 +236,9 @@ class MessageMaintenanceRepository {
                 .update();
         return payloads > 0
                 ? payloads
-                : jdbc.sql(FORGET_GROUP).param("consumerGroupId", discarded.consumerGroupId()).update();
+                : jdbc.sql(FORGET_GROUP)
+                        .param("consumerGroupId", discarded.consumerGroupId())
+                        .update();
     }
 
     int deleteDeduplicationIds(long expiredFrom, long until) {

@@ -72,7 +72,8 @@ class CountCache {
     }
 
     CompletableFuture<Long> size(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
-        return find(queue, new Key(consumerGroup.id(), channel, Scope.ALL_WITH_SIZE)).thenApply(Count::size);
+        return find(queue, new Key(consumerGroup.id(), channel, Scope.ALL_WITH_SIZE))
+                .thenApply(Count::size);
     }
 
     private CompletableFuture<Count> find(Queue queue, Key key) {
@@ -107,8 +108,9 @@ class CountCache {
         MessageCounts counted = key.scope == Scope.IN_FLIGHT
                 ? new MessageCounts(0, repository.countInFlight(key.consumerGroupId, now, expired), 0)
                 : repository.count(queue.isFifo(), key.consumerGroupId, key.channel, now, exact ? expired : 0);
-        long size =
-                key.scope == Scope.ALL_WITH_SIZE ? repository.size(queue.id(), key.consumerGroupId, key.channel, expired) : -1;
+        long size = key.scope == Scope.ALL_WITH_SIZE
+                ? repository.size(queue.id(), key.consumerGroupId, key.channel, expired)
+                : -1;
         long cost = System.nanoTime() - startedAt;
         long validUntil = startedAt + cost + Math.max(MIN_NANOS, CACHE_FACTOR * cost);
         Count count = new Count(queue.account(), counted, size, validUntil);

@@ -405,7 +405,8 @@ class MessageSearchRepository {
                         .filter(found -> ids.contains(found.message().id()));
     }
 
-    private Optional<FoundMessage> findAt(Queue queue, int consumerGroupId, MessagePosition position, boolean withBody) {
+    private Optional<FoundMessage> findAt(
+            Queue queue, int consumerGroupId, MessagePosition position, boolean withBody) {
         return jdbc.sql(FIND)
                 .param("withBody", withBody)
                 .param("queueId", queue.id())

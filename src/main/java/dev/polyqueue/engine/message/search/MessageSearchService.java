@@ -42,7 +42,11 @@ public class MessageSearchService {
      * @param after the end of the previous step, or null to begin
      */
     public CompletableFuture<SearchPage> next(
-            Queue queue, ConsumerGroup consumerGroup, SearchCriteria criteria, @Nullable MessagePosition after, int limit) {
+            Queue queue,
+            ConsumerGroup consumerGroup,
+            SearchCriteria criteria,
+            @Nullable MessagePosition after,
+            int limit) {
         return longTransactions.submit(() -> {
             long now = clocks.now(queue.account());
             long sentAfter = queue.expiredUntil(now);

@@ -243,7 +243,8 @@ public class DeliveryRepository {
                 .param("now", now)
                 .param("limit", limit)
                 .query((row, n) -> new Locked(
-                        new DeliveryKey(consumerGroupId, row.getInt(1), row.getLong(2), row.getLong(3), DeliveryKey.ANY_COUNT),
+                        new DeliveryKey(
+                                consumerGroupId, row.getInt(1), row.getLong(2), row.getLong(3), DeliveryKey.ANY_COUNT),
                         row.getLong(4),
                         row.getInt(5),
                         row.getLong(6)))
@@ -309,7 +310,8 @@ public class DeliveryRepository {
      * Moves visible deliveries that were received at least the given number of times to the dead-letter group of their consumer group,
      * and returns their IDs. May read all visible deliveries.
      */
-    public List<Long> moveExhausted(int consumerGroupId, int deadLetterGroupId, int maxReceiveCount, long now, int limit) {
+    public List<Long> moveExhausted(
+            int consumerGroupId, int deadLetterGroupId, int maxReceiveCount, long now, int limit) {
         return jdbc.sql(MOVE_EXHAUSTED)
                 .param("targetConsumerGroupId", deadLetterGroupId)
                 .param("consumerGroupId", consumerGroupId)

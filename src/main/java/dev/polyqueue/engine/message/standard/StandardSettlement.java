@@ -96,7 +96,11 @@ final class StandardSettlement {
     private static DeliveryKey keyInReceipt(Settlement settlement) {
         Receipt receipt = settlement.receipt();
         return new DeliveryKey(
-                receipt.consumerGroupId(), receipt.bucket(), receipt.visibleAt(), receipt.id(), requiredCount(settlement));
+                receipt.consumerGroupId(),
+                receipt.bucket(),
+                receipt.visibleAt(),
+                receipt.id(),
+                requiredCount(settlement));
     }
 
     private static int requiredCount(Settlement settlement) {

@@ -45,16 +45,15 @@ class JsonParametersTest {
     @Test
     @Contract(value = "1.1", evidence = Evidence.ASSUMED)
     void nullValuesOfMapsAreIgnoredAndTheLastOfTwoMembersCounts() {
-        assertThat(read("{\"Attributes\":{\"a\":null},\"MessageAttributes\":{\"b\":null}}")).isEqualTo(Sample.EMPTY);
+        assertThat(read("{\"Attributes\":{\"a\":null},\"MessageAttributes\":{\"b\":null}}"))
+                .isEqualTo(Sample.EMPTY);
         assertThat(read("{\"QueueUrl\":\"a\",\"QueueUrl\":\"b\"}").queueUrl()).isEqualTo("b");
     }
 
     @Test
     void jsonMemberNamesAreCaseSensitive() {
-        assertThat(read("{\"queueUrl\":\"x\",\"QUEUEURL\":\"y\"}").queueUrl())
-                .isNull();
-        assertThat(read("{\"tags\":{\"a\":\"\"}}").tags())
-                .containsExactly(entry("a", ""));
+        assertThat(read("{\"queueUrl\":\"x\",\"QUEUEURL\":\"y\"}").queueUrl()).isNull();
+        assertThat(read("{\"tags\":{\"a\":\"\"}}").tags()).containsExactly(entry("a", ""));
     }
 
     @Test
@@ -65,9 +64,7 @@ class JsonParametersTest {
 
         assertThat(in.attributes()).containsExactly(entry("z", "1"), entry("a", "2"), entry("n", "3"));
         assertThat(in.attributeNames()).containsExactly("b", "a");
-        assertThat(in.entries())
-                .extracting(entry -> entry.queueUrl())
-                .containsExactly("1", "2");
+        assertThat(in.entries()).extracting(entry -> entry.queueUrl()).containsExactly("1", "2");
         Map<String, Sample> attributes = in.messageAttributes();
         assertThat(attributes.keySet()).containsExactly("y", "x");
         assertThat(attributes.get("x").binaryValue()).containsExactly(1, 2, 3);
@@ -76,42 +73,22 @@ class JsonParametersTest {
     @Test
     @Contract(value = "2", evidence = Evidence.REPORTED)
     void jsonValuesOfTheWrongTypeAreRefusedWithTheReason() {
-        assertRefused(
-                "{\"DelaySeconds\":\"5\"}",
-                "STRING_VALUE can not be converted to an Integer");
-        assertRefused(
-                "{\"DelaySeconds\":true}", "TRUE_VALUE can not be converted to an Integer");
-        assertRefused(
-                "{\"DelaySeconds\":1.5}", "NUMBER_VALUE can not be converted to an Integer");
-        assertRefused(
-                "{\"DelaySeconds\":4294967296}",
-                "NUMBER_VALUE can not be converted to an Integer");
-        assertRefused(
-                "{\"DelaySeconds\":{}}",
-                "Start of structure or map found where not expected.");
+        assertRefused("{\"DelaySeconds\":\"5\"}", "STRING_VALUE can not be converted to an Integer");
+        assertRefused("{\"DelaySeconds\":true}", "TRUE_VALUE can not be converted to an Integer");
+        assertRefused("{\"DelaySeconds\":1.5}", "NUMBER_VALUE can not be converted to an Integer");
+        assertRefused("{\"DelaySeconds\":4294967296}", "NUMBER_VALUE can not be converted to an Integer");
+        assertRefused("{\"DelaySeconds\":{}}", "Start of structure or map found where not expected.");
         assertRefused("{\"QueueUrl\":5}", "NUMBER_VALUE can not be converted to a String");
         assertRefused("{\"QueueUrl\":true}", "TRUE_VALUE can not be converted to a String");
         assertRefused("{\"QueueUrl\":false}", "FALSE_VALUE can not be converted to a String");
         assertRefused("{\"QueueUrl\":[]}", "Start of list found where not expected");
-        assertRefused(
-                "{\"QueueUrl\":{\"a\":1}}",
-                "Start of structure or map found where not expected.");
+        assertRefused("{\"QueueUrl\":{\"a\":1}}", "Start of structure or map found where not expected.");
         assertRefused("{\"Attributes\":[]}", "Start of list found where not expected");
-        assertRefused(
-                "{\"Attributes\":{\"a\":{}}}",
-                "Start of structure or map found where not expected.");
-        assertRefused(
-                "{\"Entries\":{}}",
-                "Start of structure or map found where not expected.");
-        assertRefused(
-                "{\"Entries\":[\"x\"]}",
-                "STRING_VALUE can not be converted to a Structure");
-        assertRefused(
-                "{\"AttributeNames\":[null]}",
-                "NULL_VALUE can not be converted to a String");
-        assertRefused(
-                "{\"BinaryValue\":\"*\"}",
-                "The value of BinaryValue is not valid base64.");
+        assertRefused("{\"Attributes\":{\"a\":{}}}", "Start of structure or map found where not expected.");
+        assertRefused("{\"Entries\":{}}", "Start of structure or map found where not expected.");
+        assertRefused("{\"Entries\":[\"x\"]}", "STRING_VALUE can not be converted to a Structure");
+        assertRefused("{\"AttributeNames\":[null]}", "NULL_VALUE can not be converted to a String");
+        assertRefused("{\"BinaryValue\":\"*\"}", "The value of BinaryValue is not valid base64.");
     }
 
     @ParameterizedTest

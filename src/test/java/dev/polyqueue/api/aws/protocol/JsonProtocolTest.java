@@ -72,8 +72,7 @@ class JsonProtocolTest {
 
         assertThat(JsonProtocol.queryError(response(AwsError.INTERNAL_FAILURE.exception())))
                 .isEqualTo("InternalFailure;Receiver");
-        assertThat(AwsError.INTERNAL_FAILURE.exception().shape().status())
-                .isEqualTo(500);
+        assertThat(AwsError.INTERNAL_FAILURE.exception().shape().status()).isEqualTo(500);
     }
 
     @Test

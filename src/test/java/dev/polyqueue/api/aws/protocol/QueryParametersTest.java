@@ -42,8 +42,7 @@ class QueryParametersTest {
     @Test
     @Contract(value = "1.5", evidence = Evidence.REPORTED)
     void aListParameterWithoutAnIndexIsAListOfOne() {
-        assertThat(form("AttributeName=All").attributeNames())
-                .containsExactly("All");
+        assertThat(form("AttributeName=All").attributeNames()).containsExactly("All");
         assertThat(form("Attribute.Name=DelaySeconds&Attribute.Value=3").attributes())
                 .isEqualTo(Map.of("DelaySeconds", "3"));
     }
@@ -91,8 +90,7 @@ class QueryParametersTest {
     @Test
     void tooManyParametersAreRefusedAndTooDeepOnesIgnored() {
         assertThatThrownBy(() -> form("a=b&".repeat(10_001))).isInstanceOf(AwsException.class);
-        assertThat(form("QueueUrl=q&" + "a.".repeat(100_000) + "=x").queueUrl())
-                .isEqualTo("q");
+        assertThat(form("QueueUrl=q&" + "a.".repeat(100_000) + "=x").queueUrl()).isEqualTo("q");
         assertThat(form("AttributeName.1234567890=x&AttributeName.=y").attributeNames())
                 .isEmpty();
     }

@@ -21,11 +21,12 @@ class QueryProtocolTest {
     @Test
     void listsAndMapsAreRepeatedXmlElements() {
         assertThat(render(Sample.full()))
-                .contains("<AnyResult><QueueUrl>q</QueueUrl><DelaySeconds>-5</DelaySeconds><AttributeName>a</AttributeName>"
-                        + "<AttributeName>b</AttributeName><Attribute><Name>k</Name><Value>v</Value></Attribute>"
-                        + "<Tag><Key>t</Key><Value></Value></Tag><Entry><BinaryValue>AQID</BinaryValue></Entry>"
-                        + "<MessageAttribute><Name>n</Name><Value><BinaryValue>AQID</BinaryValue></Value>"
-                        + "</MessageAttribute></AnyResult>");
+                .contains(
+                        "<AnyResult><QueueUrl>q</QueueUrl><DelaySeconds>-5</DelaySeconds><AttributeName>a</AttributeName>"
+                                + "<AttributeName>b</AttributeName><Attribute><Name>k</Name><Value>v</Value></Attribute>"
+                                + "<Tag><Key>t</Key><Value></Value></Tag><Entry><BinaryValue>AQID</BinaryValue></Entry>"
+                                + "<MessageAttribute><Name>n</Name><Value><BinaryValue>AQID</BinaryValue></Value>"
+                                + "</MessageAttribute></AnyResult>");
     }
 
     @Test

@@ -13,7 +13,10 @@ record Sample(
         byte @Nullable [] binaryValue,
         @QueryName("AttributeName") List<String> attributeNames,
         @QueryName("Attribute") Map<String, String> attributes,
-        @JsonProperty("tags") @QueryName(value = "Tag", key = "Key") Map<String, String> tags,
+
+        @JsonProperty("tags") @QueryName(value = "Tag", key = "Key")
+        Map<String, String> tags,
+
         @QueryName("Entry") List<Sample> entries,
         @QueryName("MessageAttribute") Map<String, Sample> messageAttributes) {
 
@@ -22,7 +25,10 @@ record Sample(
     /** A result with the scalars that requests do not have. */
     record Scalars(String messageId, long count, boolean senderFault, Utf8Bytes body) {}
 
-    record Text(String messageBody, Utf8Bytes body, @QueryName("Attribute") Map<String, String> attributes) {
+    record Text(
+            String messageBody,
+            Utf8Bytes body,
+            @QueryName("Attribute") Map<String, String> attributes) {
 
         static Text of(String text, Map<String, String> attributes) {
             return new Text(text, new Utf8Bytes(text.getBytes(StandardCharsets.UTF_8)), attributes);

@@ -3,8 +3,8 @@ package dev.polyqueue.api.mns.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.api.mns.conformance.Http.Answer;
+import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.TestServer;

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Test;
 class MnsConformancePageTest {
 
     private final ConformancePage page = ConformancePage.of(
-            "mns", "Alibaba Cloud MNS", "8 is what goes wrong easily, A the acceptance checks.", "dev.polyqueue.api.mns");
+            "mns",
+            "Alibaba Cloud MNS",
+            "8 is what goes wrong easily, A the acceptance checks.",
+            "dev.polyqueue.api.mns");
 
     @Test
     void theConformancePageIsCurrent() throws IOException {

@@ -56,8 +56,7 @@ class PushKeyIT {
 
             await().until(() -> !receiver.posts().isEmpty());
             Post post = receiver.posts().get(0);
-            assertThat(HttpPushIT.isSignedBy(certificate, post, post.target()))
-                    .isTrue();
+            assertThat(HttpPushIT.isSignedBy(certificate, post, post.target())).isTrue();
         }
     }
 

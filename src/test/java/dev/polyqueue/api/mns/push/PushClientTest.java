@@ -44,7 +44,8 @@ class PushClientTest {
 
     @Test
     void pushesReachHostsWithAnUnderscoreInTheirName() throws Exception {
-        assertThat(post(open(), "http://my_service:" + receiver.port() + "/x?y")).isEqualTo(204);
+        assertThat(post(open(), "http://my_service:" + receiver.port() + "/x?y"))
+                .isEqualTo(204);
 
         assertThat(receiver.posts().get(0).target()).isEqualTo("/x?y");
         assertThat(receiver.posts().get(0).header("host")).isEqualTo("my_service:" + receiver.port());
@@ -110,12 +111,13 @@ class PushClientTest {
             @Override
             public InetAddress[] resolve(String host) throws UnknownHostException {
                 queries.add(host);
-                return InetAddress.getAllByName(switch (host) {
-                    case "my_service" -> "127.0.0.1";
-                    case "elsewhere" -> "192.0.2.1";
-                    case "rebinding" -> queries.size() == 1 ? "192.0.2.1" : "127.0.0.1";
-                    default -> throw new UnknownHostException(host);
-                });
+                return InetAddress.getAllByName(
+                        switch (host) {
+                            case "my_service" -> "127.0.0.1";
+                            case "elsewhere" -> "192.0.2.1";
+                            case "rebinding" -> queries.size() == 1 ? "192.0.2.1" : "127.0.0.1";
+                            default -> throw new UnknownHostException(host);
+                        });
             }
         };
         PushClient client = new PushClient(

@@ -23,6 +23,7 @@ class MnsHandlerMappingIT {
     void theOpenApiDocumentListsExactlyTheExistingErrorCodes() {
         assertThat(ErrorCode.values())
                 .extracting(ErrorCode::code)
-                .containsExactlyInAnyOrderElementsOf(Document.of(ApiDocument.MNS).valuesOf("Code"));
+                .containsExactlyInAnyOrderElementsOf(
+                        Document.of(ApiDocument.MNS).valuesOf("Code"));
     }
 }

@@ -18,7 +18,9 @@ class XmlPropertiesTest {
 
     @Property
     void everyTextThatXmlAllowsIsWrittenAndReadUnchanged(@ForAll("texts") String text) {
-        byte[] document = new XmlWriter("Message", XmlRoot.NAMESPACE).text("MessageBody", text).bytes();
+        byte[] document = new XmlWriter("Message", XmlRoot.NAMESPACE)
+                .text("MessageBody", text)
+                .bytes();
 
         assertThat(XmlReader.read(document).children().get(0).text()).isEqualTo(text);
     }
@@ -38,14 +40,17 @@ class XmlPropertiesTest {
 
     @Property
     void damagedXmlIsReadOrRefusedAsMalformedXml(@ForAll("texts") String text, @ForAll int at, @ForAll byte fault) {
-        byte[] document = new XmlWriter("Message", XmlRoot.NAMESPACE).text("MessageBody", text).bytes();
+        byte[] document = new XmlWriter("Message", XmlRoot.NAMESPACE)
+                .text("MessageBody", text)
+                .bytes();
         document[Math.floorMod(at, document.length)] = fault;
         refuseOrRead(document);
     }
 
     @Property
     void charactersThatXmlForbidsAreReplaced(@ForAll String text) {
-        byte[] document = new XmlWriter("Error", XmlRoot.NAMESPACE).text("Message", text).bytes();
+        byte[] document =
+                new XmlWriter("Error", XmlRoot.NAMESPACE).text("Message", text).bytes();
 
         assertThat(XmlReader.read(document).children().get(0).text()).hasSameSizeAs(text);
     }

@@ -23,14 +23,19 @@ class XmlReaderTest {
     void xmlIsReadInItsDeclaredEncoding(String encoding) {
         String text = encoding.equals("GBK") ? "\u7ea2" : "\u00e4";
         String document = "<?xml version='1.0' encoding='" + encoding + "'?><a><b>" + text + "</b></a>";
-        assertThat(XmlReader.read(document.getBytes(Charset.forName(encoding))).children().get(0).text())
+        assertThat(XmlReader.read(document.getBytes(Charset.forName(encoding)))
+                        .children()
+                        .get(0)
+                        .text())
                 .isEqualTo(text);
     }
 
     @Test
     void xmlMayStartWithAByteOrderMark() {
         assertThat(XmlReader.read("\uFEFF<a><b>\u00e4</b></a>".getBytes(StandardCharsets.UTF_8))
-                        .children().get(0).text())
+                        .children()
+                        .get(0)
+                        .text())
                 .isEqualTo("\u00e4");
     }
 

@@ -172,7 +172,8 @@ class ConstraintsIT {
                 {"freeformTags":{"a":null,"b":"1"},"definedTags":{"m":null,"n":{"a":null,"b":1}}}""").accepted();
         assertThat(http.get(path).at("/freeformTags")).hasToString("{\"b\":\"1\"}");
         assertThat(http.get(path).at("/definedTags")).hasToString("{\"n\":{\"b\":1}}");
-        http.get(path + "/channels?limit=&page=&channelFilter=&consumerGroupId=").ok();
+        http.get(path + "/channels?limit=&page=&channelFilter=&consumerGroupId=")
+                .ok();
     }
 
     /** Spring would let HEAD match GET, answer OPTIONS by itself, and drop what follows a semicolon. */

@@ -2,9 +2,6 @@ package dev.polyqueue.api.oci.filter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.engine.message.AttributeFilter;
-import dev.polyqueue.engine.message.Attributes;
-import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.api.oci.filter.Condition.And;
 import dev.polyqueue.api.oci.filter.Condition.Not;
 import dev.polyqueue.api.oci.filter.Condition.NumberComparison;
@@ -14,6 +11,9 @@ import dev.polyqueue.api.oci.filter.Condition.Present;
 import dev.polyqueue.api.oci.filter.Condition.Relation;
 import dev.polyqueue.api.oci.filter.Condition.Suffix;
 import dev.polyqueue.api.oci.filter.Condition.TextComparison;
+import dev.polyqueue.engine.message.AttributeFilter;
+import dev.polyqueue.engine.message.Attributes;
+import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.util.List;

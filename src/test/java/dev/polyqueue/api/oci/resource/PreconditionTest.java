@@ -74,7 +74,8 @@ class PreconditionTest {
     @Test
     void changesWithoutIfMatchAreAccepted() {
         Precondition condition = Precondition.ifMatch(null);
-        assertThatCode(() -> condition.check(new Resource(LifecycleState.ACTIVE), 0)).doesNotThrowAnyException();
+        assertThatCode(() -> condition.check(new Resource(LifecycleState.ACTIVE), 0))
+                .doesNotThrowAnyException();
     }
 
     private static OciException refusal(Precondition condition, LifecycleState state) {
@@ -84,5 +85,4 @@ class PreconditionTest {
     private static Precondition condition(String header) {
         return Precondition.ifMatch(header);
     }
-
 }

@@ -65,14 +65,17 @@ class QueueRightsIT {
         var mappings = server.bean(OciHandlerMapping.class).getHandlerMethods().keySet();
         int tried = 0;
         for (var mapping : mappings) {
-            String method = mapping.getMethodsCondition().getMethods().iterator().next().name();
+            String method =
+                    mapping.getMethodsCondition().getMethods().iterator().next().name();
             String path = mapping.getPatternValues().iterator().next().substring(Http.VERSION.length());
             if (!path.contains("{queueId}") && !path.contains("{consumerGroupId}") && method.equals("GET")) {
                 continue; // lists and work requests
             }
-            String body = method.startsWith("P") ? BODY.formatted(path.equals("/queues") ? "bills" : "team-x", bills) : "";
+            String body =
+                    method.startsWith("P") ? BODY.formatted(path.equals("/queues") ? "bills" : "team-x", bills) : "";
             String filled = path.replace("{messageReceipt}", "x");
-            assertForbidden(send("team", method, filled.replace("{queueId}", bills).replace("{consumerGroupId}", audit), body));
+            assertForbidden(
+                    send("team", method, filled.replace("{queueId}", bills).replace("{consumerGroupId}", audit), body));
             if (path.contains("/messages")) {
                 assertForbidden(send("team", method, filled.replace("{queueId}", bills + "-dlq"), body));
             }
@@ -89,12 +92,14 @@ class QueueRightsIT {
     void aKeyCannotRenameItsQueueToANameThatItMayNotUse() {
         String own = create("/queues", "team-orders", "");
         assertForbidden(send("team", "PUT", "/queues/" + own, "{\"displayName\":\"bills\"}"));
-        send("team", "PUT", "/queues/" + own, "{\"displayName\":\"team-returns\"}").accepted();
+        send("team", "PUT", "/queues/" + own, "{\"displayName\":\"team-returns\"}")
+                .accepted();
     }
 
     @Test
     void listsLeaveOutWhatAKeyMayNotUse() {
-        for (String list : List.of("/queues?id=" + bills, "/consumerGroups?queueId=" + bills, "/consumerGroups?id=" + audit)) {
+        for (String list :
+                List.of("/queues?id=" + bills, "/consumerGroups?queueId=" + bills, "/consumerGroups?id=" + audit)) {
             assertThat(send("owner", "GET", list, "").items()).isNotEmpty();
             assertThat(send("team", "GET", list, "").items()).isEmpty();
         }

@@ -59,7 +59,9 @@ public final class Batch<E extends BatchRequestEntry> {
      * @param execute returns the outcomes in the order of the commands
      */
     public <C, R, S> CompletableFuture<BatchOutcome<S>> run(
-            Function<E, C> prepare, Function<List<C>, CompletableFuture<List<R>>> execute, ResultMapper<C, R, S> result) {
+            Function<E, C> prepare,
+            Function<List<C>, CompletableFuture<List<R>>> execute,
+            ResultMapper<C, R, S> result) {
         BatchOutcome<S> outcome = new BatchOutcome<>(new ArrayList<>(entries.size()), new ArrayList<>());
         List<String> ids = new ArrayList<>(entries.size());
         List<C> commands = new ArrayList<>(entries.size());

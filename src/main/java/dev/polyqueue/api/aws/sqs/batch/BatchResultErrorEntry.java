@@ -6,6 +6,7 @@ import dev.polyqueue.api.aws.error.AwsException;
 public record BatchResultErrorEntry(String id, boolean senderFault, String code, String message) {
 
     static BatchResultErrorEntry of(String id, AwsException error) {
-        return new BatchResultErrorEntry(id, error.shape().senderFault(), error.shape().code(), error.getMessage());
+        return new BatchResultErrorEntry(
+                id, error.shape().senderFault(), error.shape().code(), error.getMessage());
     }
 }

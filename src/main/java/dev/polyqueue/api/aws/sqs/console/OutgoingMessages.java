@@ -1,11 +1,11 @@
 package dev.polyqueue.api.aws.sqs.console;
 
+import dev.polyqueue.api.OutgoingMessage;
+import dev.polyqueue.api.OutgoingMessage.Attribute;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.protocol.Blobs;
 import dev.polyqueue.api.aws.sqs.message.MessageAttributeValue;
 import dev.polyqueue.api.aws.sqs.message.SendMessageRequest;
-import dev.polyqueue.api.OutgoingMessage;
-import dev.polyqueue.api.OutgoingMessage.Attribute;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -23,7 +23,8 @@ final class OutgoingMessages {
     /** @throws AwsException if a binary value is not Base64 */
     static SendMessageRequest request(OutgoingMessage message) {
         Map<String, MessageAttributeValue> attributes = new LinkedHashMap<>();
-        message.attributes().forEach(attribute -> attributes.put(Objects.toString(attribute.name(), ""), value(attribute)));
+        message.attributes()
+                .forEach(attribute -> attributes.put(Objects.toString(attribute.name(), ""), value(attribute)));
         return new SendMessageRequest(
                 null,
                 Objects.toString(message.body(), ""),

@@ -1,5 +1,8 @@
 package dev.polyqueue.api.aws.sqs.console;
 
+import dev.polyqueue.api.ApiDescription;
+import dev.polyqueue.api.OutgoingMessage;
+import dev.polyqueue.api.OutgoingMessage.Field;
 import dev.polyqueue.api.aws.AwsActionHandlerMapping;
 import dev.polyqueue.api.aws.error.AwsErrorShape;
 import dev.polyqueue.api.aws.error.AwsException;
@@ -20,10 +23,7 @@ import dev.polyqueue.engine.message.SendRequest;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.platform.web.InvalidRequest;
-import dev.polyqueue.api.OutgoingMessage;
-import dev.polyqueue.api.OutgoingMessage.Field;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,10 +43,11 @@ class SqsDescription extends ApiDescription {
     private static final Map<String, ErrorShape> ERRORS = new TreeMap<>();
 
     static {
-        Stream.<ErrorShape>concat(Stream.of(SqsErrorShape.values()), Stream.of(AwsErrorShape.values())).forEach(shape -> {
-            ERRORS.put(shape.code(), shape);
-            ERRORS.put(shape.type().substring(shape.type().indexOf('#') + 1), shape);
-        });
+        Stream.<ErrorShape>concat(Stream.of(SqsErrorShape.values()), Stream.of(AwsErrorShape.values()))
+                .forEach(shape -> {
+                    ERRORS.put(shape.code(), shape);
+                    ERRORS.put(shape.type().substring(shape.type().indexOf('#') + 1), shape);
+                });
     }
 
     private final SqsQueueService queues;
@@ -129,14 +130,16 @@ class SqsDescription extends ApiDescription {
 
     @Override
     public List<SendRequest> requests(Queue queue, List<OutgoingMessage> messages) {
-        return withErrorCode(() -> sender.route(queue, messages.stream().map(OutgoingMessages::request).toList()));
+        return withErrorCode(() -> sender.route(
+                queue, messages.stream().map(OutgoingMessages::request).toList()));
     }
 
     private static <T> T withErrorCode(Supplier<T> check) {
         try {
             return check.get();
         } catch (AwsException refused) {
-            throw InvalidRequest.refused(refused.shape().status(), refused.shape().code(), refused.getMessage());
+            throw InvalidRequest.refused(
+                    refused.shape().status(), refused.shape().code(), refused.getMessage());
         }
     }
 

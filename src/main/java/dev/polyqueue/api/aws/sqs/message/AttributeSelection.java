@@ -38,4 +38,3 @@ record AttributeSelection(List<String> filters) {
         return false;
     }
 }
-

@@ -9,7 +9,11 @@ import org.hibernate.validator.constraints.Range;
 
 /** @param visibilityTimeout seconds from now */
 record ChangeMessageVisibilityBatchRequestEntry(
-        @NotNull @Pattern(regexp = QueueNames.NAME, message = "BATCH_ENTRY_ID") String id,
+        @NotNull @Pattern(regexp = QueueNames.NAME, message = "BATCH_ENTRY_ID")
+        String id,
+
         @NotEmpty String receiptHandle,
-        @NotNull @Range(min = 0, max = SqsVisibilityService.MAX_SECONDS, message = "ENTRY_VISIBILITY_TIMEOUT") Integer visibilityTimeout)
+
+        @NotNull @Range(min = 0, max = SqsVisibilityService.MAX_SECONDS, message = "ENTRY_VISIBILITY_TIMEOUT")
+        Integer visibilityTimeout)
         implements BatchRequestEntry {}

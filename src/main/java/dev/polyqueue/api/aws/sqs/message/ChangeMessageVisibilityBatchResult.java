@@ -5,5 +5,7 @@ import dev.polyqueue.api.aws.sqs.batch.BatchResultErrorEntry;
 import java.util.List;
 
 record ChangeMessageVisibilityBatchResult(
-        @QueryName("ChangeMessageVisibilityBatchResultEntry") List<ChangeMessageVisibilityBatchResultEntry> successful,
+        @QueryName("ChangeMessageVisibilityBatchResultEntry")
+        List<ChangeMessageVisibilityBatchResultEntry> successful,
+
         @QueryName("BatchResultErrorEntry") List<BatchResultErrorEntry> failed) {}

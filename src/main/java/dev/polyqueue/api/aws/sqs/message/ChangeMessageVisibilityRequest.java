@@ -10,5 +10,7 @@ import org.jspecify.annotations.Nullable;
 record ChangeMessageVisibilityRequest(
         @Nullable String queueUrl,
         @NotEmpty String receiptHandle,
-        @NotNull @Range(min = 0, max = SqsVisibilityService.MAX_SECONDS, message = "VISIBILITY_TIMEOUT") Integer visibilityTimeout)
+
+        @NotNull @Range(min = 0, max = SqsVisibilityService.MAX_SECONDS, message = "VISIBILITY_TIMEOUT")
+        Integer visibilityTimeout)
         implements QueueRequest {}

@@ -23,4 +23,3 @@ record CheckedMessage(
         return message.withDelay(MessageDraft.delayMillis(other, delaySeconds));
     }
 }
-

@@ -7,6 +7,8 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 
 record DeleteMessageBatchRequestEntry(
-        @NotNull @Pattern(regexp = QueueNames.NAME, message = "BATCH_ENTRY_ID") String id,
+        @NotNull @Pattern(regexp = QueueNames.NAME, message = "BATCH_ENTRY_ID")
+        String id,
+
         @NotEmpty String receiptHandle)
         implements BatchRequestEntry {}

@@ -87,4 +87,3 @@ final class InFlightEstimate {
         return room > 1 ? room / 2 : Math.max(room, 0);
     }
 }
-

@@ -48,7 +48,8 @@ class InFlightLimit {
         this.alarms = alarms;
         this.clocks = clocks;
         this.limit = limit;
-        this.estimates = Caffeine.newBuilder().maximumSize(MAX_ESTIMATES).build(consumerGroupId -> new InFlightEstimate(limit));
+        this.estimates =
+                Caffeine.newBuilder().maximumSize(MAX_ESTIMATES).build(consumerGroupId -> new InFlightEstimate(limit));
     }
 
     /**

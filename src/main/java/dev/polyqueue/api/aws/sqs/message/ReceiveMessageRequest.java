@@ -15,10 +15,16 @@ import org.jspecify.annotations.Nullable;
  */
 record ReceiveMessageRequest(
         @Nullable String queueUrl,
-        @Range(min = 1, max = 10, message = "MAX_NUMBER_OF_MESSAGES") @Nullable Integer maxNumberOfMessages,
-        @Range(min = 0, max = SqsVisibilityService.MAX_SECONDS, message = "RECEIVE_VISIBILITY_TIMEOUT")
-        @Nullable Integer visibilityTimeout,
-        @Range(min = 0, max = 20, message = "WAIT_TIME_SECONDS") @Nullable Integer waitTimeSeconds,
+
+        @Range(min = 1, max = 10, message = "MAX_NUMBER_OF_MESSAGES") @Nullable
+        Integer maxNumberOfMessages,
+
+        @Range(min = 0, max = SqsVisibilityService.MAX_SECONDS, message = "RECEIVE_VISIBILITY_TIMEOUT") @Nullable
+        Integer visibilityTimeout,
+
+        @Range(min = 0, max = 20, message = "WAIT_TIME_SECONDS") @Nullable
+        Integer waitTimeSeconds,
+
         @QueryName("AttributeName") List<String> attributeNames,
         @QueryName("MessageSystemAttributeName") List<String> messageSystemAttributeNames,
         @QueryName("MessageAttributeName") List<String> messageAttributeNames,

@@ -5,7 +5,8 @@ import java.util.AbstractList;
 import java.util.List;
 import java.util.function.Function;
 
-record ReceiveMessageResult(@QueryName(value = "Message", json = "messages") List<ReceivedMessage> messages) {
+record ReceiveMessageResult(
+        @QueryName(value = "Message", json = "messages") List<ReceivedMessage> messages) {
 
     /**
      * Converts each message only when the response is written. Digests of up to 10 MiB would otherwise hold up the thread that

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 record SendMessageBatchRequest(
         @Nullable String queueUrl,
+
         @NotEmpty(message = "EMPTY_BATCH")
         @Size(max = Batch.MAX_ENTRIES, message = "TOO_MANY_ENTRIES")
         @QueryName("SendMessageBatchRequestEntry")

@@ -12,12 +12,22 @@ import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
 
 record SendMessageBatchRequestEntry(
-        @NotNull @Pattern(regexp = QueueNames.NAME, message = "BATCH_ENTRY_ID") String id,
+        @NotNull @Pattern(regexp = QueueNames.NAME, message = "BATCH_ENTRY_ID")
+        String id,
+
         @NotEmpty String messageBody,
-        @Range(min = 0, max = 900, message = "DELAY_SECONDS") @Nullable Integer delaySeconds,
-        @Pattern(regexp = MessageDraft.ID, message = "ENTRY_IDENTIFIER") @Nullable String messageGroupId,
-        @Pattern(regexp = MessageDraft.ID, message = "ENTRY_IDENTIFIER") @Nullable String messageDeduplicationId,
+
+        @Range(min = 0, max = 900, message = "DELAY_SECONDS") @Nullable
+        Integer delaySeconds,
+
+        @Pattern(regexp = MessageDraft.ID, message = "ENTRY_IDENTIFIER") @Nullable
+        String messageGroupId,
+
+        @Pattern(regexp = MessageDraft.ID, message = "ENTRY_IDENTIFIER") @Nullable
+        String messageDeduplicationId,
+
         @Size(max = 10, message = "TOO_MANY_ATTRIBUTES") @QueryName("MessageAttribute")
         Map<String, MessageAttributeValue> messageAttributes,
+
         @QueryName("MessageSystemAttribute") Map<String, MessageAttributeValue> messageSystemAttributes)
         implements BatchRequestEntry, MessageParameters {}

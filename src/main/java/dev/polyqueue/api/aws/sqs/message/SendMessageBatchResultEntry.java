@@ -10,7 +10,10 @@ record SendMessageBatchResultEntry(
         String messageId,
         @JsonProperty("MD5OfMessageBody") String md5OfMessageBody,
         @JsonProperty("MD5OfMessageAttributes") @Nullable String md5OfMessageAttributes,
-        @JsonProperty("MD5OfMessageSystemAttributes") @Nullable String md5OfMessageSystemAttributes,
+
+        @JsonProperty("MD5OfMessageSystemAttributes") @Nullable
+        String md5OfMessageSystemAttributes,
+
         @Nullable String sequenceNumber) {
 
     static SendMessageBatchResultEntry of(String id, CheckedMessage message, SentMessage sent) {

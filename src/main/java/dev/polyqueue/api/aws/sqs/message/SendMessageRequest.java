@@ -13,10 +13,18 @@ import org.jspecify.annotations.Nullable;
 public record SendMessageRequest(
         @Nullable String queueUrl,
         @NotEmpty String messageBody,
-        @Range(min = 0, max = 900, message = "DELAY_SECONDS") @Nullable Integer delaySeconds,
-        @Pattern(regexp = MessageDraft.ID, message = "IDENTIFIER") @Nullable String messageGroupId,
-        @Pattern(regexp = MessageDraft.ID, message = "IDENTIFIER") @Nullable String messageDeduplicationId,
+
+        @Range(min = 0, max = 900, message = "DELAY_SECONDS") @Nullable
+        Integer delaySeconds,
+
+        @Pattern(regexp = MessageDraft.ID, message = "IDENTIFIER") @Nullable
+        String messageGroupId,
+
+        @Pattern(regexp = MessageDraft.ID, message = "IDENTIFIER") @Nullable
+        String messageDeduplicationId,
+
         @Size(max = 10, message = "TOO_MANY_ATTRIBUTES") @QueryName("MessageAttribute")
         Map<String, MessageAttributeValue> messageAttributes,
+
         @QueryName("MessageSystemAttribute") Map<String, MessageAttributeValue> messageSystemAttributes)
         implements QueueRequest, MessageParameters {}

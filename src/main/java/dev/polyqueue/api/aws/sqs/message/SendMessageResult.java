@@ -9,7 +9,10 @@ record SendMessageResult(
         String messageId,
         @JsonProperty("MD5OfMessageBody") String md5OfMessageBody,
         @JsonProperty("MD5OfMessageAttributes") @Nullable String md5OfMessageAttributes,
-        @JsonProperty("MD5OfMessageSystemAttributes") @Nullable String md5OfMessageSystemAttributes,
+
+        @JsonProperty("MD5OfMessageSystemAttributes") @Nullable
+        String md5OfMessageSystemAttributes,
+
         @Nullable String sequenceNumber) {
 
     static SendMessageResult of(CheckedMessage message, SentMessage sent) {

@@ -100,4 +100,3 @@ class SqsForwardingRouter {
         return target;
     }
 }
-

@@ -16,7 +16,11 @@ class SqsMessageController {
     private final SqsDeleteService deleter;
     private final SqsVisibilityService visibility;
 
-    SqsMessageController(SqsSendService sender, SqsReceiveService receiver, SqsDeleteService deleter, SqsVisibilityService visibility) {
+    SqsMessageController(
+            SqsSendService sender,
+            SqsReceiveService receiver,
+            SqsDeleteService deleter,
+            SqsVisibilityService visibility) {
         this.sender = sender;
         this.receiver = receiver;
         this.deleter = deleter;
@@ -31,7 +35,8 @@ class SqsMessageController {
 
     /** Stores the valid ones of up to ten messages: contract section 2.12. */
     @AwsAction("SendMessageBatch")
-    CompletableFuture<SendMessageBatchResult> sendMessageBatch(@Valid SendMessageBatchRequest request, AwsCaller caller) {
+    CompletableFuture<SendMessageBatchResult> sendMessageBatch(
+            @Valid SendMessageBatchRequest request, AwsCaller caller) {
         return sender.sendBatch(request, caller);
     }
 
@@ -49,7 +54,8 @@ class SqsMessageController {
 
     /** Deletes up to ten received messages: contract section 2.15. */
     @AwsAction("DeleteMessageBatch")
-    CompletableFuture<DeleteMessageBatchResult> deleteMessageBatch(@Valid DeleteMessageBatchRequest request, AwsCaller caller) {
+    CompletableFuture<DeleteMessageBatchResult> deleteMessageBatch(
+            @Valid DeleteMessageBatchRequest request, AwsCaller caller) {
         return deleter.deleteBatch(request, caller);
     }
 
@@ -61,7 +67,8 @@ class SqsMessageController {
 
     /** Sets when up to ten received messages become visible again: contract section 2.17. */
     @AwsAction("ChangeMessageVisibilityBatch")
-    CompletableFuture<ChangeMessageVisibilityBatchResult> changeMessageVisibilityBatch(@Valid ChangeMessageVisibilityBatchRequest request, AwsCaller caller) {
+    CompletableFuture<ChangeMessageVisibilityBatchResult> changeMessageVisibilityBatch(
+            @Valid ChangeMessageVisibilityBatchRequest request, AwsCaller caller) {
         return visibility.changeBatch(request, caller);
     }
 }

@@ -21,7 +21,9 @@ class SqsPeekController {
     }
 
     /** Shows the messages of a queue without receiving them. It needs the right to ReceiveMessage, and responds like it. */
-    @RequestMapping(path = QueuePath.PEEK_ENDPOINT, method = {RequestMethod.GET, RequestMethod.HEAD, RequestMethod.POST})
+    @RequestMapping(
+            path = QueuePath.PEEK_ENDPOINT,
+            method = {RequestMethod.GET, RequestMethod.HEAD, RequestMethod.POST})
     CompletableFuture<ReceiveMessageResult> peekMessages(
             @Valid PeekMessagesRequest request,
             @RequestParam(name = "ShowInvisible", defaultValue = "false") boolean showInvisible,

@@ -44,8 +44,11 @@ class SqsPeekService {
         Browse browse = new Browse(showInvisible, showDelayed, MAX_MESSAGES, MAX_BYTES);
         return messages.browse(queue, queue.primary(), browse).thenApply(found -> {
             long now = clocks.now(queue.account());
-            long bytes = found.stream().mapToLong(each -> ReceivedMessage.renderedBytes(each.seen().message())).sum();
-            caller.ifUndelivered(bytes, () -> {}); // nothing is claimed, but the result counts against the memory budget
+            long bytes = found.stream()
+                    .mapToLong(each -> ReceivedMessage.renderedBytes(each.seen().message()))
+                    .sum();
+            caller.ifUndelivered(
+                    bytes, () -> {}); // nothing is claimed, but the result counts against the memory budget
             return ReceiveMessageResult.of(
                     queue.isFifo() ? found : visibleFirst(found, now), browsed -> shown(queue, browsed, now));
         });
@@ -65,6 +68,7 @@ class SqsPeekService {
         Map<String, String> attributes = SystemAttribute.values(ALL, queue, browsed.seen());
         attributes.put("IsVisible", Boolean.toString(browsed.isVisible(now)));
         attributes.put("IsDelayed", Boolean.toString(browsed.isDelayed(now)));
-        return ReceivedMessage.of(message, NO_HANDLE, attributes, message.attributes().user());
+        return ReceivedMessage.of(
+                message, NO_HANDLE, attributes, message.attributes().user());
     }
 }

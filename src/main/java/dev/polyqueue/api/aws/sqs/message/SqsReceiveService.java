@@ -51,12 +51,13 @@ class SqsReceiveService {
                 millis(request.waitTimeSeconds(), queue.settings().receiveWait()),
                 caller.connection(),
                 attemptId);
-        CompletableFuture<ReceiveMessageResult> received = inFlight.receive(receive).thenApply(deliveries -> {
-            if (!deliveries.isEmpty()) {
-                caller.ifUndelivered(renderedBytes(deliveries), () -> release(queue, deliveries));
-            }
-            return result(request, queue, deliveries);
-        });
+        CompletableFuture<ReceiveMessageResult> received = inFlight.receive(receive)
+                .thenApply(deliveries -> {
+                    if (!deliveries.isEmpty()) {
+                        caller.ifUndelivered(renderedBytes(deliveries), () -> release(queue, deliveries));
+                    }
+                    return result(request, queue, deliveries);
+                });
         return attemptId == null
                 ? received
                 : received.exceptionallyCompose(failure -> CompletableFuture.failedFuture(

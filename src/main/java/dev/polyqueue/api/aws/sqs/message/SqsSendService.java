@@ -81,7 +81,9 @@ public class SqsSendService {
      * @throws AwsException with the error that a client would get
      */
     public List<SendRequest> route(Queue queue, List<SendMessageRequest> requests) {
-        return routeChecked(queue, requests.stream().map(request -> checkForOwner(queue, request)).toList());
+        return routeChecked(
+                queue,
+                requests.stream().map(request -> checkForOwner(queue, request)).toList());
     }
 
     private CheckedMessage checkForOwner(Queue queue, SendMessageRequest request) {
@@ -121,10 +123,12 @@ public class SqsSendService {
         if (Forwarding.isSet(queue)) {
             return messages.send(routeChecked(queue, checked)).thenApply(sent -> sent.subList(0, checked.size()));
         }
-        return messages.send(queue, checked.stream().map(CheckedMessage::message).toList());
+        return messages.send(
+                queue, checked.stream().map(CheckedMessage::message).toList());
     }
 
     private List<SendRequest> routeChecked(Queue queue, List<CheckedMessage> checked) {
-        return router.requests(queue, end -> checked.stream().map(each -> each.messageTo(end)).toList());
+        return router.requests(
+                queue, end -> checked.stream().map(each -> each.messageTo(end)).toList());
     }
 }

@@ -33,7 +33,11 @@ class SqsVisibilityService {
     private final Clocks clocks;
 
     SqsVisibilityService(
-            MessageService messages, SqsQueueFinder finder, SqsReceipts receipts, SqsValidator validator, Clocks clocks) {
+            MessageService messages,
+            SqsQueueFinder finder,
+            SqsReceipts receipts,
+            SqsValidator validator,
+            Clocks clocks) {
         this.messages = messages;
         this.finder = finder;
         this.receipts = receipts;
@@ -70,7 +74,8 @@ class SqsVisibilityService {
     }
 
     private CompletableFuture<List<Settled>> execute(Queue queue, List<Change> changes) {
-        return messages.changeVisibility(queue, changes.stream().map(Change::visibility).toList(), SqsReceipts.rule(queue));
+        return messages.changeVisibility(
+                queue, changes.stream().map(Change::visibility).toList(), SqsReceipts.rule(queue));
     }
 
     private static void checkOutcome(Change change, Settled settled) {

@@ -34,7 +34,8 @@ enum SystemAttribute {
                     : stored(seen, MessageDraft.MESSAGE_DEDUPLICATION_ID)),
     SEQUENCE_NUMBER(
             "SequenceNumber",
-            (queue, seen) -> queue.isFifo() ? MessageIds.sequenceNumber(seen.message().sequence()) : null),
+            (queue, seen) ->
+                    queue.isFifo() ? MessageIds.sequenceNumber(seen.message().sequence()) : null),
     AWS_TRACE_HEADER(MessageAttribute.TRACE_HEADER, (queue, seen) -> stored(seen, MessageAttribute.TRACE_HEADER)),
     DEAD_LETTER_QUEUE_SOURCE_ARN("DeadLetterQueueSourceArn", (queue, seen) -> {
         String source = seen.message().deadLetterSource();

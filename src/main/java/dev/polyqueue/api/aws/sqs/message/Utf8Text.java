@@ -75,4 +75,3 @@ record Utf8Text(byte[] bytes, boolean legal) {
         return meanings;
     }
 }
-

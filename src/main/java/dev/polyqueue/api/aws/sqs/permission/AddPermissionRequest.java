@@ -13,7 +13,13 @@ import org.jspecify.annotations.Nullable;
 
 record AddPermissionRequest(
         @Nullable String queueUrl,
-        @NotEmpty @Pattern(regexp = QueueNames.NAME, message = "LABEL") String label,
-        @NotEmpty @Size(max = Policy.MAX_ACTIONS, message = "OVER_LIMIT") @QueryName("ActionName") List<String> actions,
-        @NotEmpty(message = "PRINCIPALS") @JsonProperty("AWSAccountIds") @QueryName("AWSAccountId") List<String> accountIds)
+
+        @NotEmpty @Pattern(regexp = QueueNames.NAME, message = "LABEL")
+        String label,
+
+        @NotEmpty @Size(max = Policy.MAX_ACTIONS, message = "OVER_LIMIT") @QueryName("ActionName")
+        List<String> actions,
+
+        @NotEmpty(message = "PRINCIPALS") @JsonProperty("AWSAccountIds") @QueryName("AWSAccountId")
+        List<String> accountIds)
         implements QueueRequest {}

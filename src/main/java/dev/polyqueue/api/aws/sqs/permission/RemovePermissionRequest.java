@@ -7,5 +7,7 @@ import jakarta.validation.constraints.Pattern;
 import org.jspecify.annotations.Nullable;
 
 record RemovePermissionRequest(
-        @Nullable String queueUrl, @NotEmpty @Pattern(regexp = QueueNames.NAME, message = "LABEL") String label)
-        implements QueueRequest {}
+        @Nullable String queueUrl,
+
+        @NotEmpty @Pattern(regexp = QueueNames.NAME, message = "LABEL")
+        String label) implements QueueRequest {}

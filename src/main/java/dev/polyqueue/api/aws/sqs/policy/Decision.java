@@ -7,4 +7,3 @@ public enum Decision {
     /** No statement applies. */
     NONE
 }
-

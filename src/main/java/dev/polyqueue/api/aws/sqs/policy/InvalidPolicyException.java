@@ -36,4 +36,3 @@ public final class InvalidPolicyException extends AwsException {
         return text.append(' ').append(rule).toString();
     }
 }
-

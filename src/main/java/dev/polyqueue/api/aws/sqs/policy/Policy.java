@@ -125,8 +125,8 @@ public final class Policy {
             if (!name.contains("*") && !name.contains("?") && !SqsPermissions.isPermission(name)) {
                 throw action.refused(
                         SqsError.ACTION_NOT_KNOWN.exception(name),
-                        "must be one of " + String.join(", ", SqsPermissions.GRANTABLE) + ", " + String.join(", ", SqsPermissions.OWNER_ONLY)
-                                + ", not \"" + name + "\"");
+                        "must be one of " + String.join(", ", SqsPermissions.GRANTABLE) + ", "
+                                + String.join(", ", SqsPermissions.OWNER_ONLY) + ", not \"" + name + "\"");
             }
         }
     }

@@ -18,4 +18,3 @@ public record Requester(
         String action,
         String resource,
         Function<String, @Nullable String> conditionKeys) {}
-

@@ -172,7 +172,8 @@ final class QueueReader {
         } catch (InvalidPolicyException wrong) {
             problems.add(location(value, wrong.path()), fileKey + wrong.explanation());
         } catch (AwsException refused) {
-            problems.add(value.location(), fileKey + reason(attribute(name), value, String.valueOf(refused.getMessage())));
+            problems.add(
+                    value.location(), fileKey + reason(attribute(name), value, String.valueOf(refused.getMessage())));
         }
         return Map.of();
     }

@@ -43,7 +43,9 @@ record References(Map<QueueKey, DeclaredQueue> queues) {
     void check(QueueService server, Problems problems) {
         for (DeclaredQueue queue : queues.values()) {
             checkDeadLetterQueue(
-                    queue, key -> declared(key).or(() -> DeadLetterCandidate.in(server).apply(key)), problems);
+                    queue,
+                    key -> declared(key).or(() -> DeadLetterCandidate.in(server).apply(key)),
+                    problems);
             queue.destinations().forEach((forwarding, destination) -> {
                 QueueKey key = queue.key().sibling(destination.name());
                 if (!destination.name().isEmpty()

@@ -39,4 +39,3 @@ final class CoolDown {
         ends.keySet().removeIf(key -> key.account().equals(account));
     }
 }
-

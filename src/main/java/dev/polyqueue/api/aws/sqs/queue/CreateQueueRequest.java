@@ -8,6 +8,10 @@ import java.util.Map;
 
 /** The rule for the name depends on the attribute {@code FifoQueue}: see {@link QueueNames}. */
 public record CreateQueueRequest(
-        @NotNull(message = "QUEUE_NAME_MISSING") @Size(min = 1, message = "QUEUE_NAME_EMPTY") String queueName,
+        @NotNull(message = "QUEUE_NAME_MISSING") @Size(min = 1, message = "QUEUE_NAME_EMPTY")
+        String queueName,
+
         @QueryName("Attribute") Map<String, String> attributes,
-        @JsonProperty("tags") @QueryName(value = "Tag", key = "Key") Map<String, String> tags) {}
+
+        @JsonProperty("tags") @QueryName(value = "Tag", key = "Key")
+        Map<String, String> tags) {}

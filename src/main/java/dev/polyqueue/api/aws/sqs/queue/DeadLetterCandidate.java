@@ -17,7 +17,7 @@ public record DeadLetterCandidate(QueueKind kind, Map<String, String> attributes
     /** Finds the targets among the existing queues. */
     public static Function<QueueKey, Optional<DeadLetterCandidate>> in(QueueService queues) {
         return key -> queues.find(key)
-                .map(queue -> new DeadLetterCandidate(queue.kind(), queue.definition().attributes()));
+                .map(queue ->
+                        new DeadLetterCandidate(queue.kind(), queue.definition().attributes()));
     }
 }
-

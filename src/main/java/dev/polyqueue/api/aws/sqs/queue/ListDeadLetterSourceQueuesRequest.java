@@ -5,6 +5,9 @@ import org.jspecify.annotations.Nullable;
 
 record ListDeadLetterSourceQueuesRequest(
         @Nullable String queueUrl,
-        @Range(min = 1, max = Page.MAX_RESULTS, message = "MAX_RESULTS") @Nullable Integer maxResults,
+
+        @Range(min = 1, max = Page.MAX_RESULTS, message = "MAX_RESULTS") @Nullable
+        Integer maxResults,
+
         @Nullable String nextToken)
         implements QueueRequest {}

@@ -8,5 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** @param nextToken only if the request has {@code MaxResults} and there are more queues */
 record ListDeadLetterSourceQueuesResult(
-        @JsonProperty("queueUrls") @JsonInclude(JsonInclude.Include.ALWAYS) @QueryName("QueueUrl") List<String> queueUrls,
+        @JsonProperty("queueUrls") @JsonInclude(JsonInclude.Include.ALWAYS) @QueryName("QueueUrl")
+        List<String> queueUrls,
+
         @Nullable String nextToken) {}

@@ -5,5 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 record ListQueuesRequest(
         @Nullable String queueNamePrefix,
-        @Range(min = 1, max = Page.MAX_RESULTS, message = "MAX_RESULTS") @Nullable Integer maxResults,
+
+        @Range(min = 1, max = Page.MAX_RESULTS, message = "MAX_RESULTS") @Nullable
+        Integer maxResults,
+
         @Nullable String nextToken) {}

@@ -5,4 +5,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** @param nextToken only if the request has {@code MaxResults} and there are more queues */
-record ListQueuesResult(@QueryName("QueueUrl") List<String> queueUrls, @Nullable String nextToken) {}
+record ListQueuesResult(
+        @QueryName("QueueUrl") List<String> queueUrls,
+        @Nullable String nextToken) {}

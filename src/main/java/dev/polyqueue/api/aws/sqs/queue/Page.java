@@ -38,8 +38,7 @@ record Page(int limit, @Nullable String after) {
     private static String lastName(String token, String scope) {
         try {
             String text = new String(Base64.getUrlDecoder().decode(token), StandardCharsets.UTF_8);
-            if (text.startsWith(scope + SEPARATOR)
-                    && QueueNames.isVisibleAscii(text.substring(scope.length() + 1))) {
+            if (text.startsWith(scope + SEPARATOR) && QueueNames.isVisibleAscii(text.substring(scope.length() + 1))) {
                 return text.substring(scope.length() + 1);
             }
         } catch (IllegalArgumentException notBase64) {

@@ -26,7 +26,8 @@ public final class QueueNames {
         if (kind == QueueKind.FIFO
                 && (name.length() > MAX_CHARS
                         || !name.endsWith(FIFO_SUFFIX)
-                        || !name.substring(0, name.length() - FIFO_SUFFIX.length()).matches(NAME))) {
+                        || !name.substring(0, name.length() - FIFO_SUFFIX.length())
+                                .matches(NAME))) {
             throw SqsError.FIFO_QUEUE_NAME.exception();
         }
         return name;

@@ -58,4 +58,3 @@ record RedriveAllowPolicy(String permission, List<String> sources) {
         throw SqsError.REDRIVE_ALLOW_POLICY_FORMAT.exception();
     }
 }
-

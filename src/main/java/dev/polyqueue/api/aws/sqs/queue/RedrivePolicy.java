@@ -94,7 +94,10 @@ public record RedrivePolicy(QueueArn target, int maxReceiveCount) {
      * @param targets finds a queue by its key
      */
     public static void check(
-            Map<String, String> sent, QueueKey source, QueueKind kind, Function<QueueKey, Optional<DeadLetterCandidate>> targets) {
+            Map<String, String> sent,
+            QueueKey source,
+            QueueKind kind,
+            Function<QueueKey, Optional<DeadLetterCandidate>> targets) {
         String text = sent.getOrDefault(QueueAttribute.REDRIVE_POLICY.wireName(), "");
         if (text.isEmpty()) {
             return;

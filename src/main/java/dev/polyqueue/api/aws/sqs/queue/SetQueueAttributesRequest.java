@@ -6,5 +6,5 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 record SetQueueAttributesRequest(
-        @Nullable String queueUrl, @NotEmpty @QueryName("Attribute") Map<String, String> attributes)
-        implements QueueRequest {}
+        @Nullable String queueUrl,
+        @NotEmpty @QueryName("Attribute") Map<String, String> attributes) implements QueueRequest {}

@@ -71,7 +71,8 @@ public class SqsAccessControl {
     }
 
     private static void checkIdentity(AwsCaller caller, String action, QueueKey queue) {
-        if (caller.signer() != null && !(allows(caller, action) && caller.rights().allowsQueue(queue.name()))) {
+        if (caller.signer() != null
+                && !(allows(caller, action) && caller.rights().allowsQueue(queue.name()))) {
             throw notAllowed(caller, action, QueueArn.of(queue).toString(), "identity");
         }
     }
@@ -89,7 +90,8 @@ public class SqsAccessControl {
         String arn = QueueArn.of(queue.key()).toString();
         Requester requester = new Requester(
                 caller.account(), signer.key().name(), "sqs:" + permission(action), arn, caller::conditionKey);
-        Decision decision = policy == null ? Decision.NONE : QueuePolicy.of(policy).decide(requester);
+        Decision decision =
+                policy == null ? Decision.NONE : QueuePolicy.of(policy).decide(requester);
         if (decision == Decision.DENY && !(owned && REPAIRS.contains(action))) {
             throw AwsError.NOT_AUTHORIZED.exception(
                     caller.arn(), permissionName(action), arn, "with an explicit deny in a resource-based policy");
@@ -100,7 +102,8 @@ public class SqsAccessControl {
     }
 
     private static boolean allows(AwsCaller caller, String action) {
-        return caller.rights().allowsAction(permission(action)) || caller.rights().allowsAction(action);
+        return caller.rights().allowsAction(permission(action))
+                || caller.rights().allowsAction(action);
     }
 
     /** Batches have no permission of their own. */

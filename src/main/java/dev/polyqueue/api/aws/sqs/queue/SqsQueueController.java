@@ -49,7 +49,8 @@ class SqsQueueController {
 
     /** Returns attributes, including the numbers of messages: contract sections 2.6, 3.1. */
     @AwsAction("GetQueueAttributes")
-    CompletableFuture<GetQueueAttributesResult> getQueueAttributes(@Valid GetQueueAttributesRequest request, AwsCaller caller) {
+    CompletableFuture<GetQueueAttributesResult> getQueueAttributes(
+            @Valid GetQueueAttributesRequest request, AwsCaller caller) {
         return queues.getAttributes(request, caller);
     }
 
@@ -61,7 +62,8 @@ class SqsQueueController {
 
     /** Lists the queues that have this one as their dead-letter queue: contract section 2.8. */
     @AwsAction("ListDeadLetterSourceQueues")
-    ListDeadLetterSourceQueuesResult listDeadLetterSourceQueues(@Valid ListDeadLetterSourceQueuesRequest request, AwsCaller caller) {
+    ListDeadLetterSourceQueuesResult listDeadLetterSourceQueues(
+            @Valid ListDeadLetterSourceQueuesRequest request, AwsCaller caller) {
         return queues.listDeadLetterSources(request, caller);
     }
 }

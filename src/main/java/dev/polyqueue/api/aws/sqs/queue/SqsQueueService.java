@@ -100,7 +100,8 @@ public class SqsQueueService {
     private void checkAccessToDeadLetterQueue(Map<String, String> attributes, QueueKey source, AwsCaller caller) {
         String policy = attributes.getOrDefault(QueueAttribute.REDRIVE_POLICY.wireName(), "");
         if (!policy.isEmpty() && caller.signer() != null) {
-            QueueKey target = source.sibling(RedrivePolicy.parse(policy).target().name());
+            QueueKey target =
+                    source.sibling(RedrivePolicy.parse(policy).target().name());
             access.checkName(caller, target);
             access.checkSend(caller, target);
         }
@@ -161,12 +162,14 @@ public class SqsQueueService {
                 prefix,
                 caller,
                 (after, limit) -> QueueNames.isVisibleAscii(prefix)
-                        ? queues.list(new QueueListing(Dialect.SQS, caller.account(), caller.region(), prefix, after, limit))
+                        ? queues.list(
+                                new QueueListing(Dialect.SQS, caller.account(), caller.region(), prefix, after, limit))
                         : List.of());
         return new ListQueuesResult(page.urls(), page.nextToken());
     }
 
-    ListDeadLetterSourceQueuesResult listDeadLetterSources(ListDeadLetterSourceQueuesRequest request, AwsCaller caller) {
+    ListDeadLetterSourceQueuesResult listDeadLetterSources(
+            ListDeadLetterSourceQueuesRequest request, AwsCaller caller) {
         QueueKey key = finder.find(request, caller).key();
         UrlPage page = page(
                 request.maxResults(),
@@ -191,8 +194,14 @@ public class SqsQueueService {
             AwsCaller caller,
             BiFunction<@Nullable String, Integer, List<Queue>> list) {
         Page page = Page.check(maxResults, token, scope);
-        List<Queue> found = caller.rights().select(page.after(), page.limit() + 1, list, queue -> queue.key().name());
-        List<QueueKey> shown = found.stream().limit(page.limit()).map(Queue::key).toList();
+        List<Queue> found = caller.rights()
+                .select(
+                        page.after(),
+                        page.limit() + 1,
+                        list,
+                        queue -> queue.key().name());
+        List<QueueKey> shown =
+                found.stream().limit(page.limit()).map(Queue::key).toList();
         boolean continues = maxResults != null && found.size() > shown.size();
         return new UrlPage(
                 shown.stream().map(key -> url(key, caller)).toList(),

@@ -29,7 +29,8 @@ class UnreachableQueuesWarning implements ApplicationListener<ApplicationReadyEv
     private final QueueService queues;
     private final Keys<SigningSecret> keys;
 
-    UnreachableQueuesWarning(SqsSettings settings, QueueService queues, @Qualifier(SqsKeys.BEAN) Keys<SigningSecret> keys) {
+    UnreachableQueuesWarning(
+            SqsSettings settings, QueueService queues, @Qualifier(SqsKeys.BEAN) Keys<SigningSecret> keys) {
         this.settings = settings;
         this.queues = queues;
         this.keys = keys;

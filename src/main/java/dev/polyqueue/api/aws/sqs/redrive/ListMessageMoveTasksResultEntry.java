@@ -28,7 +28,9 @@ record ListMessageMoveTasksResultEntry(
                 task.status() == Status.RUNNING ? TaskHandle.of(task).text() : null,
                 task.status().name(),
                 QueueArn.of(task.source()).toString(),
-                task.destination() == null ? null : QueueArn.of(task.source().sibling(task.destination())).toString(),
+                task.destination() == null
+                        ? null
+                        : QueueArn.of(task.source().sibling(task.destination())).toString(),
                 task.perSecond(),
                 task.moved(),
                 task.toMove(),

@@ -87,19 +87,23 @@ class SqsMoveTaskService {
     private Set<QueueKey> originsOf(Queue deadLetterQueue) {
         Set<QueueKey> origins = new LinkedHashSet<>();
         queuesThatDeadLetterTo(deadLetterQueue, Integer.MAX_VALUE).forEach(queue -> origins.add(queue.key()));
-        tasks.origins(deadLetterQueue).forEach(name -> origins.add(deadLetterQueue.key().sibling(name)));
+        tasks.origins(deadLetterQueue)
+                .forEach(name -> origins.add(deadLetterQueue.key().sibling(name)));
         return origins;
     }
 
     private List<Queue> queuesThatDeadLetterTo(Queue deadLetterQueue, int limit) {
         QueueKey key = deadLetterQueue.key();
-        return queues.listSources(new QueueListing(key.dialect(), key.account(), key.region(), "", null, limit), key.name());
+        return queues.listSources(
+                new QueueListing(key.dialect(), key.account(), key.region(), "", null, limit), key.name());
     }
 
     CancelMessageMoveTaskResult cancel(CancelMessageMoveTaskRequest request, AwsCaller caller) {
         TaskHandle handle = TaskHandle.parse(request.taskHandle());
         finder.findByArn(handle.sourceArn(), SOURCE_ARN, caller);
-        if (tasks.find(handle.taskId()).filter(task -> TaskHandle.of(task).equals(handle)).isEmpty()) {
+        if (tasks.find(handle.taskId())
+                .filter(task -> TaskHandle.of(task).equals(handle))
+                .isEmpty()) {
             throw SqsError.MOVE_TASK_MISSING.exception();
         }
         MoveTask cancelled = tasks.cancel(handle.taskId()).orElseThrow(SqsError.MOVE_TASK_NOT_ACTIVE::exception);
@@ -109,6 +113,7 @@ class SqsMoveTaskService {
     ListMessageMoveTasksResult list(ListMessageMoveTasksRequest request, AwsCaller caller) {
         Queue source = finder.findByArn(request.sourceArn(), SOURCE_ARN, caller);
         List<MoveTask> latest = tasks.latest(source, Objects.requireNonNullElse(request.maxResults(), 1));
-        return new ListMessageMoveTasksResult(latest.stream().map(ListMessageMoveTasksResultEntry::of).toList());
+        return new ListMessageMoveTasksResult(
+                latest.stream().map(ListMessageMoveTasksResultEntry::of).toList());
     }
 }

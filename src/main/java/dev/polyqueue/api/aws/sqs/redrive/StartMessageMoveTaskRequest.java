@@ -11,5 +11,7 @@ import org.jspecify.annotations.Nullable;
 record StartMessageMoveTaskRequest(
         @NotEmpty String sourceArn,
         @Nullable String destinationArn,
-        @Range(min = 1, max = 500, message = "OUT_OF_RANGE") @Nullable Integer maxNumberOfMessagesPerSecond)
+
+        @Range(min = 1, max = 500, message = "OUT_OF_RANGE") @Nullable
+        Integer maxNumberOfMessagesPerSecond)
         implements SourceQueueRequest {}

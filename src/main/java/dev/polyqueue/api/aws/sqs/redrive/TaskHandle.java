@@ -42,4 +42,3 @@ record TaskHandle(String taskId, String sourceArn) {
         return Base64.getEncoder().encodeToString(Json.write(members).getBytes(StandardCharsets.UTF_8));
     }
 }
-

@@ -36,6 +36,7 @@ class SqsTagService {
     }
 
     ListQueueTagsResult list(ListQueueTagsRequest request, AwsCaller caller) {
-        return new ListQueueTagsResult(new TreeMap<>(finder.find(request, caller).definition().tags()));
+        return new ListQueueTagsResult(
+                new TreeMap<>(finder.find(request, caller).definition().tags()));
     }
 }

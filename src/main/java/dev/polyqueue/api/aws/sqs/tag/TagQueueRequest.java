@@ -7,5 +7,5 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 record TagQueueRequest(
-        @Nullable String queueUrl, @NotEmpty @QueryName(value = "Tag", key = "Key") Map<String, String> tags)
-        implements QueueRequest {}
+        @Nullable String queueUrl,
+        @NotEmpty @QueryName(value = "Tag", key = "Key") Map<String, String> tags) implements QueueRequest {}

@@ -7,5 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 record UntagQueueRequest(
-        @Nullable String queueUrl, @NotEmpty(message = "TAG_KEY_LENGTH") @QueryName("TagKey") List<String> tagKeys)
-        implements QueueRequest {}
+        @Nullable String queueUrl,
+
+        @NotEmpty(message = "TAG_KEY_LENGTH") @QueryName("TagKey")
+        List<String> tagKeys) implements QueueRequest {}

@@ -29,7 +29,8 @@ final class Cors {
     private static final Pattern LOCAL_ORIGIN = Pattern.compile(
             "https?://(([\\w.-]+\\.)?localhost|127\\.0\\.0\\.1|\\[::1])(:\\d*)?", Pattern.CASE_INSENSITIVE);
 
-    static final List<HttpMethod> METHODS = List.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS, HttpMethod.POST);
+    static final List<HttpMethod> METHODS =
+            List.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS, HttpMethod.POST);
 
     private static final String HEADERS = "authorization, content-type, x-amz-content-sha256, x-amz-date, "
             + "x-amz-security-token, x-amz-target, x-amz-user-agent, x-amzn-query-mode, x-amzn-trace-id, "

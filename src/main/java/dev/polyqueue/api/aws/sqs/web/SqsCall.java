@@ -1,6 +1,5 @@
 package dev.polyqueue.api.aws.sqs.web;
 
-import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.api.aws.AwsCall;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.auth.Credential;
@@ -10,6 +9,7 @@ import dev.polyqueue.api.aws.protocol.JsonProtocol;
 import dev.polyqueue.api.aws.protocol.Protocol;
 import dev.polyqueue.api.aws.protocol.QueryParameters;
 import dev.polyqueue.api.aws.protocol.QueryProtocol;
+import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.sqs.queue.QueuePath;
 import dev.polyqueue.engine.queue.Dialect;

@@ -16,7 +16,9 @@ final class SqsJsonCall extends SqsCall {
 
     static @Nullable SqsJsonCall detect(ApiRequest request, SqsSettings settings) {
         String path = request.path();
-        if (!request.method().equals("POST") || !ProtocolSignals.isJson(request) || path.startsWith(QueuePath.PEEK_ENDPOINT)) {
+        if (!request.method().equals("POST")
+                || !ProtocolSignals.isJson(request)
+                || path.startsWith(QueuePath.PEEK_ENDPOINT)) {
             return null;
         }
         boolean namesQueue = path.length() > 1 && QueuePath.below(settings.pathPrefix(), path) != null;

@@ -24,7 +24,10 @@ class SqsPreflightController {
     @RequestMapping(path = "/**", method = RequestMethod.OPTIONS)
     ResponseEntity<Void> preflight(
             @RequestHeader(name = HttpHeaders.ORIGIN, required = false) @Nullable String origin,
-            @RequestHeader(name = HttpHeaders.ACCESS_CONTROL_REQUEST_HEADERS, required = false) @Nullable String headers) {
-        return ResponseEntity.ok().headers(all -> all.setAll(cors.preflightHeaders(origin, headers))).build();
+            @RequestHeader(name = HttpHeaders.ACCESS_CONTROL_REQUEST_HEADERS, required = false) @Nullable
+                    String headers) {
+        return ResponseEntity.ok()
+                .headers(all -> all.setAll(cors.preflightHeaders(origin, headers)))
+                .build();
     }
 }

@@ -29,19 +29,27 @@ final class SqsQueryCall extends SqsCall {
     private final boolean onQueueUrl;
 
     private SqsQueryCall(ApiRequest request, SqsSettings settings, @Nullable QueuePath queue) {
-        super(request, ProtocolSignals.acceptsJson(request) ? QUERY_JSON : XML, settings, queue == null ? null : request.path());
+        super(
+                request,
+                ProtocolSignals.acceptsJson(request) ? QUERY_JSON : XML,
+                settings,
+                queue == null ? null : request.path());
         this.onQueueUrl = hasAccount(queue);
     }
 
     static @Nullable SqsCall detect(ApiRequest request, SqsSettings settings) {
         QueuePath queue = QueuePath.below(settings.pathPrefix(), request.path());
-        if (queue != null && !hasAccount(queue) && OTHER_PATHS.matcher(request.path()).matches()) {
+        if (queue != null
+                && !hasAccount(queue)
+                && OTHER_PATHS.matcher(request.path()).matches()) {
             return null;
         }
         if (request.method().equals("OPTIONS")) {
             return new SqsPreflightCall(request, settings);
         }
-        return METHODS.contains(request.method()) && isSqs(request, queue) ? new SqsQueryCall(request, settings, queue) : null;
+        return METHODS.contains(request.method()) && isSqs(request, queue)
+                ? new SqsQueryCall(request, settings, queue)
+                : null;
     }
 
     /**

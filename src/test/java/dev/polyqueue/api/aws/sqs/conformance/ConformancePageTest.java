@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Test;
 class ConformancePageTest {
 
     private final ConformancePage page = ConformancePage.of(
-            "sqs", "Amazon SQS", "6 is what other emulators got wrong, 7 the acceptance checks.", "dev.polyqueue.api.aws.sqs");
+            "sqs",
+            "Amazon SQS",
+            "6 is what other emulators got wrong, 7 the acceptance checks.",
+            "dev.polyqueue.api.aws.sqs");
 
     @Test
     void theConformancePageIsCurrent() throws IOException {

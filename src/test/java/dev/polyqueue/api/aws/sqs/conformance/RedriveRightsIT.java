@@ -58,7 +58,11 @@ class RedriveRightsIT {
         String failed = create("team-failed", Map.of());
         String source = create("team-source", Map.of());
 
-        refused(failed, BY_KEY, () -> manager.createQueue(queue -> queue.queueName("new").attributesWithStrings(deadLettersTo(failed))));
+        refused(
+                failed,
+                BY_KEY,
+                () -> manager.createQueue(
+                        queue -> queue.queueName("new").attributesWithStrings(deadLettersTo(failed))));
         refused(failed, BY_KEY, () -> set(manager, source, deadLettersTo(failed)));
         set(team, source, deadLettersTo(failed));
 
@@ -126,7 +130,8 @@ class RedriveRightsIT {
     }
 
     private static void denySending(String queue) {
-        String statement = "{\"Effect\":\"Deny\",\"Principal\":\"*\",\"Action\":\"sqs:SendMessage\",\"Resource\":\"*\"}";
+        String statement =
+                "{\"Effect\":\"Deny\",\"Principal\":\"*\",\"Action\":\"sqs:SendMessage\",\"Resource\":\"*\"}";
         set(owner, queue, Map.of("Policy", "{\"Statement\":" + statement + "}"));
     }
 
@@ -143,7 +148,8 @@ class RedriveRightsIT {
     }
 
     private static List<Message> receive(String queue) {
-        return owner.receiveMessage(request -> request.queueUrl(queue).visibilityTimeout(0)).messages();
+        return owner.receiveMessage(request -> request.queueUrl(queue).visibilityTimeout(0))
+                .messages();
     }
 
     private static void awaitMessage(String queue) {

@@ -37,7 +37,8 @@ class BatchTest {
     @Test
     void emptyBatchesAndBatchesOfElevenAreRefused() {
         assertRefused(
-                SqsErrorShape.EMPTY_BATCH_REQUEST, "There should be at least one SendMessageBatchRequestEntry in the request.");
+                SqsErrorShape.EMPTY_BATCH_REQUEST,
+                "There should be at least one SendMessageBatchRequestEntry in the request.");
         assertRefused(
                 SqsErrorShape.TOO_MANY_ENTRIES,
                 "Maximum number of entries per request are 10. You have sent 11.",

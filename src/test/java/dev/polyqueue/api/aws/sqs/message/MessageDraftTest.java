@@ -13,8 +13,7 @@ class MessageDraftTest {
 
     @Test
     void groupAndDeduplicationIdsAllowLettersDigitsAndPunctuation() {
-        assertThat(isId("azAZ09!\"#$%&'()*+,-./:;<=>?@[\\]^_`{|}~"))
-                .isTrue();
+        assertThat(isId("azAZ09!\"#$%&'()*+,-./:;<=>?@[\\]^_`{|}~")).isTrue();
         assertThat(isId("x".repeat(128))).isTrue();
     }
 

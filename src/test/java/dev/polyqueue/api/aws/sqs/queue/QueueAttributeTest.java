@@ -46,7 +46,11 @@ class QueueAttributeTest {
             "1e2",
             "99999999999999999999"
         }) {
-            assertRefused(name, value, SqsErrorShape.INVALID_ATTRIBUTE_VALUE, "Invalid value for the parameter " + name + ".");
+            assertRefused(
+                    name,
+                    value,
+                    SqsErrorShape.INVALID_ATTRIBUTE_VALUE,
+                    "Invalid value for the parameter " + name + ".");
         }
     }
 

@@ -39,7 +39,8 @@ class QueuePathTest {
                 120_000,
                 false);
         return new Call(
-                new SqsQueueFinder(null, null, settings), new AwsCaller(null, null, "111111111111", "eu-west-1", signed, null));
+                new SqsQueueFinder(null, null, settings),
+                new AwsCaller(null, null, "111111111111", "eu-west-1", signed, null));
     }
 
     private static QueueKey key(String url, Call call) {

@@ -126,7 +126,6 @@ class RedrivePolicyTest {
     }
 
     private static RedriveAllowPolicy byQueue(String arn) {
-        return RedriveAllowPolicy.parse(
-                "{\"redrivePermission\":\"byQueue\",\"sourceQueueArns\":[\"" + arn + "\"]}");
+        return RedriveAllowPolicy.parse("{\"redrivePermission\":\"byQueue\",\"sourceQueueArns\":[\"" + arn + "\"]}");
     }
 }

@@ -30,8 +30,7 @@ class CorsTest {
     void originsOnLocalhostAreAllowed(String origin) {
         from(origin);
 
-        assertThat(admits(cors("localhost")))
-                .isTrue();
+        assertThat(admits(cors("localhost"))).isTrue();
         assertThat(headers.get("Access-Control-Allow-Origin")).isEqualTo(origin);
         assertThat(headers.get("Vary")).isEqualTo("Origin");
     }
@@ -52,8 +51,7 @@ class CorsTest {
     void originsOtherThanLocalhostAreRefused(String origin) {
         from(origin);
 
-        assertThat(admits(cors("localhost")))
-                .isFalse();
+        assertThat(admits(cors("localhost"))).isFalse();
         assertThat(headers.get("Access-Control-Allow-Origin")).isNull();
     }
 
@@ -90,24 +88,19 @@ class CorsTest {
     @Test
     void aPageWhoseOwnNameLeadsToThisServerIsRefused() {
         exchange.header("Host", "elsewhere.example:9324");
-        assertThat(admits(cors()))
-                .as("a program")
-                .isTrue();
+        assertThat(admits(cors())).as("a program").isTrue();
 
         from("http://elsewhere.example:9324");
         assertThat(admits(cors())).isFalse();
-        assertThat(admits(cors("http://elsewhere.example:9324")))
-                .isTrue();
+        assertThat(admits(cors("http://elsewhere.example:9324"))).isTrue();
     }
 
     /** Browsers send no Origin header when another site embeds an image or links to the server. */
     @Test
     void crossSiteRequestsWithoutAnOriginHeaderAreRefused() {
-        assertThat(admits(cors("localhost")))
-                .isTrue();
+        assertThat(admits(cors("localhost"))).isTrue();
         exchange.header("Sec-Fetch-Site", "cross-site");
-        assertThat(admits(cors("localhost")))
-                .isFalse();
+        assertThat(admits(cors("localhost"))).isFalse();
         assertThat(admits(cors("*"))).isTrue();
     }
 

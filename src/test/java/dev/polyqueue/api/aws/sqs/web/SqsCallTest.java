@@ -114,7 +114,8 @@ class SqsCallTest {
     }
 
     private AwsCaller call() {
-        return Objects.requireNonNull(SqsQueryCall.detect(exchange.request(), settings)).caller();
+        return Objects.requireNonNull(SqsQueryCall.detect(exchange.request(), settings))
+                .caller();
     }
 
     private AwsCaller queryCaller(String target, String host) {
