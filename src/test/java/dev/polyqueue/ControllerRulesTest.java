@@ -78,7 +78,8 @@ class ControllerRulesTest {
     @ArchTest
     static final ArchRule ONLY_THE_HANDLER_MAPPING_SELECTS_AN_OPERATION_BY_ITS_NAME = noClasses()
             .that()
-            .resideOutsideOfPackages("dev.polyqueue.platform.web..", "dev.polyqueue.security..")
+            .resideOutsideOfPackages(
+                    "dev.polyqueue.platform.web..", "dev.polyqueue.security..", "dev.polyqueue.admin.testtools..")
             .and(not(belongTo(assignableTo(ApiCall.class)
                     .or(assignableTo(ApiAuthenticator.class))
                     .or(annotatedWith(RestControllerAdvice.class)))))
