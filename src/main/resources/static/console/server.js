@@ -51,14 +51,14 @@ export class ServerScreen extends Component {
           h1('Server'),
           small(`Polyqueue ${version} · started `, when(started, `${this.clock.since(started)} ago`), ` · PostgreSQL ${databaseVersion}, ${size(databaseSize)}`))),
       problems.length > 0 && ul({ class: 'problems', role: 'alert' }, problems.map(({ text }) => li({ key: text, class: 'notice' }, mark('dead'), span(text)))),
-      div({ class: 'settings wide-settings' }, this.figures(server), this.executors(server.executors), this.tables(server.tables)),
+      div({ class: 'settings wide-settings' }, this.statistics(server), this.executors(server.executors), this.tables(server.tables)),
     ];
   }
 
-  figures({ problems, servers, waitingConsumers, oldestTransaction: oldest, tables }) {
+  statistics({ problems, servers, waitingConsumers, oldestTransaction: oldest, tables }) {
     const isBad = figure => problems.some(({ about }) => about === figure);
     const dead = tables.reduce((sum, each) => sum + each.dead, 0);
-    return table({ class: 'figures' }, tbody(
+    return table({ class: 'statistics' }, tbody(
       figure('Servers on this database', count(servers.length),
         servers.length === 1 ? 'Any number can share it. Behind a connection pooler in transaction mode, the others cannot be seen' : servers.map(({ address, since }) => `${address ?? 'local'} for ${this.clock.since(since)}`).join(', ')),
       figure('Waiting consumers', count(waitingConsumers), 'Long polls on this server. Thousands are fine, as they hold no thread'),

@@ -29,7 +29,7 @@ import java.time.InstantSource;
 import java.util.Date;
 import org.springframework.data.repository.Repository;
 
-/** Rules for the dependencies between packages. Some also allow that a package does not exist yet. */
+/** Rules for the dependencies between packages. */
 @AnalyzeClasses(packages = "dev.polyqueue", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
 
@@ -43,7 +43,6 @@ class ArchitectureTest {
                     "org.springframework.web..",
                     "org.springframework.http..",
                     "jakarta.servlet..",
-                    "io.netty..",
                     "java.net.http..");
 
     @ArchTest
@@ -63,14 +62,12 @@ class ArchitectureTest {
             .resideInAPackage("dev.polyqueue.engine..")
             .should()
             .dependOnClassesThat(
-                    resideInAPackage("dev.polyqueue..").and(resideOutsideOfPackage("dev.polyqueue.engine..")))
-            .allowEmptyShould(true);
+                    resideInAPackage("dev.polyqueue..").and(resideOutsideOfPackage("dev.polyqueue.engine..")));
 
     @ArchTest
     static final ArchRule DIALECTS_DO_NOT_KNOW_EACH_OTHER = slices().matching("dev.polyqueue.api.(*)..")
             .should()
-            .notDependOnEachOther()
-            .allowEmptyShould(true);
+            .notDependOnEachOther();
 
     @ArchTest
     static final ArchRule OCI_USES_THE_ENGINE_AND_THE_WEB_ONLY = usesTheEngineAndTheWebOnly("dev.polyqueue.api.oci..");
@@ -146,7 +143,7 @@ class ArchitectureTest {
             .and(
                     not(
                             nameMatching(
-                                    ".*\\.(Actions|ApiDocument|FilterVisitor|Limits|LingeringSocketFactory|LoginPaths|FilterExpressionValidator|OciResource|CapabilityDetails|MessageMaintenanceService|OpenApiConfiguration|QueueLoader)")))
+                                    ".*\\.(ApiDocument|FilterVisitor|Limits|LingeringSocketFactory|LoginPaths|FilterExpressionValidator|OciResource|CapabilityDetails|MessageMaintenanceService|OpenApiConfiguration|QueueLoader)")))
             .should(new ArchCondition<JavaClass>("be used by another package") {
                 @Override
                 public void check(JavaClass type, ConditionEvents events) {

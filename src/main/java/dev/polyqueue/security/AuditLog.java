@@ -13,7 +13,9 @@ import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.function.IntConsumer;
@@ -30,6 +32,7 @@ import org.springframework.security.core.Authentication;
 import org.springframework.security.web.authentication.WebAuthenticationDetails;
 import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
@@ -45,7 +48,7 @@ class AuditLog {
 
     private static final List<String> BODY_FIELDS = List.of("name", "displayName", "action");
 
-    private static final int MAX_BODY_BYTES = 256 * 1024;
+    
     private static final int MAX_VALUE_LENGTH = 400;
     private static final Pattern UNSAFE = Pattern.compile("[\\p{C}\\p{Z}]");
 
@@ -137,23 +140,30 @@ class AuditLog {
                 line.add(name + "=" + safe(String.join(",", values)));
             }
         }
-        JsonNode body = jsonBody(request);
-        BODY_FIELDS.stream()
-                .filter(name -> body.path(name).isString())
-                .forEach(name -> line.add(name + "=" + safe(body.path(name).stringValue())));
-        return line.toString();
+        bodyFields(request).forEach((name, value) -> line.add(name + "=" + safe(value)));
+ return line.toString();
     }
 
-    /** An import is no request in JSON, but messages. */
-    private static JsonNode jsonBody(HttpServletRequest request) {
+
+    /** Reads without building a tree, so that padding neither hides a field nor costs memory. An import has only messages. */
+    private static Map<String, String> bodyFields(HttpServletRequest request) {
         ApiRequest wire = ApiRequest.find(request);
-        try {
-            return wire == null || wire.isLongerThan(MAX_BODY_BYTES) || AdminRoutes.IMPORTS.matches(request)
-                    ? MissingNode.getInstance()
-                    : JsonMapper.shared().readTree(wire.body());
-        } catch (JacksonException invalid) {
-            return MissingNode.getInstance(); // which the controller refuses
+        if (wire == null || AdminRoutes.IMPORTS.matches(request)) {
+            return Map.of();
         }
+        Map<String, String> fields = new LinkedHashMap<>();
+        try (JsonParser json = JsonMapper.shared().createParser(wire.body())) {
+            json.nextToken();
+            for (String name = json.nextName(); name != null; name = json.nextName()) {
+                if (json.nextToken().isScalarValue() && BODY_FIELDS.contains(name)) {
+                    fields.put(name, json.getString());
+                }
+                json.skipChildren();
+            }
+        } catch (JacksonException invalid) {
+            // the controller refuses it
+        }
+        return fields;
     }
 
     /** Keeps a caller from forging fields or lines. */

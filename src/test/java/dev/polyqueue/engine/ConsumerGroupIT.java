@@ -66,7 +66,7 @@ class ConsumerGroupIT {
             List.of(TEAM),
             server.bean(QueueCache.class),
             server.bean(Clocks.class),
-            new MessageObserver() {});
+            new MessageObserver() {}, Runnable::run);
 
     @Test
     void eachConsumerGroupGetsTheMessagesThatItsFilterSelects() {

@@ -54,7 +54,7 @@ class StaleNodeIT {
                 .create(new QueueDraft(old.key(), old.kind(), old.definition()))
                 .orElseThrow();
 
-        get(MessageService.onCurrentQueue(staleAtFirst(old, "kept")));
+        get(engine.messages.onCurrentQueue(staleAtFirst(old, "kept")));
 
         assertThat(bodies(engine.receive(now, 10))).containsExactly("kept");
     }
@@ -63,7 +63,7 @@ class StaleNodeIT {
     void aSendToAQueueThatAnotherNodeHasDeletedFails() {
         Queue old = engine.fifo();
         engine.queues.delete(old.key());
-        assertThatThrownBy(() -> get(MessageService.onCurrentQueue(staleAtFirst(old, "lost"))))
+        assertThatThrownBy(() -> get(engine.messages.onCurrentQueue(staleAtFirst(old, "lost"))))
                 .hasRootCauseInstanceOf(QueueMissing.class);
     }
 
@@ -73,7 +73,7 @@ class StaleNodeIT {
         Queue now = engine.addGroup(old, new ConsumerGroupDraft("new", false, ConsumerGroupDefinition.ALL))
                 .orElseThrow();
 
-        get(MessageService.onCurrentQueue(staleAtFirst(old, "for all")));
+        get(engine.messages.onCurrentQueue(staleAtFirst(old, "for all")));
 
         assertThat(bodies(engine.receive(now, 10))).containsExactly("for all");
         assertThat(bodies(get(engine.messages.receive(
@@ -89,7 +89,7 @@ class StaleNodeIT {
                 .containsExactly(true);
         Queue now = engine.enablePrimary(silent, true);
 
-        get(MessageService.onCurrentQueue(staleAtFirst(silent, "wanted")));
+        get(engine.messages.onCurrentQueue(staleAtFirst(silent, "wanted")));
 
         assertThat(bodies(engine.receive(now, 10))).containsExactly("wanted");
     }

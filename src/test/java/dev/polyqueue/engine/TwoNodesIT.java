@@ -83,7 +83,7 @@ class TwoNodesIT {
         assertThat(silent.queues.find(queue.key())).contains(queue); // now it is cached
         a.queues.purge(queue.key());
 
-        get(MessageService.onCurrentQueue(() -> silent.messages.send(
+        get(silent.messages.onCurrentQueue(() -> silent.messages.send(
                 silent.queues.find(queue.key()).orElseThrow(),
                 List.of(NewMessage.standard(EngineFixture.bytes("kept"), Attributes.NONE, 0)))));
 

@@ -6,6 +6,7 @@ import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
 import com.nimbusds.jose.jwk.source.ImmutableJWKSet;
 import com.nimbusds.jose.jwk.source.JWKSource;
 import com.nimbusds.jose.proc.SecurityContext;
+import dev.polyqueue.testing.Snippet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -42,17 +43,15 @@ final class OpenIdProvider implements AutoCloseable {
     private final AnnotationConfigServletWebServerApplicationContext context =
             new AnnotationConfigServletWebServerApplicationContext(Beans.class);
 
-    /** What a server needs to offer this provider. */
+    /** What a server needs to offer this provider: the settings in {@code docs/access-control.md}, and another name for a role. */
     Stream<String> settings() {
-        String client = "spring.security.oauth2.client.";
-        return Stream.of(
-                client + "provider.sso.issuer-uri=http://127.0.0.1:"
-                        + context.getWebServer().getPort(),
-                client + "registration.sso.client-id=" + CLIENT,
-                client + "registration.sso.client-secret=secret",
-                client + "registration.sso.client-name=Example SSO",
-                "polyqueue.oidc.roles-claim=realm_access.roles",
-                "polyqueue.oidc.operator-role=admin");
+        String issuer = "http://127.0.0.1:" + context.getWebServer().getPort();
+        return Stream.concat(
+                Snippet.of("docs/access-control.md").stream()
+                        .filter(snippet -> snippet.language().equals("properties"))
+                        .flatMap(snippet -> snippet.code().lines())
+                        .map(line -> line.replace("https://login.example.com/realms/staff", issuer).replace("...", "secret")),
+                Stream.of("polyqueue.oidc.operator-role=admin"));
     }
 
     /** Registers the callback of the server at a URL. */
@@ -129,7 +128,7 @@ final class OpenIdProvider implements AutoCloseable {
 
         @Bean
         OAuth2TokenCustomizer<JwtEncodingContext> roles() {
-            return token -> token.getClaims()
+            return token -> token.getClaims().claim("preferred_username", token.getPrincipal().getName())
                     .claim(
                             "realm_access",
                             Map.of(

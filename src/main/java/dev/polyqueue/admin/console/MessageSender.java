@@ -99,7 +99,7 @@ final class MessageSender {
      * @throws InvalidRequest if one is not valid. The text is that of the queue's API
      */
     CompletableFuture<List<Sent>> send(QueueKey key, List<OutgoingMessage> outgoing) {
-        return MessageService.onCurrentQueue(() -> {
+        return messages.onCurrentQueue(() -> {
             Queue queue = queues.find(key).orElseThrow(QueueMissing::new);
             outgoing.forEach(message -> check(queue, message));
             List<SendRequest> requests = apis.of(queue).requests(queue, outgoing);

@@ -16,6 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import java.util.concurrent.Executor;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Service;
 
 /**
@@ -35,36 +37,41 @@ public class MessageService {
     private final QueueCache queues;
     private final Clocks clocks;
     private final MessageObserver observer;
+private final Executor retries;
 
-    /** @param languages the filter language of each API that has one */
+    /**
+     * @param languages the filter language of each API that has one
+     * @param retries repeats calls that must read their queue again, which a thread of the store must not wait for
+     */
     public MessageService(
             MessageStore store,
             Receivers receivers,
             List<AttributeFilter.Language> languages,
             QueueCache queues,
             Clocks clocks,
-            MessageObserver observer) {
+            MessageObserver observer, @Qualifier("applicationTaskExecutor") Executor retries) {
         this.store = store;
         this.receivers = receivers;
         this.recipients = new Recipients(languages);
         this.queues = queues;
         this.clocks = clocks;
         this.observer = observer;
+this.retries = retries;
     }
 
     /**
      * Runs a call that looks up a queue and sends to it. Repeats the call if another node has changed the queue in
      * between.
      */
-    public static <T> CompletableFuture<T> onCurrentQueue(Supplier<CompletableFuture<T>> call) {
+    public <T> CompletableFuture<T> onCurrentQueue(Supplier<CompletableFuture<T>> call) {
         return onCurrentQueue(call, MAX_TRIES);
     }
 
-    private static <T> CompletableFuture<T> onCurrentQueue(Supplier<CompletableFuture<T>> call, int triesLeft) {
+    private <T> CompletableFuture<T> onCurrentQueue(Supplier<CompletableFuture<T>> call, int triesLeft) {
         return call.get()
                 .exceptionallyCompose(
                         failure -> EngineException.causeOf(failure) instanceof QueueChanged && triesLeft > 1
-                                ? onCurrentQueue(call, triesLeft - 1)
+                                ? READY.thenComposeAsync(ready -> onCurrentQueue(call, triesLeft - 1), retries)
                                 : CompletableFuture.failedFuture(failure));
     }
 

@@ -38,11 +38,10 @@ public class QueueCache {
         return found;
     }
 
+    /** Checks and stores in one step, so that no other thread sees a queue that was changed or deleted while it was read. */
     private void remember(QueueKey key, Optional<Queue> result, long expectedChanges) {
-        result.ifPresent(queue -> known.merge(key, queue, QueueCache::newer));
-        if (changes.get() != expectedChanges) {
-            known.remove(key); // something changed meanwhile: the queue may be outdated, or deleted
-        }
+        result.ifPresent(queue -> known.compute(
+                key, (same, old) -> changes.get() != expectedChanges ? old : old == null ? queue : newer(old, queue)));
     }
 
     /** Evicts a queue that has turned out to be outdated, unless the cache already has a newer version. */

@@ -82,7 +82,7 @@ final class PushAttempts {
         Queue queue = attempt.queue();
         return queue == null
                 ? CompletableFuture.completedFuture(false)
-                : MessageService.onCurrentQueue(() -> send(push, queue.key()));
+                : messages.onCurrentQueue(() -> send(push, queue.key()));
     }
 
     /**

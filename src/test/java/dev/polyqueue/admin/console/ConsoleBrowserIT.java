@@ -176,7 +176,7 @@ class ConsoleBrowserIT {
 
         see(By.cssSelector("dialog input")).sendKeys("unwanted", Keys.ENTER);
 
-        see(By.xpath("//h1[starts-with(., 'Queues')]"));
+        see(By.xpath("//h1[text() = 'Queues']")); // not the link of that name in the heading of the queue
         browser.await().until(ExpectedConditions.invisibilityOfElementLocated(By.linkText("unwanted")));
         assertThat(client.status("GET", "/unwanted")).isEqualTo(404);
     }

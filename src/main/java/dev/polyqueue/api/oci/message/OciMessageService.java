@@ -60,7 +60,7 @@ class OciMessageService {
 
     /** Stores all messages or none (D20). */
     CompletableFuture<PutMessages> put(String queueId, PutMessagesDetails details, OciCaller caller) {
-        return MessageService.onCurrentQueue(() -> {
+        return messages.onCurrentQueue(() -> {
             OciQueue queue = directory.openQueue(Ocid.withoutDeadLetters(queueId), caller);
             if (queueId.endsWith(Ocid.DEAD_LETTERS)) {
                 throw OciErrors.invalid("Messages cannot be put into a dead-letter queue");

@@ -42,7 +42,7 @@ public class SqsSendService {
 
     CompletableFuture<SendMessageResult> send(SendMessageRequest request, AwsCaller caller) {
         MessageDraft draft = MessageDraft.of(request);
-        return MessageService.onCurrentQueue(() -> {
+        return messages.onCurrentQueue(() -> {
             Queue queue = finder.find(request, caller);
             CheckedMessage message = check(queue, draft, caller.account(), caller.traceHeader());
             return store(queue, List.of(message)).thenApply(sent -> SendMessageResult.of(message, sent.get(0)));
@@ -51,7 +51,7 @@ public class SqsSendService {
 
     /** Stores no message if a rule for the whole request is violated. */
     CompletableFuture<SendMessageBatchResult> sendBatch(SendMessageBatchRequest request, AwsCaller caller) {
-        return MessageService.onCurrentQueue(() -> {
+        return messages.onCurrentQueue(() -> {
             Queue queue = finder.find(request, caller);
             Batch<SendMessageBatchRequestEntry> batch = new Batch<>(request.entries(), validator);
             Map<String, MessageDraft> drafts = new LinkedHashMap<>();
