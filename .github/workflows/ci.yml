@@ -38,6 +38,18 @@ jobs:
             target/faults/
             target/*.log
 
+  containers:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: scripts/containers.sh
+
   # on a machine of each architecture: emulation takes ten times as long and proves less
   image:
     strategy:

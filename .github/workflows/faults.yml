@@ -1,4 +1,5 @@
-# The long run of the fault test, with new seeds every night. See docs/reliability.md.
+# The long run of the fault test, with new seeds every night, the other fault tests that take long, and the fuzzer.
+# See docs/reliability.md.
 name: faults
 on:
   schedule:
@@ -32,3 +33,25 @@ jobs:
           path: |
             target/faults/
             target/surefire-reports/
+
+  long-runs:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: sudo apt-get update -q && sudo apt-get install -y -q pgbouncer
+      - run: mvn -B -ntp verify -DlongRuns
+      - run: scripts/fuzz.sh
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: reports
+          path: |
+            target/failsafe-reports/
+            target/fuzz/
+            target/*.log

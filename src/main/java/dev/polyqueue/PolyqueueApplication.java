@@ -1,10 +1,11 @@
 package dev.polyqueue;
 
 import dev.polyqueue.platform.FatalErrors;
+import dev.polyqueue.platform.settings.PolyqueueSettings;
 import dev.polyqueue.platform.settings.Usage;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
-import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.security.autoconfigure.UserDetailsServiceAutoConfiguration;
 import org.springframework.boot.webmvc.autoconfigure.WebMvcObservationAutoConfiguration;
 import org.springframework.boot.webmvc.autoconfigure.error.ErrorMvcAutoConfiguration;
@@ -17,7 +18,7 @@ import org.springframework.boot.webmvc.autoconfigure.error.ErrorMvcAutoConfigura
             UserDetailsServiceAutoConfiguration.class,
             WebMvcObservationAutoConfiguration.class
         })
-@ConfigurationPropertiesScan
+@EnableConfigurationProperties(PolyqueueSettings.class)
 public class PolyqueueApplication {
 
     /** Starts the server, or prints the help or the version if the arguments ask for it. */

@@ -40,10 +40,7 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
-                    "org.springframework.web..",
-                    "org.springframework.http..",
-                    "jakarta.servlet..",
-                    "java.net.http..");
+                    "org.springframework.web..", "org.springframework.http..", "jakarta.servlet..", "java.net.http..");
 
     @ArchTest
     static final ArchRule NOBODY_COMMITS_BY_HAND = noClasses().should().callMethod(Connection.class, "commit");
@@ -65,9 +62,8 @@ class ArchitectureTest {
                     resideInAPackage("dev.polyqueue..").and(resideOutsideOfPackage("dev.polyqueue.engine..")));
 
     @ArchTest
-    static final ArchRule DIALECTS_DO_NOT_KNOW_EACH_OTHER = slices().matching("dev.polyqueue.api.(*)..")
-            .should()
-            .notDependOnEachOther();
+    static final ArchRule DIALECTS_DO_NOT_KNOW_EACH_OTHER =
+            slices().matching("dev.polyqueue.api.(*)..").should().notDependOnEachOther();
 
     @ArchTest
     static final ArchRule OCI_USES_THE_ENGINE_AND_THE_WEB_ONLY = usesTheEngineAndTheWebOnly("dev.polyqueue.api.oci..");

@@ -33,9 +33,7 @@ import org.springframework.security.web.authentication.WebAuthenticationDetails;
 import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.MissingNode;
 
 /** Logs logins, and who has changed or exported what outside the queue APIs. No line contains a password or a message. */
 @Component
@@ -48,7 +46,6 @@ class AuditLog {
 
     private static final List<String> BODY_FIELDS = List.of("name", "displayName", "action");
 
-    
     private static final int MAX_VALUE_LENGTH = 400;
     private static final Pattern UNSAFE = Pattern.compile("[\\p{C}\\p{Z}]");
 
@@ -141,9 +138,8 @@ class AuditLog {
             }
         }
         bodyFields(request).forEach((name, value) -> line.add(name + "=" + safe(value)));
- return line.toString();
+        return line.toString();
     }
-
 
     /** Reads without building a tree, so that padding neither hides a field nor costs memory. An import has only messages. */
     private static Map<String, String> bodyFields(HttpServletRequest request) {

@@ -30,8 +30,21 @@ class PagesIT {
 
     private static final Set<String> RUN = Set.of("sh", "bash", "python");
     /** The languages that snippets may have. Diagrams and program output have none. */
-    private static final Set<String> KNOWN =
-            Set.of("", "text", "sh", "bash", "python", "java", "js", "sql", "yaml", "json", "xml", "hocon", "nginx", "properties");
+    private static final Set<String> KNOWN = Set.of(
+            "",
+            "text",
+            "sh",
+            "bash",
+            "python",
+            "java",
+            "js",
+            "sql",
+            "yaml",
+            "json",
+            "xml",
+            "hocon",
+            "nginx",
+            "properties");
 
     /** Text that the commands of a page must print. */
     private static final Map<String, List<String>> PRINTED = Map.of(

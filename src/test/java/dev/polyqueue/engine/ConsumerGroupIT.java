@@ -66,7 +66,8 @@ class ConsumerGroupIT {
             List.of(TEAM),
             server.bean(QueueCache.class),
             server.bean(Clocks.class),
-            new MessageObserver() {}, Runnable::run);
+            new MessageObserver() {},
+            Runnable::run);
 
     @Test
     void eachConsumerGroupGetsTheMessagesThatItsFilterSelects() {

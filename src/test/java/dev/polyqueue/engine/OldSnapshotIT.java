@@ -8,6 +8,7 @@ import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.testing.LongRun;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * every row, and all index entries. The rows of deleted messages must not make a queue slower.
  */
 @EnabledOnOs(OS.LINUX)
+@LongRun
 class OldSnapshotIT {
 
     private static final int MESSAGES = 10_000;

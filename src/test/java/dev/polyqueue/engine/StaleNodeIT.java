@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.polyqueue.engine.EngineException.QueueChanged;
 import dev.polyqueue.engine.EngineException.QueueMissing;
 import dev.polyqueue.engine.message.Attributes;
-import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.SendRequest;

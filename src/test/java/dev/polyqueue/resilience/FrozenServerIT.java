@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.testing.LongRun;
 import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.TcpProxy;
 import dev.polyqueue.testing.TcpProxy.Direction;
@@ -32,6 +33,7 @@ import software.amazon.awssdk.services.sqs.model.SqsException;
  */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows cannot pause a process")
 @Order(1)
+@LongRun
 class FrozenServerIT {
 
     /** More than a server has connections. */

@@ -14,6 +14,7 @@ import com.aliyun.mns.model.TopicMeta;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.mns.conformance.Receiver;
 import dev.polyqueue.testing.DataDirectory;
+import dev.polyqueue.testing.LongRun;
 import dev.polyqueue.testing.PostgresKill;
 import dev.polyqueue.testing.ServerProcess;
 import java.io.IOException;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
 
 /** Kills the server while an endpoint refuses its pushes: once alone, once together with its database. */
 @Order(1)
+@LongRun
 class KillPushIT {
 
     private static final int MESSAGES = 20;

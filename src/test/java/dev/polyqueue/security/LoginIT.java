@@ -210,9 +210,11 @@ class LoginIT {
         send(TestUsers.VIEWER, get(queue + "/export?bodyContains=hush-1&" + account));
         send(TestUsers.VIEWER, RawRequest.of("POST", queue + "/purge?account=a%0Achange%20user=x"));
         send(TestUsers.OPERATOR, RawRequest.of("POST", queue + "/purge?" + account));
-        send(TestUsers.VIEWER, RawRequest.of("POST", queue + "/tasks")
- .withBody("application/json", "{" + " ".repeat(300_000) + "\"action\":\"delete\"}"));
-send(withToken(form("hush-2", "hush-3"), "a=b"));
+        send(
+                TestUsers.VIEWER,
+                RawRequest.of("POST", queue + "/tasks")
+                        .withBody("application/json", "{" + " ".repeat(300_000) + "\"action\":\"delete\"}"));
+        send(withToken(form("hush-2", "hush-3"), "a=b"));
         logIn(TestUsers.VIEWER);
 
         String olivia = "user=olivia address=" + address;
@@ -229,7 +231,7 @@ send(withToken(form("hush-2", "hush-3"), "a=b"));
                         "change " + victor + " method=POST path=" + queue + "/purge account=a_change_user=x status=403",
                         "change " + olivia + " method=POST path=" + queue + "/purge " + account + " status=20",
                         "change " + victor + " method=POST path=" + queue + "/tasks action=delete status=403",
-"login-failed user=- address=" + address,
+                        "login-failed user=- address=" + address,
                         "login " + victor)
                 .doesNotContain("hush-"));
     }

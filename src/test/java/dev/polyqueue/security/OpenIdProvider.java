@@ -50,7 +50,8 @@ final class OpenIdProvider implements AutoCloseable {
                 Snippet.of("docs/access-control.md").stream()
                         .filter(snippet -> snippet.language().equals("properties"))
                         .flatMap(snippet -> snippet.code().lines())
-                        .map(line -> line.replace("https://login.example.com/realms/staff", issuer).replace("...", "secret")),
+                        .map(line -> line.replace("https://login.example.com/realms/staff", issuer)
+                                .replace("...", "secret")),
                 Stream.of("polyqueue.oidc.operator-role=admin"));
     }
 
@@ -128,7 +129,8 @@ final class OpenIdProvider implements AutoCloseable {
 
         @Bean
         OAuth2TokenCustomizer<JwtEncodingContext> roles() {
-            return token -> token.getClaims().claim("preferred_username", token.getPrincipal().getName())
+            return token -> token.getClaims()
+                    .claim("preferred_username", token.getPrincipal().getName())
                     .claim(
                             "realm_access",
                             Map.of(

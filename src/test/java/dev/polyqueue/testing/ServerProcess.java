@@ -131,18 +131,28 @@ public final class ServerProcess implements AutoCloseable {
 
     /** Waits until the readiness URL reports success. */
     public ServerProcess awaitReady() {
+        return awaitReady(port);
+    }
+
+    /** Waits until the readiness URL on another port reports success, such as the health port of a server with TLS. */
+    public ServerProcess awaitReady(int healthPort) {
         await("readiness of the server, see " + output)
                 .atMost(MAX_START)
                 .pollInterval(Duration.ofMillis(50))
                 .failFast("the server has ended, see " + output, () -> !process.isAlive())
-                .until(this::ready);
+                .until(() -> ready(healthPort));
         return this;
     }
 
     /** Whether the server accepts requests and reaches its database. */
     public boolean ready() {
+        return ready(port);
+    }
+
+    private static boolean ready(int port) {
         try {
-            HttpRequest request = HttpRequest.newBuilder(URI.create(url() + "/actuator/health/readiness"))
+            HttpRequest request = HttpRequest.newBuilder(
+                            URI.create("http://localhost:" + port + "/actuator/health/readiness"))
                     .timeout(Duration.ofSeconds(10))
                     .build();
             return HTTP.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == 200;
@@ -259,7 +269,10 @@ public final class ServerProcess implements AutoCloseable {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-        command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote")); // starts faster
+        command.addAll(List.of(
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-BytecodeVerificationRemote",
+                "-XX:MetaspaceSize=200m")); // starts faster
         command.addAll(program);
         return command;
     }

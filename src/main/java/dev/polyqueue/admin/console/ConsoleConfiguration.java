@@ -8,8 +8,6 @@ import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.platform.settings.ConsoleSettings;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.springdoc.core.models.GroupedOpenApi;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -49,13 +47,8 @@ class ConsoleConfiguration {
 
     @Bean
     LastHour lastHour(DepthCache depths, MessageEventCounts events) {
-        LastHour lastHour = new LastHour(
-                () -> depths.snapshot(Duration.ofSeconds(10)).map(Snapshot::depths),
-                events::count,
-                System::nanoTime,
-                CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES));
-        lastHour.start();
-        return lastHour;
+        return new LastHour(
+                () -> depths.snapshot(Duration.ofSeconds(10)).map(Snapshot::depths), events::count, System::nanoTime);
     }
 
     @Bean

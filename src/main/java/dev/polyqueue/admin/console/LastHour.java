@@ -8,17 +8,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongBiFunction;
 import java.util.stream.Collectors;
+import org.springframework.scheduling.annotation.Scheduled;
 
 /**
  * What happened in each queue in each of the last 60 minutes. Takes a kilobyte for a queue that was ever used, and 10 MB at most.
  * Messages are counted for all servers, everything else on this one.
  */
-final class LastHour implements AutoCloseable {
+final class LastHour {
 
     static final int MINUTES = 60;
 
@@ -29,27 +30,20 @@ final class LastHour implements AutoCloseable {
     private final Supplier<Optional<List<Depth>>> depths;
     private final ToLongBiFunction<Event, Long> events;
     private final LongSupplier nanoTime;
-    private final Executor aMinuteLater;
+
     private final Map<Long, Track> byQueue = new HashMap<>();
     private int minutes;
     private long endedAt;
-    private volatile boolean closed;
 
     /**
      * @param depths counts the messages of all queues; empty if the database is unavailable
      * @param events how often something has happened to messages of a queue
      * @param nanoTime like {@link System#nanoTime}
-     * @param aMinuteLater runs tasks with a delay of one minute
      */
-    LastHour(
-            Supplier<Optional<List<Depth>>> depths,
-            ToLongBiFunction<Event, Long> events,
-            LongSupplier nanoTime,
-            Executor aMinuteLater) {
+    LastHour(Supplier<Optional<List<Depth>>> depths, ToLongBiFunction<Event, Long> events, LongSupplier nanoTime) {
         this.depths = depths;
         this.events = events;
         this.nanoTime = nanoTime;
-        this.aMinuteLater = aMinuteLater;
     }
 
     /**
@@ -68,15 +62,9 @@ final class LastHour implements AutoCloseable {
         private final long[] before = new long[EVENTS.length];
     }
 
-    void start() {
-        aMinuteLater.execute(this::endMinute);
-    }
-
-    private void endMinute() {
-        if (!closed) {
-            start();
-            depths.get().ifPresent(this::add);
-        }
+    @Scheduled(initialDelay = 1, fixedDelay = 1, timeUnit = TimeUnit.MINUTES)
+    void endMinute() {
+        depths.get().ifPresent(this::add);
     }
 
     /** Without the database, the minute becomes a longer one. */
@@ -128,10 +116,5 @@ final class LastHour implements AutoCloseable {
             ordered.add(values[minute % MINUTES]);
         }
         return ordered;
-    }
-
-    @Override
-    public void close() {
-        closed = true;
     }
 }

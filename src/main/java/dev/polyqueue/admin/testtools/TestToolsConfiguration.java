@@ -13,19 +13,18 @@ import org.springframework.context.annotation.Primary;
 
 /** What the test tools add to the engine and the queue APIs. */
 @Configuration(proxyBeanMethods = false)
+@ConditionalOnTestTools
 class TestToolsConfiguration {
 
     /** Where all requests of the test tools are. */
     static final String PATH = "/_polyqueue";
 
     @Bean
-    @ConditionalOnTestTools
     History history(Clocks clocks, PolyqueueSettings settings) {
         return new History(clocks, settings.historyBytes());
     }
 
     @Bean
-    @ConditionalOnTestTools
     Faults faults() {
         return new Faults();
     }
@@ -33,7 +32,6 @@ class TestToolsConfiguration {
     /** What the engine keeps messages in. */
     @Bean
     @Primary
-    @ConditionalOnTestTools
     MessageStore faultyMessageStore(
             @Qualifier("messageStore") MessageStore store,
             Faults faults,
@@ -45,9 +43,7 @@ class TestToolsConfiguration {
     /** What the engine reports to. */
     @Bean
     @Primary
-    MessageObserver messageObserver(
-            @Qualifier("eventCounts") MessageObserver eventCounts, ObjectProvider<History> history) {
-        History recording = history.getIfAvailable();
-        return recording == null ? eventCounts : new MessageObservers(eventCounts, recording);
+    MessageObserver messageObserver(@Qualifier("eventCounts") MessageObserver eventCounts, History history) {
+        return new MessageObservers(eventCounts, history);
     }
 }

@@ -13,10 +13,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import java.util.concurrent.Executor;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Service;
 
@@ -37,7 +37,7 @@ public class MessageService {
     private final QueueCache queues;
     private final Clocks clocks;
     private final MessageObserver observer;
-private final Executor retries;
+    private final Executor retries;
 
     /**
      * @param languages the filter language of each API that has one
@@ -49,14 +49,15 @@ private final Executor retries;
             List<AttributeFilter.Language> languages,
             QueueCache queues,
             Clocks clocks,
-            MessageObserver observer, @Qualifier("applicationTaskExecutor") Executor retries) {
+            MessageObserver observer,
+            @Qualifier("applicationTaskExecutor") Executor retries) {
         this.store = store;
         this.receivers = receivers;
         this.recipients = new Recipients(languages);
         this.queues = queues;
         this.clocks = clocks;
         this.observer = observer;
-this.retries = retries;
+        this.retries = retries;
     }
 
     /**
@@ -69,8 +70,8 @@ this.retries = retries;
 
     private <T> CompletableFuture<T> onCurrentQueue(Supplier<CompletableFuture<T>> call, int triesLeft) {
         return call.get()
-                .exceptionallyCompose(
-                        failure -> EngineException.causeOf(failure) instanceof QueueChanged && triesLeft > 1
+                .exceptionallyCompose(failure ->
+                        EngineException.causeOf(failure) instanceof QueueChanged && triesLeft > 1
                                 ? READY.thenComposeAsync(ready -> onCurrentQueue(call, triesLeft - 1), retries)
                                 : CompletableFuture.failedFuture(failure));
     }

@@ -15,6 +15,7 @@ import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.persistence.autoconfigure.EntityScan;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Role;
@@ -30,6 +31,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * serves {@code JdbcClient}. Services open the transactions, repositories do not.
  */
 @Configuration(proxyBeanMethods = false)
+@EntityScan("dev.polyqueue.engine")
 @EnableJpaRepositories(basePackages = "dev.polyqueue.engine", enableDefaultTransactions = false)
 class DatabaseConfiguration {
 
@@ -62,6 +64,12 @@ class DatabaseConfiguration {
                 return transactional.isCandidateClass(type)
                         && transactional.hasTransactionAttribute(method, type)
                         && !List.of(method.getParameterTypes()).contains(Batch.class);
+            }
+
+            /** Part of the key under which Spring remembers the proxy classes that it has generated. */
+            @Override
+            public String toString() {
+                return "transactional methods without a batch";
             }
         };
         advisor.setOrder(Ordered.HIGHEST_PRECEDENCE);

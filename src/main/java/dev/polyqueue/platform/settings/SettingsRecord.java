@@ -19,7 +19,7 @@ import org.springframework.util.ClassUtils;
 record SettingsRecord(String prefix, Class<?> type) {
 
     /**
-     * Returns the records that an application's configurations enable. Spring finds them the same way, so none is missing.
+     * Returns the {@code @ConfigurationProperties} records in the packages of an application.
      */
     static List<SettingsRecord> of(Class<?> application) {
         List<SettingsRecord> found = new ArrayList<>();

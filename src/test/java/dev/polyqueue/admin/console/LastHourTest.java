@@ -7,10 +7,8 @@ import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.metrics.MessageEventCounts.Event;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +16,6 @@ class LastHourTest {
 
     private static final long QUEUE = 7;
 
-    private final Queue<Runnable> later = new ArrayDeque<>();
     private long sent;
     private long waiting;
     private long now;
@@ -26,17 +23,15 @@ class LastHourTest {
             () -> Optional.of(
                     List.of(new Depth(QUEUE, new QueueKey(Dialect.SQS, "1", "here", "orders"), waiting, 0, 0, 0, -1))),
             (event, queue) -> event == Event.SENT ? sent : 0,
-            () -> now,
-            later::add);
+            () -> now);
 
     private void endMinute() {
         now += TimeUnit.MINUTES.toNanos(1);
-        later.remove().run();
+        lastHour.endMinute();
     }
 
     @Test
     void itHasAValueForEachMinuteAndForgetsThoseBeforeTheLastHour() {
-        lastHour.start();
         for (int minute = 1; minute <= 70; minute++) {
             sent += minute;
             waiting = minute;
@@ -55,7 +50,6 @@ class LastHourTest {
 
     @Test
     void theLastValueIsForTheLast60SecondsAlsoInTheMiddleOfAMinute() {
-        lastHour.start();
         sent = 5;
         assertThat(lastHour.of(QUEUE).sent()).containsExactly(5);
 

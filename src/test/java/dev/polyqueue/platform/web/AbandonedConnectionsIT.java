@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.testing.ServerProcess;
-import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
@@ -93,19 +92,16 @@ class AbandonedConnectionsIT {
     static void start() throws Exception {
         certificate = TestCertificate.create(directory, "EC");
         certificate.write(directory.resolve("tls.crt"), directory.resolve("tls.key"));
-        plain = start(Map.of("POLYQUEUE_TEST_TOOLS", "true"));
-        encrypted = start(Map.of(
-                "POLYQUEUE_TLS_CERTIFICATE", directory.resolve("tls.crt").toString(),
-                "POLYQUEUE_TLS_KEY", directory.resolve("tls.key").toString()));
-    }
-
-    private static ServerProcess start(Map<String, String> settings) {
-        TestDatabase database = TestPostgres.newDatabase();
-        Map<String, String> environment = new HashMap<>(settings);
-        environment.put("POLYQUEUE_DATABASE_URL", database.url());
-        environment.put("POLYQUEUE_DATABASE_USER", database.user());
-        environment.put("POLYQUEUE_DATABASE_PASSWORD", database.password());
-        return ServerProcess.start(directory, environment);
+        plain = ServerProcess.start(TestPostgres.newDatabase(), Map.of("POLYQUEUE_TEST_TOOLS", "true"));
+        int healthPort = ServerProcess.freePort();
+        encrypted = ServerProcess.launch(
+                TestPostgres.newDatabase(),
+                Map.of(
+                        "POLYQUEUE_TLS_CERTIFICATE",
+                                directory.resolve("tls.crt").toString(),
+                        "POLYQUEUE_TLS_KEY", directory.resolve("tls.key").toString(),
+                        "POLYQUEUE_TLS_HEALTH_PORT", Integer.toString(healthPort)));
+        encrypted.awaitReady(healthPort);
     }
 
     @AfterAll

@@ -115,8 +115,7 @@ class MnsMessageService {
 
     /** Sends again if another server has changed the queue, since its settings apply to the messages. */
     private <T> CompletableFuture<T> onCurrent(Queue queue, Function<Queue, CompletableFuture<T>> send) {
-        return messages.onCurrentQueue(
-                () -> send.apply(queues.find(queue.key()).orElseThrow(MnsErrors::noQueue)));
+        return messages.onCurrentQueue(() -> send.apply(queues.find(queue.key()).orElseThrow(MnsErrors::noQueue)));
     }
 
     private @Nullable String handleIfDelayed(Queue queue, NewMessage message, SentMessage sent) {

@@ -33,7 +33,7 @@ class PushRetryIT {
 
     @BeforeAll
     static void start() throws Exception {
-        server = TestServer.start("polyqueue.mns.push.timeout=1s");
+        server = TestServer.start();
         mns = Mns.on(server);
         HttpPushIT.certificate(server.url() + HttpPushIT.CERTIFICATE); // creates the key, which takes long
     }
