@@ -14,7 +14,7 @@ import org.springframework.boot.SpringApplication;
  * Ends the process when a thread dies or memory runs out, so that it is restarted instead of looking healthy while it does nothing.
  * Nothing is lost, because everything that was acknowledged is in the database.
  *
- * <p>Java's {@code -XX:+ExitOnOutOfMemoryError} cannot be turned on by the program, and misses direct memory. Netty, Tomcat, Spring
+ * <p>Java's {@code -XX:+ExitOnOutOfMemoryError} cannot be turned on by the program, and misses direct memory. Tomcat, Spring
  * and our own code catch an {@link OutOfMemoryError}, often as the cause of something else, but they all pass it to a logger. So it is
  * recognized there, at any level, even one that is turned off. Code that swallows a failure must log it at least with {@code debug}.
  */

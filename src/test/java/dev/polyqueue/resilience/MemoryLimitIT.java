@@ -209,6 +209,14 @@ class MemoryLimitIT {
     }
 
     @Test
+    void errorsQuoteOnlyAPartOfALongValue() {
+        String quotes = QUOTES.repeat(15);
+        HttpRequest.Builder form = request("/_aws/sqs/messages").header("Content-Type", "application/x-www-form-urlencoded");
+        assertThat(post(form, "Action=" + quotes)).contains("is not valid for this endpoint").hasSizeLessThan(MIB);
+        assertThat(post(form, "a=&".repeat(5 * MIB))).contains("<Code>").hasSizeLessThan(MIB);
+    }
+
+    @Test
     void anOutOfMemoryErrorEndsTheProcessAndItsDatabase() {
         Map<String, String> tooGenerous = Map.of("POLYQUEUE_MEMORY_BUDGET", "100GB", "_JAVA_OPTIONS", "-Xmx256m");
         try (ServerProcess doomed = ServerProcess.start(DataDirectory.fresh(), tooGenerous);

@@ -1,5 +1,7 @@
 package dev.polyqueue.api.oci;
 
+import dev.polyqueue.platform.web.ErrorMessages;
+
 /** An OCI Queue error, created by {@link OciErrors}. */
 public final class OciException extends RuntimeException {
 
@@ -7,7 +9,7 @@ public final class OciException extends RuntimeException {
     private final String code;
 
     public OciException(int status, String code, String message) {
-        super(message, null, false, false);
+        super(ErrorMessages.abbreviate(message), null, false, false);
         this.status = status;
         this.code = code;
     }

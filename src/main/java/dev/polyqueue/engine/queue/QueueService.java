@@ -103,7 +103,7 @@ public class QueueService {
      */
     @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
     public Optional<Queue> revise(QueueKey key, Function<Queue, Optional<Revision>> revision) {
-        return lock(key).flatMap(entity -> {
+        return lockForChange(key).flatMap(entity -> {
             Queue before = entity.toQueue();
             return revision.apply(before).map(change -> apply(loader.managed(entity), before, change));
         });
@@ -127,7 +127,7 @@ public class QueueService {
     /** Deletes the queue with its messages and fails its waiting receives; false if it did not exist. */
     @Transactional
     public boolean delete(QueueKey key) {
-        Optional<QueueEntity> found = lock(key);
+        Optional<QueueEntity> found = lockForChange(key);
         found.ifPresent(entity -> {
             Queue queue = entity.toQueue();
             messages.discard(queue, queue.allConsumerGroups(), clocks.service().now());
@@ -148,7 +148,7 @@ public class QueueService {
     /** Purges only the chosen consumer groups and dead-letter groups; empty if the queue does not exist. */
     @Transactional
     public Optional<Queue> purge(QueueKey key, Predicate<ConsumerGroup> chosen) {
-        return lock(key).map(entity -> {
+        return lockForChange(key).map(entity -> {
             Queue before = entity.toQueue();
             List<ConsumerGroup> consumerGroups =
                     before.allConsumerGroups().stream().filter(chosen).toList();
@@ -165,7 +165,7 @@ public class QueueService {
     /** Removes a consumer group with its messages and its dead-letter group; empty if there is none or it is the primary one. */
     @Transactional
     public Optional<Queue> removeConsumerGroup(QueueKey key, String name) {
-        return lock(key).flatMap(entity -> {
+        return lockForChange(key).flatMap(entity -> {
             Queue before = entity.toQueue();
             return before.consumerGroup(name)
                     .filter(consumerGroup -> !consumerGroup.primary())
@@ -192,8 +192,8 @@ public class QueueService {
         return after;
     }
 
-    /** Whatever the transaction finds or does, the cached copy may be outdated afterwards. */
-    private Optional<QueueEntity> lock(QueueKey key) {
+    /** Locks a queue, and has all servers drop their cached copy after the commit, whatever the transaction finds or does. */
+    private Optional<QueueEntity> lockForChange(QueueKey key) {
         Transactions.afterCommit(() -> {
             cache.forget(key);
             wakeups.announceQueues();

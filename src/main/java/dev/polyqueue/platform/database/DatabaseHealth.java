@@ -1,5 +1,7 @@
 package dev.polyqueue.platform.database;
 
+import java.util.concurrent.Semaphore;
+
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -13,13 +15,17 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 /** Part of the server's readiness: whether a send would work now, and if not, why. */
 final class DatabaseHealth implements HealthIndicator {
 
-    private static final String STALLED =
+    static final int MAX_WAITING = 4;
+
+private static final String STALLED =
             "Messages are not being stored in time. Look for a database that is overloaded or"
                     + " cannot be reached, a lock on its tables, or a synchronous standby that does not respond.";
 
     private final Supplier<CompletableFuture<?>> probe;
     private final DatabaseStatus status;
     private final Duration patience;
+private final Semaphore waiting = new Semaphore(MAX_WAITING);
+private volatile boolean succeeded = true;
     private CompletableFuture<?> latest = CompletableFuture.completedFuture(null);
 
     /** @param probe commits a write the way that sends do */
@@ -31,12 +37,24 @@ final class DatabaseHealth implements HealthIndicator {
 
     @Override
     public Health health() {
-        if (status.isAvailable() && probeSucceeds()) {
+        if (status.isAvailable() && canStore()) {
             return Health.up().build();
         }
         return Health.down()
                 .withDetail("reason", Objects.requireNonNullElse(status.explanation(), STALLED))
                 .build();
+    }
+
+    /** Anybody may ask, so only a few threads wait for a stalled database. The others get the latest result. */
+    private boolean canStore() {
+        if (waiting.tryAcquire()) {
+            try {
+                succeeded = probeSucceeds();
+            } finally {
+                waiting.release();
+            }
+        }
+        return succeeded;
     }
 
     private boolean probeSucceeds() {

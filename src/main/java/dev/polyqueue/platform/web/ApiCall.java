@@ -61,7 +61,8 @@ public abstract class ApiCall {
     /** Called once {@link #action} is known, before Spring Security. May throw the API's error. */
     protected void routed() {}
 
-    /** The error for a request that no controller method matches. Thrown after Spring Security has accepted the caller. */
+    /** The error for a request that no controller method matches. Thrown after Spring Security has accepted the caller, unless
+ * {@link #routed} throws it. */
     protected abstract RuntimeException noSuchOperation();
 
     /**

@@ -12,7 +12,7 @@ import org.springframework.web.filter.OncePerRequestFilter;
 /** Determines the API and the action of a request: once, after its body has been read and before Spring Security. */
 final class ApiRoutingFilter extends OncePerRequestFilter {
 
-    /** Needs no slot: it never waits long, and a busy server must not look dead. */
+    /** Needs no slot: only a few checks wait at a time, and a busy server must not look dead. */
     private static final Pattern HEALTH = Pattern.compile("/actuator/health(/\\w+)?");
 
     private final Supplier<ApiRouter> router;

@@ -7,7 +7,7 @@ import java.io.InputStream;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The body of a request while it arrives. Memory is taken for what has arrived, because a Content-Length may be false. */
+/** The body of a request while it arrives. Up to 64 KiB, memory is taken for what has arrived, because a Content-Length may be false. */
 final class BodyBuffer {
 
     /** Memory for a larger body comes from the budget. Smaller ones are bounded by {@link ConnectionLimits}. */

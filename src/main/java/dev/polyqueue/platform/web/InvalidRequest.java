@@ -11,7 +11,7 @@ public final class InvalidRequest extends RuntimeException {
     }
 
     private InvalidRequest(int status, String code, String text) {
-        super(text, null, false, false);
+        super(ErrorMessages.abbreviate(text), null, false, false);
         this.status = status;
         this.code = code;
     }

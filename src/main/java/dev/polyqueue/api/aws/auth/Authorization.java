@@ -1,5 +1,7 @@
 package dev.polyqueue.api.aws.auth;
 
+import java.util.stream.Stream;
+
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.platform.web.ApiRequest;
@@ -130,8 +132,9 @@ record Authorization(
         if (credential == null || headers == null || signature == null || date == null || !missing.isEmpty()) {
             throw AwsError.INCOMPLETE_SIGNATURE.exception(String.join(" ", missing));
         }
-        return new Authorization(
-                credential, List.of(headers.toLowerCase(Locale.ROOT).split(";")), signature, date, expires);
+        // Each repetition of a name would copy the value of its header
+List<String> names = Stream.of(headers.toLowerCase(Locale.ROOT).split(";")).distinct().toList();
+return new Authorization(credential, names, signature, date, expires);
     }
 
     private static void checkAlgorithm(String algorithm) {

@@ -1,20 +1,22 @@
 package dev.polyqueue.api.aws.error;
 
+import dev.polyqueue.platform.web.ErrorMessages;
+
 /** An error that is returned to the client. It has no stack trace, because it is a normal response and not a bug. */
 public class AwsException extends RuntimeException {
 
     private final ErrorShape shape;
-    private final String text;
+    
 
     public AwsException(ErrorShape shape, String text) {
-        super(text, null, false, false);
+        super(ErrorMessages.abbreviate(text), null, false, false);
         this.shape = shape;
-        this.text = text;
+        
     }
 
     /** For subclasses that carry more data, but produce the same response. */
     protected AwsException(AwsException error) {
-        this(error.shape, error.text);
+        this(error.shape, error.getMessage());
     }
 
     public ErrorShape shape() {
@@ -23,6 +25,6 @@ public class AwsException extends RuntimeException {
 
     @Override
     public String getMessage() {
-        return text;
+        return String.valueOf(super.getMessage());
     }
 }

@@ -1,5 +1,7 @@
 package dev.polyqueue.api.mns.error;
 
+import dev.polyqueue.platform.web.ErrorMessages;
+
 import org.jspecify.annotations.Nullable;
 
 /** An MNS error, created by {@link MnsErrors}. It has no stack trace, because it is an answer and not a bug. */
@@ -13,7 +15,7 @@ public final class MnsException extends RuntimeException {
     }
 
     MnsException(ErrorCode errorCode, String message, @Nullable String stringToSign) {
-        super(message, null, false, false);
+        super(ErrorMessages.abbreviate(message), null, false, false);
         this.errorCode = errorCode;
         this.stringToSign = stringToSign;
     }

@@ -1,5 +1,7 @@
 package dev.polyqueue.api.oci.auth;
 
+import java.util.HashSet;
+
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 record Authorization(String keyId, List<String> headers, byte[] signature) {
 
     private static final String SCHEME = "signature ";
+    /** Each repetition of a name copies the value of its header into the signed text. */
+    private static final int MAX_REPEATED_HEADERS = 4;
+
     private static final Pattern PARAMETER = Pattern.compile("\\s*([A-Za-z]+)\\s*=\\s*\"([^\"]*)\"\\s*(,|$)");
 
     static Authorization parse(@Nullable String header) throws NotAuthenticatedException {
@@ -34,7 +39,10 @@ record Authorization(String keyId, List<String> headers, byte[] signature) {
         String keyId = required("keyId", parameters);
         List<String> headers = List.of(
                 required("headers", parameters).toLowerCase(Locale.ROOT).trim().split("\\s+"));
-        return new Authorization(keyId, headers, decoded(required("signature", parameters)));
+        if (headers.size() - new HashSet<>(headers).size() > MAX_REPEATED_HEADERS) {
+ throw malformed("headers repeats too many names");
+ }
+ return new Authorization(keyId, headers, decoded(required("signature", parameters)));
     }
 
     private static Map<String, String> parameters(String text) throws NotAuthenticatedException {

@@ -29,7 +29,7 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 
 /**
- * A request to OCI Queue. Its checks follow the order of contract section 5.2: authentication, route, body, and then the
+ * A request to OCI Queue. Its checks follow the order of contract section 5.2, after that of its size: authentication, route, body, and then the
  * rest. Controllers see only its {@link OciCaller} side.
  */
 final class OciCall extends ApiCall implements OciCaller {

@@ -53,6 +53,7 @@ class AuthorizationTest {
                 Signature version="1",keyId="k",algorithm="rsa-sha256",headers=" ",signature="AA==" | malformed: missing headers
                 Signature version="1",keyId="k",algorithm="rsa-sha256",headers="date" | malformed: missing signature
                 Signature version="1",keyId="k",algorithm="rsa-sha256",headers="date",signature="*" | malformed: the signature is not Base64
+                Signature version="1",keyId="k",algorithm="rsa-sha256",headers="a a a a a a",signature="AA==" | malformed: headers repeats too many names
                 """)
     void malformedAuthorizationHeadersAreRefused(String header, String reason) {
         assertThatThrownBy(() -> Authorization.parse(header))

@@ -184,6 +184,14 @@ class SignedRequestsIT {
         }
     }
 
+    /** Otherwise, a request of 64 kB could make the server build a text of hundreds of megabytes. */
+    @Test
+    void aSignedHeaderCountsOnceHoweverOftenItIsNamed() {
+        Answer refused = send(false, KEY, "wrong", Duration.ZERO, header -> header.replace("SignedHeaders=", "SignedHeaders=host;host;"));
+
+        assertThat(refused.xml("Message")).containsOnlyOnce("\nhost:");
+    }
+
     private static void refusedAsChanged(Answer answer) {
         assertThat(answer.status()).isEqualTo(403);
         assertThat(answer.xml("Code")).isEqualTo("SignatureDoesNotMatch");

@@ -1,0 +1,16 @@
+package dev.polyqueue.platform.web;
+
+import org.apache.commons.lang3.StringUtils;
+
+/** Error messages quote requests, which can have megabytes and come from anybody. */
+public final class ErrorMessages {
+
+    private static final int MAX_LENGTH = 8 * 1024;
+
+    private ErrorMessages() {}
+
+    /** The message with at most 8,192 characters. The middle is left out, because the reason usually follows the quoted value. */
+    public static String abbreviate(String message) {
+        return StringUtils.abbreviateMiddle(message, "...", MAX_LENGTH);
+    }
+}
