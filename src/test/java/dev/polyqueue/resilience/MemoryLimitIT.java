@@ -211,8 +211,11 @@ class MemoryLimitIT {
     @Test
     void errorsQuoteOnlyAPartOfALongValue() {
         String quotes = QUOTES.repeat(15);
-        HttpRequest.Builder form = request("/_aws/sqs/messages").header("Content-Type", "application/x-www-form-urlencoded");
-        assertThat(post(form, "Action=" + quotes)).contains("is not valid for this endpoint").hasSizeLessThan(MIB);
+        HttpRequest.Builder form =
+                request("/_aws/sqs/messages").header("Content-Type", "application/x-www-form-urlencoded");
+        assertThat(post(form, "Action=" + quotes))
+                .contains("is not valid for this endpoint")
+                .hasSizeLessThan(MIB);
         assertThat(post(form, "a=&".repeat(5 * MIB))).contains("<Code>").hasSizeLessThan(MIB);
     }
 

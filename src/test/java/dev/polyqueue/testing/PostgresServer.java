@@ -5,6 +5,8 @@ import dev.polyqueue.platform.postgres.PostgresFailure;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 import org.springframework.boot.SpringApplication;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.testcontainers.postgresql.PostgreSQLContainer;
 
 /**
@@ -21,6 +23,7 @@ record PostgresServer(UnaryOperator<String> urls, String user, String password) 
     static PostgresServer embedded(Path directory) {
         EmbeddedPostgres server = startIn(directory);
         atTheEnd(server::close);
+        turnOffAutovacuum(server);
         return new PostgresServer(server::url, server.username(), server.password());
     }
 
@@ -38,6 +41,14 @@ record PostgresServer(UnaryOperator<String> urls, String user, String password) 
     /** The JDBC URL of a database. */
     String url(String database) {
         return urls.apply(database);
+    }
+
+    /** It would visit each of the tests' databases every few seconds, with a new process. The fault test has its own server with it. */
+    private static void turnOffAutovacuum(EmbeddedPostgres server) {
+        JdbcTemplate jdbc = new JdbcTemplate(
+                new DriverManagerDataSource(server.url("postgres"), server.username(), server.password()));
+        jdbc.execute("ALTER SYSTEM SET autovacuum = off");
+        jdbc.execute("SELECT pg_reload_conf()");
     }
 
     private static EmbeddedPostgres startIn(Path directory) {

@@ -2,6 +2,8 @@ package dev.polyqueue.testing;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.PolyqueueApplication;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -104,7 +106,18 @@ public final class ServerProcess implements AutoCloseable {
     /** With {@code -Dserver.jar}, that jar. */
     private static List<String> program() {
         String jar = System.getProperty("server.jar");
-        return jar == null ? ServerClassPath.program() : List.of("-jar", jar);
+        if (jar != null) {
+            return List.of("-jar", jar);
+        }
+        try {
+            String libraries = Files.readString(Path.of("target", "server.classpath")); // without those of the tests
+            return List.of(
+                    "-cp",
+                    Path.of("target", "classes") + File.pathSeparator + libraries,
+                    PolyqueueApplication.class.getName());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static ServerProcess launch(

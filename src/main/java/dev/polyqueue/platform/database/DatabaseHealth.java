@@ -1,11 +1,10 @@
 package dev.polyqueue.platform.database;
 
-import java.util.concurrent.Semaphore;
-
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -17,15 +16,15 @@ final class DatabaseHealth implements HealthIndicator {
 
     static final int MAX_WAITING = 4;
 
-private static final String STALLED =
+    private static final String STALLED =
             "Messages are not being stored in time. Look for a database that is overloaded or"
                     + " cannot be reached, a lock on its tables, or a synchronous standby that does not respond.";
 
     private final Supplier<CompletableFuture<?>> probe;
     private final DatabaseStatus status;
     private final Duration patience;
-private final Semaphore waiting = new Semaphore(MAX_WAITING);
-private volatile boolean succeeded = true;
+    private final Semaphore waiting = new Semaphore(MAX_WAITING);
+    private volatile boolean succeeded = true;
     private CompletableFuture<?> latest = CompletableFuture.completedFuture(null);
 
     /** @param probe commits a write the way that sends do */

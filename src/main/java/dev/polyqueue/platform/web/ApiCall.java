@@ -62,7 +62,7 @@ public abstract class ApiCall {
     protected void routed() {}
 
     /** The error for a request that no controller method matches. Thrown after Spring Security has accepted the caller, unless
- * {@link #routed} throws it. */
+     * {@link #routed} throws it. */
     protected abstract RuntimeException noSuchOperation();
 
     /**

@@ -98,8 +98,12 @@ public final class StreamedResponse implements WriteListener {
         }
     }
 
+    /**
+     * Waits for {@link #add}. If its write has failed, Tomcat calls this on another thread, and then reuses its objects for the next
+     * connection, which that write would otherwise mark as broken.
+     */
     @Override
-    public void onError(Throwable failure) {
+    public synchronized void onError(Throwable failure) {
         log.debug("The client of a streamed response has left", failure);
         end();
     }

@@ -19,7 +19,6 @@ import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -79,8 +78,7 @@ class MnsAccessIT {
 
         send("OWNER", "POST", topic + "/messages", MESSAGE).is(201);
 
-        await().atMost(Duration.ofSeconds(40)) // the server creates its key first
-                .until(() -> receiver.posts().size() == 1);
+        await().until(() -> receiver.posts().size() == 1);
     }
 
     @Test
@@ -108,10 +106,8 @@ class MnsAccessIT {
 
         send("OWNER", "POST", topic + "/messages", MESSAGE).is(201);
 
-        await().atMost(Duration.ofSeconds(40))
-                .untilAsserted(() -> assertThat(server.bean(PushSender.class).latestFailure(subscription))
-                        .hasValueSatisfying(
-                                failure -> assertThat(failure.reason()).contains("is not allowed")));
+        await().untilAsserted(() -> assertThat(server.bean(PushSender.class).latestFailure(subscription))
+                .hasValueSatisfying(failure -> assertThat(failure.reason()).contains("is not allowed")));
         assertThat(receiver.posts()).isEmpty();
     }
 

@@ -94,9 +94,8 @@ class PushIT {
 
         Publication published = engine.publish(topic, "w", "tag");
 
-        await().atMost(Duration.ofSeconds(20))
-                .untilAsserted(() ->
-                        assertThat(PUSH_SENDER.outcomes("whole")).containsExactly(Outcome.FAILED, Outcome.DELIVERED));
+        await().untilAsserted(() ->
+                assertThat(PUSH_SENDER.outcomes("whole")).containsExactly(Outcome.FAILED, Outcome.DELIVERED));
         Push second = PUSH_SENDER.tries("whole").get(1);
         assertThat(second.failures()).isEqualTo(1);
         assertThat(second.topic().id()).isEqualTo(topic.id());
@@ -162,8 +161,7 @@ class PushIT {
         List<Long> pauses = new ArrayList<>();
         while (true) {
             int failures = pauses.size() + 1;
-            await().atMost(Duration.ofSeconds(20))
-                    .pollInterval(Duration.ofMillis(5))
+            await().pollInterval(Duration.ofMillis(5))
                     .until(() -> PUSH_SENDER.outcomes(address).size() == failures);
             if (PUSH_SENDER.outcomes(address).get(failures - 1) == Outcome.DROPPED) {
                 return pauses;
@@ -218,8 +216,7 @@ class PushIT {
 
         Queue queue = engine.queue(topic, "later");
 
-        await().atMost(Duration.ofSeconds(20))
-                .untilAsserted(() -> assertThat(engine.receive(queue)).containsExactly("x"));
+        await().untilAsserted(() -> assertThat(engine.receive(queue)).containsExactly("x"));
     }
 
     @Test

@@ -56,8 +56,7 @@ class PushTwoNodesIT {
             (i % 2 == 0 ? a : b).publish(topic, "m" + i, null);
         }
 
-        await().atMost(Duration.ofSeconds(20))
-                .until(() -> a.stored(topic).isEmpty() && delivered().size() == messages);
+        await().until(() -> a.stored(topic).isEmpty() && delivered().size() == messages);
         assertThat(delivered())
                 .containsExactlyInAnyOrderElementsOf(
                         IntStream.range(0, messages).mapToObj(i -> "m" + i).toList());
@@ -116,7 +115,6 @@ class PushTwoNodesIT {
         Lease ofTheDead = new Lease(topic.id(), publication.id(), subscription, now + 100_000);
         TopicFixture.get(serverA.bean(PushService.class).add(publication, List.of(ofTheDead)));
         await().during(Duration.ofSeconds(2)) // in which both look more than once
-                .atMost(Duration.ofSeconds(4))
                 .until(() -> OF_A.tries("dead").isEmpty() && OF_B.tries("dead").isEmpty());
 
         b.clock.advance(Duration.ofSeconds(101));

@@ -99,9 +99,8 @@ class QueueMetricsIT {
                         + "'DestinationArn':'arn:aws:sqs:us-east-1:000000000000:elsewhere'}");
 
         eventually(50, "polyqueue_move_task_messages", "queue=\"slowly-dead\"");
-        await().atMost(Duration.ofSeconds(60))
-                .until(() ->
-                        Scrape.of(server.url()).sum("polyqueue_move_task_moved_messages", "queue=\"slowly-dead\"") > 0);
+        await().until(() ->
+                Scrape.of(server.url()).sum("polyqueue_move_task_moved_messages", "queue=\"slowly-dead\"") > 0);
     }
 
     @Test
@@ -194,8 +193,7 @@ class QueueMetricsIT {
 
     /** Waits for the value, because message counts are cached and a queue gets its own series only once it was counted. */
     private static void eventually(double expected, String name, String... labels) {
-        await().atMost(Duration.ofSeconds(60))
-                .untilAsserted(() ->
-                        assertThat(Scrape.of(server.url()).sum(name, labels)).isEqualTo(expected));
+        await().untilAsserted(() ->
+                assertThat(Scrape.of(server.url()).sum(name, labels)).isEqualTo(expected));
     }
 }

@@ -14,7 +14,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -44,8 +43,7 @@ class TracingIT {
             assertThat(missing).isEqualTo(400);
             send(server.url() + "/queues/traced/messages", "", null);
             send(server.url() + "/20210201/queues/traced/messages", "{}", null);
-            await().atMost(Duration.ofSeconds(30))
-                    .untilAsserted(() -> assertThat(collector.spans()).hasSize(3));
+            await().untilAsserted(() -> assertThat(collector.spans()).hasSize(3));
 
             assertThat(collector.spans())
                     .extracting(Span::getName)
@@ -72,7 +70,7 @@ class TracingIT {
 
     private static void assertFailureIsLoggedOnce(ServerProcess server) throws Exception {
         String failure = "Cannot send traces to the OpenTelemetry collector";
-        await().atMost(Duration.ofSeconds(30)).until(() -> {
+        await().until(() -> {
             send(server.url() + "/", "{}", "ListQueues");
             return server.output().contains(failure);
         });

@@ -51,6 +51,9 @@ class AbandonedConnectionsIT {
     /** The headers of {@code POST /} on stream 1, whose body is still to come. */
     private static final String HEADERS = "\0\0\6\1\4\0\0\0\1" + "\203\206\204\1\1x";
 
+    /** On Java 17, the garbage collector would close them. */
+    private static final List<SSLSocket> TLS_SOCKETS = new ArrayList<>();
+
     private enum Transport {
         PLAIN,
         /** On the port for TLS, without a handshake. */
@@ -251,6 +254,7 @@ class AbandonedConnectionsIT {
             parameters.setApplicationProtocols(
                     new String[] {beginning.name().startsWith("HTTP_2") ? "h2" : "http/1.1"});
             tls.setSSLParameters(parameters);
+            TLS_SOCKETS.add(tls);
             tls.startHandshake();
             tls.getOutputStream().write(beginning.bytes);
         } else {

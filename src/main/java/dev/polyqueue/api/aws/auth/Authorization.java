@@ -1,7 +1,5 @@
 package dev.polyqueue.api.aws.auth;
 
-import java.util.stream.Stream;
-
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.platform.web.ApiRequest;
@@ -14,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -133,8 +132,10 @@ record Authorization(
             throw AwsError.INCOMPLETE_SIGNATURE.exception(String.join(" ", missing));
         }
         // Each repetition of a name would copy the value of its header
-List<String> names = Stream.of(headers.toLowerCase(Locale.ROOT).split(";")).distinct().toList();
-return new Authorization(credential, names, signature, date, expires);
+        List<String> names = Stream.of(headers.toLowerCase(Locale.ROOT).split(";"))
+                .distinct()
+                .toList();
+        return new Authorization(credential, names, signature, date, expires);
     }
 
     private static void checkAlgorithm(String algorithm) {

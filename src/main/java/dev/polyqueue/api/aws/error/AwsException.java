@@ -6,12 +6,10 @@ import dev.polyqueue.platform.web.ErrorMessages;
 public class AwsException extends RuntimeException {
 
     private final ErrorShape shape;
-    
 
     public AwsException(ErrorShape shape, String text) {
         super(ErrorMessages.abbreviate(text), null, false, false);
         this.shape = shape;
-        
     }
 
     /** For subclasses that carry more data, but produce the same response. */

@@ -1,7 +1,6 @@
 package dev.polyqueue.api.mns.error;
 
 import dev.polyqueue.platform.web.ErrorMessages;
-
 import org.jspecify.annotations.Nullable;
 
 /** An MNS error, created by {@link MnsErrors}. It has no stack trace, because it is an answer and not a bug. */

@@ -1,9 +1,8 @@
 package dev.polyqueue.api.oci.auth;
 
-import java.util.HashSet;
-
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -40,9 +39,9 @@ record Authorization(String keyId, List<String> headers, byte[] signature) {
         List<String> headers = List.of(
                 required("headers", parameters).toLowerCase(Locale.ROOT).trim().split("\\s+"));
         if (headers.size() - new HashSet<>(headers).size() > MAX_REPEATED_HEADERS) {
- throw malformed("headers repeats too many names");
- }
- return new Authorization(keyId, headers, decoded(required("signature", parameters)));
+            throw malformed("headers repeats too many names");
+        }
+        return new Authorization(keyId, headers, decoded(required("signature", parameters)));
     }
 
     private static Map<String, String> parameters(String text) throws NotAuthenticatedException {

@@ -58,8 +58,7 @@ class PushLogIT {
             topic.publish("x");
             for (int failures = 1; failures <= 3; failures++) {
                 long expected = failures;
-                await().atMost(Duration.ofSeconds(40)) // the server creates its key first
-                        .until(() -> topic.pushes("failed") == expected);
+                await().until(() -> topic.pushes("failed") == expected);
                 mns.pass(Duration.ofSeconds(20));
             }
             await().until(() -> topic.pushes("dropped") == 1);

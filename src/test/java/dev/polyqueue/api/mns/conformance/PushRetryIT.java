@@ -175,8 +175,7 @@ class PushRetryIT {
             TestTopic itsTopic = TestTopic.create(other);
             itsTopic.subscribe("s", "http://0.0.0.0:" + receiver.port() + "/", NotifyContentFormat.SIMPLIFIED);
             itsTopic.publish("x");
-            await().atMost(Duration.ofSeconds(40)) // the server creates its key first
-                    .until(() -> receiver.posts().size() == 1);
+            await().until(() -> receiver.posts().size() == 1);
             other.client().close();
         }
     }

@@ -342,8 +342,7 @@ class MoveTasksIT {
     }
 
     private ListMessageMoveTasksResultEntry awaitStatus(String status) {
-        await().atMost(Duration.ofSeconds(30))
-                .untilAsserted(() -> assertThat(tasks(10).get(0).status()).isEqualTo(status));
+        await().untilAsserted(() -> assertThat(tasks(10).get(0).status()).isEqualTo(status));
         return tasks(1).get(0);
     }
 }

@@ -187,7 +187,12 @@ class SignedRequestsIT {
     /** Otherwise, a request of 64 kB could make the server build a text of hundreds of megabytes. */
     @Test
     void aSignedHeaderCountsOnceHoweverOftenItIsNamed() {
-        Answer refused = send(false, KEY, "wrong", Duration.ZERO, header -> header.replace("SignedHeaders=", "SignedHeaders=host;host;"));
+        Answer refused = send(
+                false,
+                KEY,
+                "wrong",
+                Duration.ZERO,
+                header -> header.replace("SignedHeaders=", "SignedHeaders=host;host;"));
 
         assertThat(refused.xml("Message")).containsOnlyOnce("\nhost:");
     }
