@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -58,6 +59,7 @@ final class Exchange implements AsyncListener {
 
     private volatile @Nullable AsyncContext async;
     private volatile @Nullable SlowClients waitingIn;
+    private volatile @Nullable Consumer<AsyncContext> resumption;
     private volatile boolean cut;
     private volatile boolean delivered;
     private boolean hungUp;
@@ -251,6 +253,29 @@ final class Exchange implements AsyncListener {
 
     private ApiResponse collected() {
         return Objects.requireNonNull(buffered).collect();
+    }
+
+    /**
+     * Runs a task in a dispatch of its own, with a new context; never if the exchange is over. A write must not fail outside a dispatch,
+     * not even in {@link AsyncContext#start}: Tomcat would reuse its objects meanwhile, and the failure would hit another connection.
+     */
+    void resume(AsyncContext context, Consumer<AsyncContext> task) {
+        resumption = task;
+        try {
+            context.dispatch("/");
+        } catch (IllegalStateException over) {
+            log.debug("A request has ended before it was resumed", over);
+        }
+    }
+
+    /** Runs the task of {@link #resume}, and returns whether there was one. */
+    boolean runResumed() {
+        Consumer<AsyncContext> task = resumption;
+        if (task != null) {
+            resumption = null;
+            task.accept(startAsync());
+        }
+        return task != null;
     }
 
     /** Closes the connection without a response, or without the rest of it; for HTTP/2, the stream. Any thread can call it. */

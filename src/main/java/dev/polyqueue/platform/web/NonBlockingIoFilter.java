@@ -37,7 +37,7 @@ final class NonBlockingIoFilter extends HttpFilter {
             if (!exchange.readBody()) {
                 return;
             }
-        } else if (exchange.isCut()) {
+        } else if (exchange.isCut() || exchange.runResumed()) {
             return;
         }
         try {

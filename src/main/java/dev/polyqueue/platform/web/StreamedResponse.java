@@ -21,7 +21,7 @@ public final class StreamedResponse implements WriteListener {
     private static final Logger log = LoggerFactory.getLogger(StreamedResponse.class);
 
     private final Exchange exchange;
-    private final AsyncContext context;
+    private volatile AsyncContext context;
     private final ServletOutputStream out;
     private final Supplier<CompletableFuture<Optional<byte[]>>> parts;
 
@@ -73,7 +73,9 @@ public final class StreamedResponse implements WriteListener {
             } else {
                 waiting = true;
                 exchange.stopAwaitingClient();
-                parts.get().whenComplete((part, failure) -> context.start(() -> add(part, failure)));
+                parts.get()
+                        .whenComplete(
+                                (part, failure) -> exchange.resume(context, resumed -> add(resumed, part, failure)));
             }
         }
         if (!waiting && !over) {
@@ -81,7 +83,8 @@ public final class StreamedResponse implements WriteListener {
         }
     }
 
-    private synchronized void add(Optional<byte[]> part, @Nullable Throwable failure) {
+    private synchronized void add(AsyncContext resumed, Optional<byte[]> part, @Nullable Throwable failure) {
+        context = resumed;
         waiting = false;
         if (failure != null) {
             log.error("A streamed response has ended early", failure);
@@ -90,20 +93,12 @@ public final class StreamedResponse implements WriteListener {
             end();
         } else {
             next = part.get();
-            try {
-                onWritePossible();
-            } catch (IOException | RuntimeException broken) {
-                onError(broken);
-            }
+            out.setWriteListener(this); // a dispatch removes it
         }
     }
 
-    /**
-     * Waits for {@link #add}. If its write has failed, Tomcat calls this on another thread, and then reuses its objects for the next
-     * connection, which that write would otherwise mark as broken.
-     */
     @Override
-    public synchronized void onError(Throwable failure) {
+    public void onError(Throwable failure) {
         log.debug("The client of a streamed response has left", failure);
         end();
     }

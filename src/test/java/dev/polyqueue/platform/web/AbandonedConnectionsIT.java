@@ -140,6 +140,23 @@ class AbandonedConnectionsIT {
         }
     }
 
+    /** Each write to a client that has left fails, while Tomcat is looking for objects to reuse for the next connection. */
+    @Test
+    void aStreamWhoseClientHasLeftBreaksNoOtherConnection() throws Exception {
+        HttpClient http = HttpClient.newHttpClient();
+        get(http, plain.url() + "/?Action=CreateQueue&QueueName=q");
+        for (int i = 0; i < 1_000; i++) {
+            try (Socket client = requestEvents(URI.create(plain.url()).getPort(), "000000000000")) {
+                assertThat(client.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 200");
+                client.setSoLinger(true, 0);
+            }
+            if (i % 20 == 0) {
+                http.sendAsync(
+                        HttpRequest.newBuilder(URI.create(plain.url() + SEND)).build(), BodyHandlers.discarding());
+            }
+        }
+    }
+
     /** Each message makes the server write to the clients, and so notice that they have left. */
     @Test
     void aStreamOfEventsThatIsClosedLeavesNoSocket() throws Exception {
