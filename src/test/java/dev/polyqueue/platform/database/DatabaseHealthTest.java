@@ -26,6 +26,7 @@ class DatabaseHealthTest {
             stalled.completeExceptionally(new IllegalStateException());
         }
 
+        await().until(() -> checks.stream().noneMatch(Thread::isAlive));
         assertThat(health.health().getStatus()).isEqualTo(Status.DOWN);
     }
 }
