@@ -75,9 +75,10 @@
     <!-- what tests and their servers log goes to target/*-reports/*-output.txt -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- Tests start much but run nothing for long, so only the fast compiler is used. Its default code cache is too small
-         for all clients together. The properties must be set before the first use of Java's HTTP client and common pool.
+         for all clients together. A cache of Spring Boot's metrics keeps each stopped server by a soft reference, which
+         would fill the heap. The properties must be set before the first use of Java's HTTP client and common pool.
          JaCoCo adds its agent -->
-    <argLine>-Xms1g -Xmx1500m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:MetaspaceSize=500m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Djdk.httpclient.allowRestrictedHeaders=host</argLine>
+    <argLine>-Xms1g -Xmx1500m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:MetaspaceSize=500m -XX:SoftRefLRUPolicyMSPerMB=20 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Djdk.httpclient.allowRestrictedHeaders=host</argLine>
     <!-- OCI and Alibaba each have two SDKs with the same class names, so Surefire and Failsafe have a second execution
          with another class path. Its tests are not selected by <excludes>, which -Dtest would replace, nor by tags, which
          require loading the classes: those in oci.conformance.group cannot be loaded without OCI's bundle -->

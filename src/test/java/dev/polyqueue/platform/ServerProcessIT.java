@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.testing.DataDirectory;
+import dev.polyqueue.testing.LongRun;
 import dev.polyqueue.testing.ServerProcess;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -22,6 +23,7 @@ class ServerProcessIT {
     private final Path directory = DataDirectory.fresh();
 
     @Test
+    @LongRun
     void aServerAloneUsesItsPostgresEndsItAndRestartsIt(@TempDir Path temporary) {
         Map<String, String> watched = Map.of("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + temporary);
         try (ServerProcess server = ServerProcess.start(directory, watched)) {

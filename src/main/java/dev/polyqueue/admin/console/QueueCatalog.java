@@ -15,19 +15,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /**
- * All queues of all APIs, sorted by name. Reads them again when one has changed, but not if that would take more than 5 % of the
- * time, which matters only with thousands of queues.
+ * All queues of all APIs, sorted by name. Reads them again when one has changed, but with thousands of queues
+ * only so often that it takes 5 % of the time.
  */
 @Component
 @ConditionalOnConsole
 final class QueueCatalog {
 
-    private static final long NEGLIGIBLE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final int MANY_QUEUES = 2_000;
     private static final int COST_FACTOR = 20;
 
     /**
@@ -50,13 +50,16 @@ final class QueueCatalog {
             return queue.id() + ":" + sortKey();
         }
 
-        boolean isAfter(String cursor) {
+        static Predicate<Entry> after(String cursor) {
             int colon = cursor.indexOf(':');
             if (colon < 1 || !cursor.substring(0, colon).matches("[0-9]{1,18}")) {
                 throw new InvalidRequest("after must be the value of next in an earlier response");
             }
-            int order = sortKey().compareTo(cursor.substring(colon + 1));
-            return order > 0 || order == 0 && queue.id() > Long.parseLong(cursor.substring(0, colon));
+            long id = Long.parseLong(cursor.substring(0, colon));
+            return entry -> {
+                int order = entry.sortKey().compareTo(cursor.substring(colon + 1));
+                return order > 0 || order == 0 && entry.queue.id() > id;
+            };
         }
     }
 
@@ -80,7 +83,7 @@ final class QueueCatalog {
                 entries = read();
                 changeNumber = number;
                 long end = System.nanoTime();
-                readAgainAt = end - start < NEGLIGIBLE_NANOS ? end : end + COST_FACTOR * (end - start);
+                readAgainAt = entries.size() < MANY_QUEUES ? end : end + COST_FACTOR * (end - start);
             }
         }
         return entries;

@@ -124,7 +124,7 @@ class QueuesController {
                 .filter(entry -> empty || !isEmpty(depths.get(entry.queue().id())))
                 .toList();
         List<Entry> page = all.stream()
-                .filter(entry -> after == null || entry.isAfter(after))
+                .filter(after == null ? entry -> true : Entry.after(after))
                 .limit(limit + 1L)
                 .toList();
         boolean last = page.size() <= limit;

@@ -84,6 +84,7 @@ class ClockIT {
     @Test
     @ResourceLock(SoleAccounts.LOCK)
     void aDayOfRetriesOfAPushHappensAtItsTimes() {
+        SoleAccounts.MNS.createPushKey();
         Clocks clocks = SoleAccounts.SERVER.bean(Clocks.class);
         List<Long> times = new CopyOnWriteArrayList<>();
         try (Receiver receiver = new Receiver().answering(post -> {

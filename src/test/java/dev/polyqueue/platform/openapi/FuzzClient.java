@@ -42,7 +42,12 @@ final class FuzzClient {
     /** With these, the server may wait for a body that never comes. */
     private static final Pattern BODY_LENGTH = Pattern.compile("(?im)^ *(content-length|transfer-encoding|expect)");
 
-    private static final Pattern LEAK = Pattern.compile("dev\\.polyqueue\\.|org\\.postgresql|\\tat |NullPointer");
+    /** Tomcat takes a request line that lacks its method or its target for HTTP/0.9, whose responses have only a body. */
+    private static final Pattern ONE_WORD = Pattern.compile("\\s*\\S*[ \\t\\r]*(\\n|\\z)");
+
+    /** Spring Boot's metrics name the main class. */
+    private static final Pattern LEAK =
+            Pattern.compile("(?<!main_application_class=\")dev\\.polyqueue\\.|org\\.postgresql|\\tat |NullPointer");
 
     private final TestServer server;
     private final List<Story> stories = new ArrayList<>();
@@ -152,6 +157,9 @@ final class FuzzClient {
     private static void check(String request, String response) {
         Matcher status = STATUS.matcher(response);
         if (!status.lookingAt()) {
+            if (ONE_WORD.matcher(request).lookingAt() && response.startsWith("{\"code\":\"BadRequest\"")) {
+                return;
+            }
             throw new AssertionError("no HTTP response to " + request + ": " + response);
         }
         int code = Integer.parseInt(status.group(1));

@@ -1,5 +1,7 @@
 package dev.polyqueue.api.mns.conformance;
 
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
 import com.aliyun.mns.client.CloudQueue;
 import com.aliyun.mns.client.MNSClient;
 import com.aliyun.mns.client.MNSClientBuilder;
@@ -102,6 +104,11 @@ public final class Mns {
         settings.accept(meta);
         CloudQueue queue = client.createQueue(meta);
         return new TestQueue(queue, meta.getQueueName(), http());
+    }
+
+    /** Has the server create the key that signs pushes. On a busy machine, that takes longer than a push may. */
+    public void createPushKey() {
+        assertThatNoException().isThrownBy(() -> HttpPushIT.certificate(server.url() + HttpPushIT.CERTIFICATE));
     }
 
     /** Moves the server's clock forward. */

@@ -39,6 +39,7 @@ class PushLogIT {
     static void listen() {
         server = TestServer.start();
         mns = Mns.on(server);
+        mns.createPushKey();
         APPENDER.start();
         logger().addAppender(APPENDER);
     }

@@ -35,7 +35,7 @@ class PushRetryIT {
     static void start() throws Exception {
         server = TestServer.start();
         mns = Mns.on(server);
-        HttpPushIT.certificate(server.url() + HttpPushIT.CERTIFICATE); // creates the key, which takes long
+        mns.createPushKey();
     }
 
     @AfterAll
@@ -172,6 +172,7 @@ class PushRetryIT {
     void hostsAllowedByTheSettingsReceivePushes() {
         try (TestServer lenient = TestServer.start("polyqueue.mns.push.hosts=0.0.0.0")) {
             Mns other = Mns.on(lenient);
+            other.createPushKey();
             TestTopic itsTopic = TestTopic.create(other);
             itsTopic.subscribe("s", "http://0.0.0.0:" + receiver.port() + "/", NotifyContentFormat.SIMPLIFIED);
             itsTopic.publish("x");
