@@ -24,6 +24,7 @@ jobs:
           java-version: ${{ matrix.java }}
           cache: maven
       - run: .ci/run
+      - run: scripts/run-command.sh
       - uses: actions/upload-artifact@v4
         with:
           name: coverage-of-java-${{ matrix.java }}
