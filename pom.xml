@@ -374,7 +374,7 @@
       <artifactId>testcontainers-junit-jupiter</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- for clients/junit -->
+    <!-- for clients/java -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
@@ -684,7 +684,7 @@
             </goals>
             <configuration>
               <sources>
-                <source>clients/junit/src/main/java</source>
+                <source>clients/java/src/main/java</source>
               </sources>
             </configuration>
           </execution>
@@ -697,7 +697,7 @@
             <configuration>
               <resources>
                 <resource>
-                  <directory>clients/junit/src/main/resources</directory>
+                  <directory>clients/java/src/main/resources</directory>
                 </resource>
               </resources>
             </configuration>
@@ -712,7 +712,7 @@
           <java>
             <includes>
               <include>src/*/java/**/*.java</include>
-              <include>clients/junit/src/**/*.java</include>
+              <include>clients/java/src/**/*.java</include>
               <include>bench/src/**/*.java</include>
             </includes>
             <palantirJavaFormat>

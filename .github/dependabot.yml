@@ -1,7 +1,7 @@
 version: 2
 updates:
   - package-ecosystem: maven
-    directories: [/, /clients/junit]
+    directories: [/, /clients/java]
     schedule:
       interval: weekly
     groups:

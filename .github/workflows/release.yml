@@ -25,18 +25,18 @@ jobs:
         run: |
           version=${GITHUB_REF_NAME#v}
           test "$(mvn -q -B help:evaluate -Dexpression=project.version -DforceStdout)" = "$version"
-          test "$(mvn -q -B -f clients/junit help:evaluate -Dexpression=project.version -DforceStdout)" = "$version"
+          test "$(mvn -q -B -f clients/java help:evaluate -Dexpression=project.version -DforceStdout)" = "$version"
           scripts/release-notes.sh "$version" > notes.md
           echo "version=$version" >> "$GITHUB_OUTPUT"
       - name: Install what tests are skipped without
         run: sudo apt-get update -q && sudo apt-get install -y -q --no-install-recommends pgbouncer nginx
       - run: mvn -B -ntp -P release verify
-      - run: mvn -B -ntp -f clients/junit package
+      - run: mvn -B -ntp -f clients/java package
       - run: |
           mkdir release
           cp target/polyqueue.jar "release/polyqueue-$VERSION.jar"
-          cp "clients/junit/target/polyqueue-junit-$VERSION.jar" release/
-          cp clients/junit/pom.xml "release/polyqueue-junit-$VERSION.pom"
+          cp "clients/java/target/polyqueue-junit-$VERSION.jar" release/
+          cp clients/java/pom.xml "release/polyqueue-junit-$VERSION.pom"
           cp target/classes/META-INF/sbom/application.cdx.json "release/polyqueue-$VERSION.cdx.json"
           mv notes.md release/
           cd release && sha256sum polyqueue-* > SHA256SUMS
