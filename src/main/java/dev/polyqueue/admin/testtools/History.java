@@ -73,9 +73,14 @@ final class History implements MessageObserver, QueueListener, AccountState {
         this.maxChunk = (int) Math.min(MAX_CHUNK, maxBytes / MIN_CHUNKS);
     }
 
-    /** The number of the latest event; 0 if there was none. */
+    /** The latest number that an event or a request has got; 0 if there was none. */
     synchronized long lastNumber() {
         return lastNumber;
+    }
+
+    /** Takes a number for something else that happens, such as a request, so that it can be put in order with events. */
+    synchronized long nextNumber() {
+        return ++lastNumber;
     }
 
     /** The events of some accounts with higher numbers than the given one, in their order. */
