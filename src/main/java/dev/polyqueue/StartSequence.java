@@ -6,6 +6,7 @@ import dev.polyqueue.api.mns.MnsKeys;
 import dev.polyqueue.api.mns.provisioning.MnsSection;
 import dev.polyqueue.api.oci.OciKeys;
 import dev.polyqueue.api.oci.provisioning.OciSection;
+import dev.polyqueue.platform.EphemeralServer;
 import dev.polyqueue.platform.LifecycleLog;
 import dev.polyqueue.platform.StartChecks;
 import dev.polyqueue.platform.database.DatabaseInitializer;
@@ -33,6 +34,7 @@ final class StartSequence implements ApplicationListener<ApplicationPreparedEven
         }
         GenericApplicationContext context = (GenericApplicationContext) event.getApplicationContext();
         new SettingAliases().initialize(context);
+        new EphemeralServer().initialize(context);
         new StartChecks(SETTINGS).initialize(context);
         new KeysFile(List.of(new SqsKeys(), new OciKeys(), new MnsKeys())).initialize(context);
         new QueueFiles(List.of(new SqsSection(), new OciSection(), new MnsSection())).initialize(context);

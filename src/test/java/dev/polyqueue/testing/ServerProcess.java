@@ -103,6 +103,11 @@ public final class ServerProcess implements AutoCloseable {
         return launch(program(), dataDirectory, port, environment);
     }
 
+    /** The command that starts a server, for tests that need its streams. */
+    public static List<String> command() {
+        return command(program());
+    }
+
     /** With {@code -Dserver.jar}, that jar. */
     private static List<String> program() {
         String jar = System.getProperty("server.jar");

@@ -24,6 +24,8 @@ import org.springframework.util.unit.DataSize;
  *
  * @param port the port for all APIs. {@code 0} picks a free port, which the server logs when it is ready
  * @param dataDir the directory for the bundled PostgreSQL and its data
+ * @param ephemeral whether the server is for one test run. It then takes a free port on the loopback address and a temporary
+ *     directory, prints {@code POLYQUEUE_URL=} and its URL when it is ready, and stops and deletes its data when its standard input is closed
  * @param database the database to use instead
  * @param allowedHosts names by which browsers may reach the server, such as {@code queues.example}, {@code *.example.com} for all
  *     subdomains, or {@code *} for all. Always allowed are IP addresses, names without a dot, the machine's own name, the hosts of
@@ -49,6 +51,7 @@ public record PolyqueueSettings(
         int port,
 
         @DefaultValue("polyqueue-data") String dataDir,
+        @DefaultValue("false") boolean ephemeral,
         @DefaultValue List<String> allowedHosts,
 
         @DefaultValue("75s") @DurationMin(seconds = 1, message = "must be at least 1s")

@@ -1,0 +1,94 @@
+package dev.polyqueue.platform;
+
+import dev.polyqueue.platform.settings.BadSetting;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.util.FileSystemUtils;
+
+/**
+ * With {@code polyqueue.ephemeral}, the server belongs to the process that has started it, such as a test runner. It
+ * tells that process its URL on standard output, and ends when its standard input does. The operating system closes
+ * that pipe however the parent ends, so no server and no file is left even after {@code kill -9}.
+ */
+public final class EphemeralServer implements ApplicationContextInitializer<ConfigurableApplicationContext> {
+
+    private static final Logger log = LoggerFactory.getLogger("polyqueue");
+    private static final String DATA_DIR = "polyqueue.data-dir";
+    private static final String LOOPBACK = "127.0.0.1";
+
+    /** @throws BadSetting if a data directory is given as well, or no temporary one can be created */
+    @Override
+    public void initialize(ConfigurableApplicationContext context) {
+        ConfigurableEnvironment environment = context.getEnvironment();
+        Binder binder = Binder.get(environment);
+        if (!binder.bind("polyqueue.ephemeral", Boolean.class).orElse(false)) {
+            return;
+        }
+        if (binder.bind(DATA_DIR, String.class).isBound()) {
+            throw new BadSetting(DATA_DIR + " cannot be set with polyqueue.ephemeral, which keeps no data");
+        }
+        Path directory = createTemporaryDirectory();
+        SpringApplication.getShutdownHandlers().add(() -> delete(directory)); // runs after PostgreSQL has stopped
+        Map<String, Object> defaults =
+                Map.of("server.address", LOOPBACK, "polyqueue.port", "0", DATA_DIR, directory.toString());
+        environment.getPropertySources().addLast(new MapPropertySource("ephemeral server", defaults));
+        context.addApplicationListener(event -> {
+            if (event instanceof ApplicationReadyEvent) { // not earlier: a start cannot be stopped halfway without traces
+                printUrl(environment);
+                Thread watcher = new Thread(EphemeralServer::exitAtEndOfInput, "standard-input");
+                watcher.setDaemon(true);
+                watcher.start();
+            }
+        });
+    }
+
+    private static void printUrl(ConfigurableEnvironment environment) {
+        String scheme = environment.containsProperty("server.ssl.bundle") ? "https" : "http";
+        System.out.println(
+                "POLYQUEUE_URL=" + scheme + "://" + LOOPBACK + ":" + environment.getProperty("local.server.port"));
+    }
+
+    private static Path createTemporaryDirectory() {
+        try {
+            Path directory = Files.createTempDirectory("polyqueue-");
+            if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+                // Started by root, PostgreSQL may run as another user. Its data is in a private directory below
+                Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+            }
+            return directory;
+        } catch (IOException e) {
+            throw new BadSetting("polyqueue.ephemeral needs a temporary directory, but cannot create " + e.getMessage(), e);
+        }
+    }
+
+    private static void exitAtEndOfInput() {
+        try {
+            System.in.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+            log.debug("Cannot read standard input", e);
+        }
+        log.info("Standard input was closed, which ends an ephemeral server");
+        System.exit(0);
+    }
+
+    private static void delete(Path directory) {
+        try {
+            FileSystemUtils.deleteRecursively(directory);
+        } catch (IOException e) {
+            log.warn("Cannot delete {}: {}", directory, e.toString());
+        }
+    }
+}
