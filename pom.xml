@@ -54,6 +54,7 @@
     <opentelemetry-proto.version>1.8.0-alpha</opentelemetry-proto.version>
     <!-- the line for this version of Spring Boot -->
     <spring-cloud-aws.version>4.1.0</spring-cloud-aws.version>
+    <axe-core.version>4.11.1</axe-core.version>
     <selenium.version>4.52.0</selenium.version>
     <jqwik.version>1.10.1</jqwik.version>
     <archunit.version>1.5.1</archunit.version>
@@ -325,6 +326,19 @@
       <groupId>org.seleniumhq.selenium</groupId>
       <artifactId>selenium-support</artifactId>
       <scope>test</scope>
+    </dependency>
+    <!-- only for its axe.min.js, which checks the accessibility of pages -->
+    <dependency>
+      <groupId>com.deque.html.axe-core</groupId>
+      <artifactId>selenium</artifactId>
+      <version>${axe-core.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.aliyun.mns</groupId>

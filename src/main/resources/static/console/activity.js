@@ -6,8 +6,15 @@ import { count, period } from './format.js';
 
 const { div, h2, p, section, small, table, tbody, td, th, thead, tr } = tags;
 
-/** What happens in a queue: the curves of the last hour, and who waits for messages. */
+/** @typedef {{ activity?: Schemas['Activity'] }} ActivityState */
+
+/**
+ * What happens in a queue: the curves of the last hour, and who waits for messages.
+ *
+ * @extends {Component<Pick<QueueProps, 'api' | 'queue'>, ActivityState>}
+ */
 export class Activity extends Component {
+  /** @type {ActivityState} */
   state = {};
 
   componentDidMount() {
@@ -15,7 +22,7 @@ export class Activity extends Component {
   }
 
   componentWillUnmount() {
-    this.live.stop();
+    this.live?.stop();
   }
 
   async load() {
@@ -26,7 +33,9 @@ export class Activity extends Component {
     }
   }
 
-  render({ queue }, { activity }) {
+  render() {
+    const { queue } = this.props;
+    const { activity } = this.state;
     if (!activity) {
       return null;
     }

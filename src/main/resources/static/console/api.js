@@ -4,16 +4,19 @@ import { logIn, sessionHeaders } from './session.js';
 const BASE = new URL('../_polyqueue', location.origin + location.pathname).href;
 const INTERVAL = 2000;
 
-/** What the server allows, `readOnly` and `testTools`, and the `user` who is logged in, if any. Known before anything is shown. */
-export const server = {};
+/**
+ * What the server allows, and the user who is logged in, if any. Known before anything is shown.
+ *
+ * @type {Schemas['About']}
+ */
+export const server = { readOnly: true, testTools: false };
 
 export async function connect() {
   Object.assign(server, await get('/console'));
 }
 
 /** Tells the page whether the server answers. */
-export const connection = new EventTarget();
-connection.lost = false;
+export const connection = Object.assign(new EventTarget(), { lost: false });
 
 function report(lost) {
   if (connection.lost !== lost) {
@@ -28,7 +31,15 @@ function url(path, parameters) {
   return `${BASE}${path}?${new URLSearchParams(given)}`;
 }
 
-/** @param body sent as JSON, unless it is a Blob */
+/**
+ * @template {string} Method
+ * @template {string} Path
+ * @param {Method} method
+ * @param {Path} path below `/_polyqueue`
+ * @param {object} [body] sent as JSON, unless it is a Blob
+ * @returns {Promise<ResponseTo<Method, Path>>}
+ * @throws {Error} with the server's message, and its `status` if it has responded
+ */
 export async function request(method, path, parameters = {}, body = undefined) {
   const content = body instanceof Blob ? { body } : body && { headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) };
   let response;
@@ -42,29 +53,44 @@ export async function request(method, path, parameters = {}, body = undefined) {
   if (response.status === 401) {
     logIn();
   }
-  if (response.status === 204) {
-    return undefined;
-  }
-  const answer = await response.json();
+  const answer = response.status === 204 ? undefined : await response.json();
   if (!response.ok) {
     throw Object.assign(new Error(answer.message), { status: response.status });
   }
   return answer;
 }
 
+/**
+ * @template {string} Path
+ * @param {Path} path
+ * @param {object} [parameters]
+ */
 export const get = (path, parameters) => request('GET', path, parameters);
 
 /** The requests about one queue. */
 export class QueueApi {
   constructor({ api, account, region, key }) {
-    this.path = `/queues/${encodeURIComponent(key)}`;
+    this.path = /** @type {'/queues/{queue}'} */ (`/queues/${encodeURIComponent(key)}`);
     this.parameters = { api, account, region };
   }
 
+  /**
+   * @template {string} Method
+   * @template {string} Path
+   * @param {Method} method
+   * @param {Path} path below that of the queue
+   * @param {object} [parameters]
+   * @param {object} [body]
+   */
   request(method, path, parameters, body) {
-    return request(method, this.path + path, { ...this.parameters, ...parameters }, body);
+    return request(method, /** @type {const} */ (`${this.path}${path}`), { ...this.parameters, ...parameters }, body);
   }
 
+  /**
+   * @template {string} Path
+   * @param {Path} path
+   * @param {object} [parameters]
+   */
   get(path, parameters) {
     return this.request('GET', path, parameters);
   }

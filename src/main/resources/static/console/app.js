@@ -53,7 +53,7 @@ class App extends Component {
 async function start() {
   try {
     await connect();
-    render(h(App), document.body);
+    render(h(App, null), document.body);
   } catch (failure) {
     render(p({ class: 'empty', role: 'status' }, `${failure.message}. Trying again…`), document.body);
     setTimeout(start, 2000);

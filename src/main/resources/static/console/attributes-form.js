@@ -11,19 +11,25 @@ const { button, datalist, details, div, input, label, li, option, select, small,
 const NO_HINT = ['tags', 'freeformTags', 'compartmentId'];
 const CAPABILITIES = ['CONSUMER_GROUPS', 'LARGE_MESSAGES'];
 
+/** @typedef {{ values: Record<string, any>, queues: string[] }} AttributesFormState */
+
 /**
  * A form for the attributes of a queue, a consumer group or a subscription. Sends only those that were changed.
  *
- * @param format the attributes that it can have, from the schema
- * @param names those to show
- * @param values their present values, as texts; none for something new
- * @param suggested values for something new
- * @param siblings where dead-letter queues can be, if it can have one
- * @param suggestions texts to choose from, by the names of attributes
- * @param notes shows more about the value of an attribute, by their names
+ * - `format`: the attributes that it can have, from the schema
+ * - `names`: those to show
+ * - `values`: their present values, as texts; none for something new
+ * - `suggested`: values for something new
+ * - `siblings`: where dead-letter queues can be, if it can have one
+ * - `suggestions`: texts to choose from, by the names of attributes
+ * - `notes`: shows more about the value of an attribute, by their names
+ *
+ * @extends {Component<{ format: object, names: string[], values?: object, suggested?: object, suggestions?: object, notes?: object,
+ *   siblings?: Pick<Queue, 'api' | 'account' | 'region'>, action: string, submit: (changes: object) => Promise<unknown>, cancel: () => void }, AttributesFormState>}
  */
 export class AttributesForm extends Component {
   initial = texts(this.props.values ?? {});
+  /** @type {AttributesFormState} */
   state = { values: { ...this.initial, ...this.props.suggested }, queues: [] };
 
   async componentDidMount() {
@@ -44,7 +50,9 @@ export class AttributesForm extends Component {
     return this.props.submit(Object.fromEntries(changed.map(name => [name, sent(name, values[name], this.props.format[name])])));
   };
 
-  render({ format, names, action, cancel, children }, { values }) {
+  render() {
+    const { format, names, action, cancel, children } = this.props;
+    const { values } = this.state;
     const main = names.filter(name => !isMinor(format[name]) || name === 'deadLetterQueue');
     const minor = names.filter(name => !main.includes(name));
     const isOpen = minor.some(name => !isUsual(this.initial[name], format[name].default));
@@ -130,8 +138,15 @@ function sent(name, value, { type }) {
   return type === 'integer' && /^-?\d{1,15}$/.test(value) ? Number(value) : type === 'boolean' ? value === 'true' : value;
 }
 
-/** Texts by name, with an empty row for another one. */
+/** @typedef {{ rows: string[][] }} TagRowsState */
+
+/**
+ * Texts by name, with an empty row for another one.
+ *
+ * @extends {Component<{ value?: Record<string, string>, what?: string, set: (value: Record<string, string>) => void }, TagRowsState>}
+ */
 export class TagRows extends Component {
+  /** @type {TagRowsState} */
   state = { rows: [...Object.entries(this.props.value ?? {}), ['', '']] };
 
   change(rows) {
@@ -140,7 +155,9 @@ export class TagRows extends Component {
     this.props.set(Object.fromEntries(rows.filter(([name, value]) => name || value)));
   }
 
-  render({ what = 'Tag' }, { rows }) {
+  render() {
+    const { what = 'Tag' } = this.props;
+    const { rows } = this.state;
     const set = (i, j) => event => this.change(rows.map((row, at) => at === i ? row.with(j, event.target.value) : row));
     return ul({ class: 'tags' }, rows.map(([name, value], i) => li({ class: 'inline', key: i },
       input({ value: name, placeholder: what, 'aria-label': what, autocomplete: 'off', onInput: set(i, 0) }),

@@ -1,6 +1,6 @@
-import { Component, createRef, h, render } from './preact.module.js';
+import { Component, createRef, h } from './preact.module.js';
 import { Live } from './api.js';
-import { ask } from './dialog.js';
+import { ask, showDialog } from './dialog.js';
 import { tags } from './elements.js';
 import { count, messages } from './format.js';
 
@@ -65,15 +65,16 @@ export function act(api, group, action, keys, done, question) {
  * @param started called when it has begun
  */
 export function actOnAll(api, action, criteria, what, started) {
-  const place = document.body.appendChild(document.createElement('div'));
-  const close = () => {
-    render(null, place);
-    place.remove();
-  };
-  render(h(AllQuestion, { api, action, criteria, what, started, close }), place);
+  showDialog(close => h(AllQuestion, { api, action, criteria, what, started, close }));
 }
 
+/** @typedef {{ perSecond: string, task?: Schemas['TaskView'], failure?: string, isStarted?: boolean }} AllQuestionState */
+
+/**
+ * @extends {Component<{ api: QueueProps['api'], action: string, criteria: object, what: string, started: () => void, close: () => void }, AllQuestionState>}
+ */
 class AllQuestion extends Component {
+  /** @type {AllQuestionState} */
   state = { perSecond: '' };
   dialog = createRef();
 
@@ -91,7 +92,7 @@ class AllQuestion extends Component {
       this.live = new Live(async () => {
         const current = await api.get(`/tasks/${task.id}`);
         this.setState({ task: current });
-        current.status === 'selecting' || this.live.stop();
+        current.status === 'selecting' || this.live?.stop();
       }, 300);
     } catch (failure) {
       this.setState({ failure: failure.message });
@@ -123,7 +124,9 @@ class AllQuestion extends Component {
     }
   };
 
-  render({ action, what }, { task, failure, isStarted, perSecond }) {
+  render() {
+    const { action, what } = this.props;
+    const { task, failure, isStarted, perSecond } = this.state;
     const { name, isDangerous } = ACTIONS[action];
     const isCounted = task?.status === 'selected';
     const total = task?.selected ?? 0;
@@ -141,9 +144,20 @@ class AllQuestion extends Component {
   }
 }
 
-/** The progress of what is done in the background, and its end. */
+/** @typedef {{ isHidden?: boolean }} TaskNoticeState */
+
+/**
+ * The progress of what is done in the background, and its end.
+ *
+ * @extends {Component<Pick<QueueProps, 'api' | 'refresh'> & { task: Schemas['TaskView'] }, TaskNoticeState>}
+ */
 export class TaskNotice extends Component {
-  render({ api, task, refresh }, { isHidden }) {
+  /** @type {TaskNoticeState} */
+  state = {};
+
+  render() {
+    const { api, task, refresh } = this.props;
+    const { isHidden } = this.state;
     const { id, action, status, selected, done, changed, withoutSource } = task;
     const { doing } = ACTIONS[action];
     const isRunning = status === 'running';

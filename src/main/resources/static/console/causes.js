@@ -12,16 +12,24 @@ const { a, button, datalist, div, form, h2, input, label, option, p, section, sp
 const MAX_KINDS = 2000;
 const MAX_SHOWN = 200;
 
-/** Dead letters by the queue that they come from and by an attribute, such as the error. */
+/** @typedef {{ kinds: Map<string, Schemas['Kind']>, attributes: string[], read?: number, isCounting?: boolean, problem?: string }} CausesState */
+
+/**
+ * Dead letters by the queue that they come from and by an attribute, such as the error.
+ *
+ * @extends {Component<Pick<QueueProps, 'api' | 'route' | 'clock' | 'changed' | 'changes'>, CausesState>}
+ */
 export class CausesScreen extends Component {
+  /** @type {CausesState} */
   state = { kinds: new Map(), attributes: [] };
+  restsUntil = 0;
 
   componentDidMount() {
     this.live = new Live(() => performance.now() < this.restsUntil || this.load());
   }
 
   componentWillUnmount() {
-    this.live.stop();
+    this.live?.stop();
     this.run = undefined;
   }
 
@@ -64,7 +72,9 @@ export class CausesScreen extends Component {
     }
   }
 
-  render({ route: { filters: { name = '' } } }, { kinds, attributes, read, isCounting, problem }) {
+  render() {
+    const { route: { filters: { name = '' } } } = this.props;
+    const { kinds, attributes, read, isCounting, problem } = this.state;
     const sorted = [...kinds.values()].sort((one, other) => other.messages - one.messages);
     return section({ 'aria-label': 'Dead letters by cause', class: 'messages' },
       (sorted.length > 0 || name) && form({ class: 'filters', onSubmit: event => event.preventDefault() },
@@ -84,6 +94,7 @@ export class CausesScreen extends Component {
       read !== undefined && !isCounting && sorted.length === 0 && div({ class: 'empty' }, h2('No dead letters'), p('Messages appear here after they were received too often.')));
   }
 
+  /** @param {Schemas['Kind']} kind */
   row({ source, value, messages: number, oldest, newest }, name) {
     const { route: { queue, filters: { group } }, clock } = this.props;
     const filters = { group, source, withoutSource: source || group ? undefined : 'true',

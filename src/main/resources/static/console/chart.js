@@ -8,14 +8,19 @@ const WIDTH = 600;
 const HEIGHT = 120;
 const MINUTES = 60;
 
+/** @typedef {{ ago?: number }} ChartState */
+
 /**
  * Curves of the last hour with the present on the right. The caption has the values of the minute under the pointer, else the
  * latest ones.
  *
- * @param series their names, classes and values, one a minute, the latest last
- * @param unit what the numbers mean
+ * - `series`: their names, classes and values, one a minute, the latest last
+ * - `unit`: what the numbers mean
+ *
+ * @extends {Component<{ unit: string, title?: string, series: { name: string, kind: string, values: number[] }[] }, ChartState>}
  */
 export class Chart extends Component {
+  /** @type {ChartState} */
   state = {};
 
   point = event => {
@@ -26,7 +31,9 @@ export class Chart extends Component {
 
   leave = () => this.setState({ ago: undefined });
 
-  render({ title, series, unit }, { ago = 0 }) {
+  render() {
+    const { title, series, unit } = this.props;
+    const { ago = 0 } = this.state;
     const top = roundUp(Math.max(...series.flatMap(({ values }) => values)));
     const x = minutesAgo => WIDTH * (1 - minutesAgo / MINUTES);
     const y = value => HEIGHT - 1 - value / top * (HEIGHT - 2);

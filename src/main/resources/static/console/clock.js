@@ -8,8 +8,16 @@ const { button, div, h2, input, p, section, span, time } = tags;
 
 const STEPS = [['1m', '+1 min'], ['15m', '+15 min'], ['1h', '+1 hr'], ['1d', '+1 day']];
 
-/** The clock of an account, which tests can move. */
+/** @typedef {ToolSchemas['ShownClock'] & { ahead: number, read: number }} ReadClock `ahead` in seconds, `read` by `performance.now()` */
+/** @typedef {{ due?: ToolSchemas['Advanced'] }} ClockState */
+
+/**
+ * The clock of an account, which tests can move.
+ *
+ * @extends {Component<{ clock: ReadClock, change: Function, act: Function }, ClockState>}
+ */
 export class ClockSection extends Component {
+  /** @type {ClockState} */
   state = {};
 
   componentDidMount() {
@@ -31,7 +39,9 @@ export class ClockSection extends Component {
     this.props.act(method, path);
   };
 
-  render({ clock: { now, frozen, ahead, read }, change, act }, { due }) {
+  render() {
+    const { clock: { now, frozen, ahead, read }, change, act } = this.props;
+    const { due } = this.state;
     const shown = new Date(Date.parse(now) + (frozen ? 0 : performance.now() - read));
     return section({ class: 'clock' },
       h2('Clock'),

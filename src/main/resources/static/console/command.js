@@ -1,6 +1,9 @@
 /**
  * A shell command that sends an SQS message again. All of it is in one JSON text, because the AWS CLI would read the file that a body
  * such as `file:///etc/passwd` names, and without control characters, which could end the text when it is pasted into a terminal.
+ *
+ * @param {Queue} queue
+ * @param {Message} message
  */
 export function sendCommand({ account, region, key }, { body, attributes, messageGroup, deduplicationId }) {
   const url = new URL('..', location.origin + location.pathname).href.replace(/\/$/, '');

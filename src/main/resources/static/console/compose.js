@@ -21,10 +21,19 @@ const ORIGINALS = {
 };
 
 /**
+ * @typedef {{ body: string, attributes: Schemas['Attribute'][], isEncoded: boolean, deduplicationId: string, original?: Message,
+ *   toSource?: boolean, replaces?: boolean, isReplaced?: boolean, sending?: boolean, problem?: string,
+ *   sent?: Schemas['Sent'] & { original?: string, source: Queue } }} ComposeState
+ */
+
+/**
  * Sends a message with everything that the queue's API knows. The address may name another one to begin with, which can be deleted
  * as soon as the new one is stored.
+ *
+ * @extends {Component<Pick<QueueProps, 'api' | 'route' | 'queue' | 'group' | 'changed'>, ComposeState>}
  */
 export class ComposePanel extends Component {
+  /** @type {ComposeState} */
   state = { body: '', attributes: [], isEncoded: this.props.queue.api === 'MNS', ...this.ids() };
   first = createRef();
 
@@ -90,6 +99,7 @@ export class ComposePanel extends Component {
     const { original, toSource, replaces } = this.state;
     try {
       const source = toSource && original.deadLetterSource ? { ...queue, key: original.deadLetterSource } : queue;
+      /** @type {Schemas['Sent'] & { original?: string }} */
       const sent = replaces
         ? await api.request('POST', `/messages/${original.key}/replace`, { group: filters.group, toSource }, this.message())
         : await new QueueApi(source).request('POST', '/messages', {}, this.message());
@@ -110,7 +120,9 @@ export class ComposePanel extends Component {
     }
   };
 
-  render({ queue, route }, { body, isEncoded, sending, sent, problem }) {
+  render() {
+    const { queue, route } = this.props;
+    const { body, isEncoded, sending, sent, problem } = this.state;
     const { from, ...filters } = route.filters;
     const title = from ? 'Edit and send again' : 'Send a message';
     return article({ class: 'message', 'aria-label': title },

@@ -4,22 +4,46 @@ import { tags } from './elements.js';
 const { button, dialog, form, h2, input, label, p, strong } = tags;
 
 /**
+ * @typedef {object} Asked
+ * @property {string} title
+ * @property {string} text
+ * @property {string} action what the button says
+ * @property {string} [name] must be typed first, if given
+ * @property {boolean} [isDangerous] whether something is lost; by default, if a name must be typed
+ * @property {() => Promise<unknown>} run does it
+ */
+
+/**
  * Asks before something that cannot be undone.
  *
- * @param name must be typed first, if given
- * @param isDangerous whether something is lost; by default, if a name must be typed
- * @param run does it, and returns a promise
+ * @param {Asked} question
  */
 export function ask(question) {
-  const place = document.body.appendChild(document.createElement('div'));
-  const close = () => {
-    render(null, place);
-    place.remove();
-  };
-  render(h(Question, { ...question, close }), place);
+  showDialog(close => h(Question, { ...question, close }));
 }
 
+/**
+ * Shows a dialog above the page, and returns the focus to where it was when the dialog closes.
+ *
+ * @param {(close: () => void) => import('./preact.module.js').ComponentChild} create
+ */
+export function showDialog(create) {
+  const focused = document.activeElement;
+  const container = document.body.appendChild(document.createElement('div'));
+  render(create(() => {
+    render(null, container);
+    container.remove();
+    focused instanceof HTMLElement && focused.focus({ preventScroll: true });
+  }), container);
+}
+
+/** @typedef {{ typed: string, running?: boolean, failure?: string }} QuestionState */
+
+/**
+ * @extends {Component<Asked & { close: () => void }, QuestionState>}
+ */
 class Question extends Component {
+  /** @type {QuestionState} */
   state = { typed: '' };
   dialog = createRef();
 
@@ -38,7 +62,9 @@ class Question extends Component {
     }
   };
 
-  render({ title, text, name, action, isDangerous = name, close }, { typed, running, failure }) {
+  render() {
+    const { title, text, name, action, isDangerous = name, close } = this.props;
+    const { typed, running, failure } = this.state;
     return dialog({ ref: this.dialog, onClose: close, 'aria-labelledby': 'question' },
       form({ onSubmit: this.answer },
         h2({ id: 'question' }, title),

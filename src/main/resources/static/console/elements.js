@@ -1,10 +1,14 @@
 import { Component, h } from './preact.module.js';
 
+/** @import { ComponentChildren, VNode } from './preact.module.js' */
+
 /**
  * Functions that create elements: `div({ class: 'note' }, 'Hello')`. The attributes can be left out. Texts are always escaped.
+ *
+ * @type {Record<string, (first?: object | ComponentChildren, ...children: ComponentChildren[]) => VNode>}
  */
 export const tags = new Proxy({}, {
-  get: (_, name) => (first, ...rest) => {
+  get: (_, /** @type {string} */ name) => (first, ...rest) => {
     return first?.constructor === Object ? h(name, first, ...rest) : h(name, null, first, ...rest);
   },
 });
@@ -35,8 +39,15 @@ export function curves(series) {
     series.map(({ name, values }) => path({ class: name, d: line(values) })));
 }
 
-/** A search field that reports a text when the typing pauses. */
+/** @typedef {{ text: string }} SearchFieldState */
+
+/**
+ * A search field that reports a text when the typing pauses.
+ *
+ * @extends {Component<{ label: string, placeholder: string, value: string, search: (text: string) => void }, SearchFieldState>}
+ */
 export class SearchField extends Component {
+  /** @type {SearchFieldState} */
   state = { text: this.props.value };
 
   componentDidUpdate({ value }) {
@@ -55,7 +66,9 @@ export class SearchField extends Component {
     }, 250);
   };
 
-  render({ label, placeholder }, { text }) {
+  render() {
+    const { label, placeholder } = this.props;
+    const { text } = this.state;
     return input({ type: 'search', placeholder, 'aria-label': label, title: 'Press / to search', value: text, onInput: this.typed });
   }
 }
@@ -98,4 +111,5 @@ export function when(date, text) {
   return date && time({ datetime: date, title: new Date(date).toLocaleString(undefined, exact) }, text);
 }
 
+/** @type {Intl.DateTimeFormatOptions} */
 const exact = { dateStyle: 'medium', timeStyle: 'medium' };

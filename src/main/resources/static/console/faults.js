@@ -4,7 +4,7 @@ import { Form } from './form.js';
 import { tags } from './elements.js';
 import { count } from './format.js';
 
-const { button, code, datalist, div, h2, input, label, option, p, section, select, table, tbody, td, th, thead, tr } = tags;
+const { button, code, datalist, h2, input, label, option, p, section, select, table, tbody, td, th, thead, tr } = tags;
 
 /** What can happen to a request: what the form says, what the list says, and the field that needs a value. */
 const EFFECTS = {
@@ -16,8 +16,15 @@ const EFFECTS = {
   reorder: { choice: 'gets another order', text: () => 'Gets messages in another order' },
 };
 
-/** Requests that are made to fail. */
+/** @typedef {{ effect: string }} FaultsState */
+
+/**
+ * Requests that are made to fail.
+ *
+ * @extends {Component<{ faults: ToolSchemas['FaultView'][], names: { actions: string[], errors: string[] }, change: Function, act: Function }, FaultsState>}
+ */
 export class FaultsSection extends Component {
+  /** @type {FaultsState} */
   state = { effect: 'error' };
 
   add = async ({ action, queue, value, times }) => {
@@ -29,7 +36,8 @@ export class FaultsSection extends Component {
     });
   };
 
-  render({ faults, names, act }) {
+  render() {
+    const { faults, names, act } = this.props;
     return section(
       h2('Faults'),
       faults.length === 0 && p({ class: 'note' }, 'All requests are served as usual. Let some fail to see whether your code copes with it.'),
@@ -61,6 +69,7 @@ export class FaultsSection extends Component {
   }
 }
 
+/** @param {ToolSchemas['FaultView']} fault */
 function effectOf({ error, drop, duplicate, reorder }) {
   return error ? 'error' : drop ?? (duplicate ? 'duplicate' : reorder ? 'reorder' : 'delay');
 }

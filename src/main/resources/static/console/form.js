@@ -3,14 +3,20 @@ import { tags } from './elements.js';
 
 const { button, form, p } = tags;
 
+/** @typedef {{ running?: boolean, failure?: string }} FormState */
+
 /**
  * Fields that are sent together. Shows what the server says if it refuses them.
  *
- * @param submit gets the values by the names of the fields, and returns a promise
- * @param action what the button says
- * @param cancel called to close the form, if it can be closed. Otherwise, it is empty again after it was sent
+ * - `submit`: gets the values by the names of the fields, and returns a promise
+ * - `action`: what the button says
+ * - `cancel`: called to close the form, if it can be closed. Otherwise, it is empty again after it was sent
+ *
+ * @extends {Component<{ submit: (values: any) => Promise<unknown>, action: string, cancel?: () => void, kind?: string,
+ *   children?: import('./preact.module.js').ComponentChildren }, FormState>}
  */
 export class Form extends Component {
+  /** @type {FormState} */
   state = {};
 
   componentWillUnmount() {
@@ -30,7 +36,9 @@ export class Form extends Component {
     this.isClosed || this.setState({ running: false });
   };
 
-  render({ children, action, cancel, kind = '', ...attributes }, { running, failure }) {
+  render() {
+    const { children, action, cancel, kind = '', ...attributes } = this.props;
+    const { running, failure } = this.state;
     return form({ ...attributes, class: kind, onSubmit: this.send },
       children,
       p({ class: 'actions' },

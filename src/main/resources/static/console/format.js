@@ -2,11 +2,12 @@
 
 const integers = new Intl.NumberFormat();
 const rates = new Intl.NumberFormat(undefined, { maximumSignificantDigits: 2 });
+/** @type {[unit: string, seconds: number][]} */
 const units = [['day', 86400], ['hour', 3600], ['minute', 60], ['second', 1]];
 const durations = Object.fromEntries(units.map(([unit]) =>
   [unit, new Intl.NumberFormat(undefined, { style: 'unit', unit, unitDisplay: 'short', maximumFractionDigits: 0 })]));
-const sizes = [['byte', 'long'], ['kilobyte', 'short'], ['megabyte', 'short']].map(([unit, unitDisplay]) =>
-  new Intl.NumberFormat(undefined, { style: 'unit', unit, unitDisplay, maximumSignificantDigits: 3 }));
+const sizes = ['byte', 'kilobyte', 'megabyte'].map(unit =>
+  new Intl.NumberFormat(undefined, { style: 'unit', unit, unitDisplay: unit === 'byte' ? 'long' : 'short', maximumSignificantDigits: 3 }));
 
 /** Counts of many messages come later than the rest. */
 export const count = number => Number.isFinite(number) ? integers.format(number) : '…';
@@ -70,6 +71,7 @@ export class Clock {
 
 /** Turns counters that only grow into rates per second, for the last two minutes. */
 export class Rates {
+  /** @type {{ now: number, counters: Record<string, number> }[]} */
   #samples = [];
 
   /** @param counters numbers by key */
@@ -80,7 +82,7 @@ export class Rates {
 
   /** The mean rate of the last ten seconds. */
   of(key) {
-    const last = this.#samples.at(-1);
+    const last = this.#samples[this.#samples.length - 1];
     const first = this.#samples.find(sample => key in sample.counters && last.now - sample.now < 11_000);
     return first ? between(first, last, key) : 0;
   }

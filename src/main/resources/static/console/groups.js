@@ -13,7 +13,12 @@ const { a, button, code, div, h2, li, p, section, small, span, table, tbody, td,
 const ATTRIBUTES = ['displayName', 'filter', 'isEnabled', 'deadLetterQueueDeliveryCount'];
 const OF_PRIMARY = ['displayName', 'isEnabled'];
 
-/** What a group is called. Queues without consumer groups of their own have only one, and perhaps its dead letters. */
+/**
+ * What a consumer group is called. Queues without consumer groups of their own have only one, and perhaps its dead letters.
+ *
+ * @param {ConsumerGroup} group
+ * @param {Queue} queue
+ */
 export function groupName({ name, displayName, deadLettersOf }, { groups }) {
   const owners = groups.filter(group => !group.deadLettersOf);
   if (deadLettersOf) {
@@ -23,8 +28,15 @@ export function groupName({ name, displayName, deadLettersOf }, { groups }) {
   return displayName || (owners.length === 1 ? 'Messages' : name);
 }
 
-/** The consumer groups of a queue, each of which gets the messages that its filter selects. */
+/** @typedef {{ edited?: Partial<ConsumerGroup>, properties?: object }} ConsumerGroupsState */
+
+/**
+ * The consumer groups of a queue, each of which gets the messages that its filter selects.
+ *
+ * @extends {Component<Pick<QueueProps, 'api' | 'queue' | 'refresh'>, ConsumerGroupsState>}
+ */
 export class ConsumerGroups extends Component {
+  /** @type {ConsumerGroupsState} */
   state = {};
 
   async componentDidMount() {
@@ -50,7 +62,9 @@ export class ConsumerGroups extends Component {
     run: () => this.props.api.request('DELETE', `/groups/${encodeURIComponent(group.name)}`).then(() => this.props.refresh()),
   });
 
-  render({ queue }, { edited, properties }) {
+  render() {
+    const { queue } = this.props;
+    const { edited, properties } = this.state;
     if (!/CONSUMER_GROUPS/.test(queue.attributes.capabilities)) {
       return div({ class: 'empty' },
         h2('No consumer groups'),
@@ -98,8 +112,15 @@ export class ConsumerGroups extends Component {
   }
 }
 
-/** What a filter selects, before it is saved. */
+/** @typedef {{ attributes: Record<string, string>, result?: ResponseTo<'GET', '/queues/name/filter'>, problem?: string }} TrialState */
+
+/**
+ * What a filter selects, before it is saved.
+ *
+ * @extends {Component<{ api: QueueProps['api'], filter: string }, TrialState>}
+ */
 class Trial extends Component {
+  /** @type {TrialState} */
   state = { attributes: {} };
 
   componentDidMount() {
@@ -140,7 +161,8 @@ class Trial extends Component {
     this.plan();
   };
 
-  render(_, { result, problem, attributes }) {
+  render() {
+    const { result, problem, attributes } = this.state;
     const hasOwn = Object.keys(attributes).length > 0;
     return div({ class: 'trial' },
       problem && p({ class: 'alarm', role: 'status' }, problem),

@@ -11,9 +11,19 @@ const MAX_CHARACTERS = 2_000_000;
 const MAX_SHOWN = 100;
 const FIELDS = { delay: 'delay', priority: 'priority', channel: 'channel', messageGroup: 'message group', deduplicationId: 'deduplication ID' };
 
-/** Sends the messages of an exported file, and says which lines were refused. */
+/**
+ * @typedef {{ name?: string, size?: number, read: number, sent: number, refused: number, refusals: Schemas['Refusal'][],
+ *   leftOut: string[], ending?: string }} ImportState
+ */
+
+/**
+ * Sends the messages of an exported file, and says which lines were refused.
+ *
+ * @extends {Component<Pick<QueueProps, 'api' | 'route' | 'queue' | 'changed'>, ImportState>}
+ */
 export class ImportPanel extends Component {
-  state = {};
+  /** @type {ImportState} */
+  state = { read: 0, sent: 0, refused: 0, refusals: [], leftOut: [] };
 
   componentWillUnmount() {
     this.run = undefined;
@@ -51,7 +61,9 @@ export class ImportPanel extends Component {
     this.props.changed();
   };
 
-  render({ queue, route: { filters } }, { name, size, read, sent, refused, refusals, leftOut, ending }) {
+  render() {
+    const { queue, route: { filters } } = this.props;
+    const { name, size, read, sent, refused, refusals, leftOut, ending } = this.state;
     const isRunning = ending === 'running';
     return article({ class: 'message', 'aria-label': 'Import messages' },
       header(h2('Import messages'),

@@ -1,34 +1,77 @@
-/** `/` goes to the search field, the arrow keys go through the list, `x` selects a message, and Escape closes what is open. */
+import { showDialog } from './dialog.js';
+import { tags } from './elements.js';
+
+const { button, dd, dialog, dl, dt, form, h2, kbd, p } = tags;
+
+/** @type {[keys: string[], meaning: string][]} */
+const SHORTCUTS = [
+  [['/'], 'Search'],
+  [['↑', '↓'], 'Previous or next row'],
+  [['Enter'], 'Open the row'],
+  [['→', '←'], 'To the open message, and back to its row'],
+  [['x'], 'Select the message'],
+  [['Esc'], 'Close the message'],
+  [['Ctrl', 'Enter'], 'Send the message that you have written'],
+  [['?'], 'Show these keys'],
+];
+
+/** @returns {HTMLAnchorElement[]} */
+const all = selector => [...document.querySelectorAll(selector)];
+const first = selector => all(selector).at(0);
+
+/** Does what {@link SHORTCUTS} says. */
 export function moveByKeys(event) {
   const { target, key } = event;
-  if (event.ctrlKey || event.metaKey || event.altKey || document.querySelector('dialog[open]')) {
+  if (event.ctrlKey || event.metaKey || event.altKey || first('dialog[open]')) {
     return;
   }
   const isTyping = target.matches('input:not([type=checkbox]), select, textarea');
+  const isInPanel = target.closest('.message');
   if (key === 'Escape') {
-    isTyping ? target.blur() : document.querySelector('[data-close]')?.click();
-  } else if (key === '/' && !isTyping) {
+    isTyping && isInPanel ? focusPanel() : isTyping ? target.blur() : first('[data-close]')?.click();
+  } else if (key === 'ArrowDown' || key === 'ArrowUp') {
+    target.matches('select, textarea, pre, pre *, input:not([type=search], [type=checkbox])') || move(key === 'ArrowDown' ? 1 : -1, event);
+  } else if (isTyping) {
+    return;
+  } else if (key === '/') {
     event.preventDefault();
-    document.querySelector('input[type=search]')?.select();
-  } else if (key === 'x' && !isTyping) {
-    target.closest('tr')?.querySelector('.choice input')?.click();
-  } else if ((key === 'ArrowDown' || key === 'ArrowUp') && !target.matches('select, textarea, pre, input:not([type=search], [type=checkbox])')) {
-    move(key === 'ArrowDown' ? 1 : -1, event);
+    /** @type {HTMLInputElement | null} */ (document.querySelector('main input[type=search]'))?.select();
+  } else if (key === '?') {
+    showShortcuts();
+  } else if (key === 'x') {
+    (target.closest('tr') ?? first('tr.open'))?.querySelector('.choice input')?.click();
+  } else if (key === 'ArrowRight' && target.closest('tr')) {
+    focusPanel();
+  } else if (key === 'ArrowLeft' && isInPanel) {
+    first('a.row[aria-current]')?.focus();
   }
+}
+
+/** Moves the focus to what is open beside the list, so that Tab leads to its actions. */
+export function focusPanel() {
+  first('.message')?.focus({ preventScroll: true });
 }
 
 /** Goes to another row, and shows its message if one is shown already. */
 function move(step, event) {
-  const rows = [...document.querySelectorAll('a.row')];
-  const open = document.querySelector('a.row[aria-current]');
-  const now = rows.indexOf(document.activeElement.closest('tr')?.querySelector('a.row') ?? open);
+  const rows = all('a.row');
+  const shown = first('a.row[aria-current]');
+  const now = rows.indexOf(event.target.closest('tr')?.querySelector('a.row') ?? shown);
   const next = rows[now < 0 ? (step > 0 ? 0 : -1) : now + step];
   if (next) {
     event.preventDefault();
     next.focus();
     next.scrollIntoView({ block: 'nearest' });
-    if (open) {
+    if (shown) {
       location.replace(next.href);
     }
   }
+}
+
+export function showShortcuts() {
+  showDialog(close => dialog({ ref: element => element?.open === false && queueMicrotask(() => element.showModal()), onClose: close, 'aria-labelledby': 'shortcuts' },
+    form({ method: 'dialog' },
+      h2({ id: 'shortcuts' }, 'Keyboard shortcuts'),
+      dl({ class: 'shortcuts' }, SHORTCUTS.map(([keys, meaning]) => [dt(keys.map(key => kbd(key))), dd(meaning)])),
+      p({ class: 'actions' }, button({ type: 'button', onClick: close }, 'Close')))));
 }

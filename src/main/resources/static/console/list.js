@@ -14,8 +14,18 @@ const PAGE = 50;
 /** Longer addresses are refused. */
 const MAX_LINK = 60_000;
 
-/** The messages of a queue that match the filters in the address, and what can be done with them. */
+/**
+ * @typedef {{ messages: Message[], read: number, waiting: number, chosen: Map<string, Message>,
+ *   isAll?: boolean, searching?: boolean, done?: boolean, problem?: string }} MessageListState
+ */
+
+/**
+ * The messages of a queue that match the filters in the address, and what can be done with them.
+ *
+ * @extends {Component<Omit<QueueProps, 'refresh'> & { groups: string[][] }, MessageListState>}
+ */
 export class MessageList extends Component {
+  /** @type {MessageListState} */
   state = { messages: [], read: 0, waiting: 0, chosen: new Map() };
   list = createRef();
 
@@ -25,7 +35,7 @@ export class MessageList extends Component {
   }
 
   componentWillUnmount() {
-    this.live.stop();
+    this.live?.stop();
     this.run = undefined;
   }
 
@@ -33,7 +43,7 @@ export class MessageList extends Component {
     if (JSON.stringify(route.filters) !== JSON.stringify(this.props.route.filters)) {
       this.search();
     } else if (changes !== this.props.changes) {
-      this.isSearch() && this.state.messages.length <= PAGE ? this.search() : this.live.now();
+      this.isSearch() && this.state.messages.length <= PAGE ? this.search() : this.live?.now();
     }
   }
 
@@ -118,7 +128,7 @@ export class MessageList extends Component {
 
   showNew = () => {
     scrollTo({ top: 0 });
-    document.activeElement?.blur();
+    document.activeElement instanceof HTMLElement && document.activeElement.blur();
     this.search();
   };
 
@@ -143,7 +153,8 @@ export class MessageList extends Component {
 
   chooseNone = () => this.setState({ chosen: new Map(), isAll: false });
 
-  render({ queue, route, groups }) {
+  render() {
+    const { queue, route, groups } = this.props;
     const { visible, inFlight, delayed } = this.props.group;
     return section({ 'aria-label': 'Messages', class: 'messages', ref: this.list },
       (this.isSearch() || groups.length > 1 || visible + inFlight + delayed !== 0)

@@ -6,8 +6,8 @@ const ERRORS = new Map([
 ]);
 const NO_ANSWER = 'The server does not respond.';
 
-const form = document.querySelector('form');
-const problem = document.querySelector('[role=alert]');
+const form = document.forms[0];
+const problem = /** @type {HTMLElement} */ (document.querySelector('[role=alert]'));
 
 async function offer() {
   const response = await fetch('login/options', { headers: sessionHeaders() });
@@ -21,12 +21,12 @@ async function offer() {
   problem.before(...providers.map(({ id, name }) => Object.assign(document.createElement('a'),
     { className: 'button', href: `login/oauth2/authorization/${encodeURIComponent(id)}`, textContent: `Log in with ${name}` })));
   problem.textContent = passwords || providers.length > 0
-    ? ERRORS.get(new URLSearchParams(location.search).get('error')) ?? ''
+    ? ERRORS.get(new URLSearchParams(location.search).get('error') ?? '') ?? ''
     : 'This server has no users. Add one to the keys file (POLYQUEUE_KEYS_FILE).';
 }
 
 async function submit() {
-  const response = await fetch('login', { method: 'POST', headers: sessionHeaders(), body: new URLSearchParams(new FormData(form)) });
+  const response = await fetch('login', { method: 'POST', headers: sessionHeaders(), body: new URLSearchParams({ username: form.username.value, password: form.password.value }) });
   if (response.ok) {
     location.replace(`./${location.hash}`);
   } else {

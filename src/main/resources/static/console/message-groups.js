@@ -13,16 +13,24 @@ const PAGE = 50;
 /** The server counts no further. */
 const MAX_COUNTED = 1000;
 
-/** The message groups of a FIFO queue: which are blocked, by which message, and until when. */
+/** @typedef {Partial<Schemas['MessageGroupPage']>} MessageGroupsState */
+
+/**
+ * The message groups of a FIFO queue: which are blocked, by which message, and until when.
+ *
+ * @extends {Component<Pick<QueueProps, 'api' | 'route' | 'clock' | 'changed'>, MessageGroupsState>}
+ */
 export class MessageGroupsScreen extends Component {
+  /** @type {MessageGroupsState} */
   state = {};
+  restsUntil = 0;
 
   componentDidMount() {
     this.live = new Live(() => performance.now() < this.restsUntil || this.load());
   }
 
   componentWillUnmount() {
-    this.live.stop();
+    this.live?.stop();
   }
 
   componentDidUpdate({ route }) {
@@ -49,7 +57,9 @@ export class MessageGroupsScreen extends Component {
     this.setState(({ groups }) => ({ groups: [...groups, ...page.groups], next: page.next }));
   };
 
-  render({ route }, { groups, total, blocked, next }) {
+  render() {
+    const { route } = this.props;
+    const { groups, total, blocked, next } = this.state;
     const { value = '', order = '', blocked: onlyBlocked } = route.filters;
     return groups && section({ 'aria-label': 'Message groups', class: 'messages' },
       total > 0 && form({ class: 'filters', role: 'search', onSubmit: event => event.preventDefault() },
@@ -70,6 +80,7 @@ export class MessageGroupsScreen extends Component {
       next && button({ type: 'button', class: 'more', onClick: this.more }, 'Show more'));
   }
 
+  /** @param {Schemas['MessageGroupView']} group */
   row({ name, messages, first, holder }) {
     const { route: { queue }, clock } = this.props;
     const { state, visibleAt, body, receiveCount, sent } = first;
@@ -100,7 +111,7 @@ export class MessageGroupsScreen extends Component {
     act(api, undefined, action, messages.map(({ key }) => key), result => {
       changed(result);
       this.restsUntil = 0;
-      this.live.now();
+      this.live?.now();
     }, question);
   }
 }

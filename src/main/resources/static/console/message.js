@@ -13,8 +13,15 @@ const { a, article, button, dd, div, dl, dt, h2, header, li, ol, p, pre, small, 
 /** Longer ones are too long for a command line. */
 const MAX_COMMAND = 100_000;
 
-/** Everything about one message. */
+/** @typedef {{ message?: Message, missing?: string, raw?: boolean }} MessageState */
+
+/**
+ * Everything about one message.
+ *
+ * @extends {Component<Omit<QueueProps, 'changes' | 'refresh'>, MessageState>}
+ */
 export class MessagePanel extends Component {
+  /** @type {MessageState} */
   state = {};
 
   componentDidMount() {
@@ -23,7 +30,7 @@ export class MessagePanel extends Component {
   }
 
   componentWillUnmount() {
-    this.live.stop();
+    this.live?.stop();
   }
 
   async load() {
@@ -32,18 +39,20 @@ export class MessagePanel extends Component {
       const message = await api.get(`/messages/${this.messageKey}`, { group: route.filters.group, body: !this.state.message });
       this.messageKey = message.key; // finds it faster next time if it has been received
       if (message.state === 'gone') {
-        this.live.stop();
+        this.live?.stop();
       }
       this.setState(({ message: before }) => ({ message: { ...before, ...message }, missing: undefined }));
     } catch (failure) {
       if (failure.status === 404) {
-        this.live.stop();
+        this.live?.stop();
       }
       this.setState({ missing: failure.message });
     }
   }
 
-  render({ route, clock }, { message, missing, raw }) {
+  render() {
+    const { route, clock } = this.props;
+    const { message, missing, raw } = this.state;
     const close = a({ class: 'close quiet', 'data-close': true, 'aria-label': 'Close', title: 'Close',
       href: address({ queue: route.queue, filters: route.filters }) }, '×');
     if (!message) {
@@ -70,8 +79,13 @@ export class MessagePanel extends Component {
       message.history?.length > 0 && history(message.history));
   }
 
-  /** What can be done with the message, as it is shown. */
-  actions({ key, state, size: bytes, ...message }) {
+  /**
+   * What can be done with the message, as it is shown.
+   *
+   * @param {Message} message
+   */
+  actions(message) {
+    const { key, state, size: bytes } = message;
     const { api, queue, group, route: { filters }, changed } = this.props;
     const action = name => button({ type: 'button', class: name === 'delete' ? 'danger' : '',
       onClick: () => act(api, filters.group, name, [key], changed, name === 'redrive' && redriveQuestion(queue, 1)) }, actionName(name));
@@ -84,6 +98,7 @@ export class MessagePanel extends Component {
       queue.api === 'SQS' && bytes <= MAX_COMMAND && copyButton(sendCommand(queue, message), 'Copy as AWS CLI command', true));
   }
 
+  /** @param {Message} message */
   facts({ sent, receiveCount, firstReceived, messageGroup, deduplicationId, channel, priority, deadLetterSource, size: bytes }, clock) {
     const facts = [
       ['Sent', sent && when(sent, `${clock.since(sent)} ago`)],

@@ -9,8 +9,15 @@ const { a, div, h1, input, label, option, p, select, small, span } = tags;
 
 const NAMES = { SQS: 'Amazon SQS', OCI: 'OCI Queue', MNS: 'Alibaba MNS' };
 
-/** Creates a queue. */
+/** @typedef {{ name: string, fifo: boolean, account?: string, region?: string, apis?: Schemas['Api'][], format?: object }} NewQueueState */
+
+/**
+ * Creates a queue.
+ *
+ * @extends {Component<{ filters: Filters }, NewQueueState>}
+ */
 export class NewQueueScreen extends Component {
+  /** @type {NewQueueState} */
   state = { name: '', fifo: false };
 
   async componentDidMount() {
@@ -39,7 +46,9 @@ export class NewQueueScreen extends Component {
     location.assign(address({ queue }));
   };
 
-  render({ filters: { api = 'SQS' } }, { apis, format, name, fifo, account, region }) {
+  render() {
+    const { filters: { api = 'SQS' } } = this.props;
+    const { apis, format, name, fifo, account, region } = this.state;
     if (server.readOnly) {
       return div({ class: 'empty' }, h1('The console is read-only'),
         p(server.user?.role === 'viewer' ? 'Only operators can create queues.' : 'It cannot create queues.'), a({ href: address({}) }, 'All queues'));

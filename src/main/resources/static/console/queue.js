@@ -20,10 +20,14 @@ const { a, button, div, h1, nav, p, progress, small, span } = tags;
 
 const TABS = [['', 'All'], ...['visible', 'inFlight', 'delayed'].map(state => [state, STATE_NAMES[state]])];
 
-/** The other parts of a queue, and whether it has them. */
+/**
+ * The other parts of a queue, and whether it has them.
+ *
+ * @type {[view: string, label: string, isPart: (queue: Queue, group: ConsumerGroup) => boolean][]}
+ */
 const VIEWS = [
   ['message-groups', 'Message groups', queue => queue.fifo],
-  ['causes', 'Causes', (queue, group) => queue.sources.length > 0 || group.deadLettersOf],
+  ['causes', 'Causes', (queue, group) => queue.sources.length > 0 || Boolean(group.deadLettersOf)],
   ['groups', 'Consumer groups', queue => queue.api === 'OCI'],
   ['activity', 'Activity', () => true],
   ['settings', 'Settings', () => true],
@@ -35,8 +39,15 @@ const REAL_TIME = new Clock();
 /** For how many milliseconds the end of something is shown that runs in the background. */
 const RECENT = 10 * 60_000;
 
-/** A queue, its messages, and one of them if the address names it. */
+/** @typedef {{ changes: number, queue?: Queue, missing?: string, result?: string }} QueueState */
+
+/**
+ * A queue, its messages, and one of them if the address names it.
+ *
+ * @extends {Component<Pick<QueueProps, 'route'>, QueueState>}
+ */
 export class QueueScreen extends Component {
+  /** @type {QueueState} */
   state = { changes: 0 };
   api = new QueueApi(this.props.route.queue);
   clock = new Clock();
@@ -47,13 +58,13 @@ export class QueueScreen extends Component {
   }
 
   componentWillUnmount() {
-    this.live.stop();
+    this.live?.stop();
   }
 
   /** Shows what has become of messages, if that is told here and not by the server. */
   changed = result => {
     this.setState(({ changes }) => ({ result, changes: changes + 1 }));
-    this.live.now();
+    this.live?.now();
   };
 
   /** The consumer group whose messages are shown. */
@@ -72,13 +83,15 @@ export class QueueScreen extends Component {
       this.setState({ queue });
     } catch (failure) {
       if (failure.status === 404) {
-        this.live.stop();
+        this.live?.stop();
         this.setState({ missing: failure.message });
       }
     }
   }
 
-  render({ route }, { queue, missing }) {
+  render() {
+    const { route } = this.props;
+    const { queue, missing } = this.state;
     if (missing) {
       return div({ class: 'empty' }, h1('No such queue'), p(missing), a({ href: address({}) }, 'All queues'));
     }
@@ -98,7 +111,7 @@ export class QueueScreen extends Component {
   /** What is shown in place of the messages, if anything. */
   view(queue) {
     const { api, clock, changed, props: { route }, state: { changes } } = this;
-    const refresh = () => this.live.now();
+    const refresh = () => this.live?.now();
     switch (route.filters.view) {
       case 'message-groups': return h(MessageGroupsScreen, { api, route, clock, changed });
       case 'causes': return h(CausesScreen, { api, route, clock, changed, changes });
@@ -121,7 +134,7 @@ export class QueueScreen extends Component {
   }
 
   heading(queue) {
-    const { api, account, region, name, key, fifo, sources, deadLetterQueue, redrive, visible } = queue;
+    const { api, account, region, name, fifo, sources, deadLetterQueue, redrive, visible } = queue;
     const sibling = other => address({ queue: { api, account, region, key: other } });
     const { result } = this.state;
     const deadGroup = queue.groups.find(({ deadLettersOf, visible: dead }) => deadLettersOf && dead !== 0);
@@ -143,7 +156,7 @@ export class QueueScreen extends Component {
           button({ type: 'button', class: 'danger', onClick: this.remove }, 'Delete queue'))),
       redrive && this.redriveProgress(redrive, isMoving),
       queue.tasks.filter(task => Date.parse(task.now) - Date.parse(task.progressed) < RECENT)
-        .map(task => h(TaskNotice, { key: task.id, api: this.api, task, refresh: () => this.live.now() })),
+        .map(task => h(TaskNotice, { key: task.id, api: this.api, task, refresh: () => this.live?.now() })),
       result && div({ class: 'notice', role: 'status' }, span(result),
         button({ type: 'button', class: 'quiet', 'aria-label': 'Hide', title: 'Hide', onClick: () => this.setState({ result: undefined }) }, '×')),
     ];
@@ -158,7 +171,7 @@ export class QueueScreen extends Component {
       isMoving && progress({ value: moved, max: Math.max(toMove, 1), 'aria-label': 'Redrive' }),
       span(isMoving ? `Returning dead letters: ${count(moved)} of ${count(toMove)}` : `Returned ${count(moved)} of ${count(toMove)} dead letters`),
       failure && span({ class: 'alarm' }, failure),
-      isMoving && !server.readOnly && button({ type: 'button', onClick: () => this.api.request('DELETE', '/redrive').then(() => this.live.now()) }, 'Stop'));
+      isMoving && !server.readOnly && button({ type: 'button', onClick: () => this.api.request('DELETE', '/redrive').then(() => this.live?.now()) }, 'Stop'));
   }
 
   tabs(queue) {
@@ -202,7 +215,7 @@ export class QueueScreen extends Component {
       name: queue.name,
       action: 'Delete',
       run: async () => {
-        this.live.stop(); // it would ask for a queue that no longer exists
+        this.live?.stop(); // it would ask for a queue that no longer exists
         await this.api.request('DELETE', '');
         location.assign(address({}));
       },
@@ -216,7 +229,7 @@ export class QueueScreen extends Component {
       text: `Returns ${messages(queue.visible)} to ${queue.sources.length === 1 ? queue.sources[0] : 'where they came from'},`
         + ` also those that are not shown. Consumers will receive them there again.`,
       action: 'Redrive',
-      run: () => this.api.request('POST', '/redrive').then(() => this.live.now()),
+      run: () => this.api.request('POST', '/redrive').then(() => this.live?.now()),
     });
   };
 }

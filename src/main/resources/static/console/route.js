@@ -21,6 +21,10 @@ export function current() {
   };
 }
 
+/**
+ * @param {{ screen?: string, topic?: { account: string, region: string, name: string }, queue?: QueueProps['route']['queue'],
+ *   message?: string, filters?: Filters }} route
+ */
 export function address({ screen, topic, queue, message, filters = {} }) {
   const path = queue ? [queue.api, queue.account, queue.region, queue.key, message]
     : topic ? ['topics', topic.account, topic.region, topic.name] : [screen];

@@ -2,7 +2,7 @@ import { Component, h } from './preact.module.js';
 import { SearchField, tags } from './elements.js';
 import { filter } from './route.js';
 
-const { button, form, input, label, option, select, span } = tags;
+const { button, form, input, option, select, span } = tags;
 
 const KINDS = [['', 'Text or ID'], ['body', 'JSON field'], ['attribute', 'Attribute']];
 const PERIODS = [['', 'Any time'], ['hour', 'Last hour'], ['day', 'Last 24 hours'], ['today', 'Today'], ['yesterday', 'Yesterday'], ['between', 'Between…']];
@@ -14,15 +14,19 @@ const RESTRICTIONS = { messageGroup: 'Message group', source: 'Dead letters of',
 /**
  * What messages are selected by, as the server names it.
  *
- * @param filters those in the address
- * @param now the time of the account
+ * @param {Filters} filters those in the address
+ * @param {number} now the time of the account
  */
 export function criteria({ state, order, group, by, name, value, sent, messageGroup, source, withoutAttribute, withoutSource }, now) {
   const text = !value ? {} : by ? name && { [`${by}.${name}`]: value } : { search: value };
   return { state, order, group, messageGroup, source, withoutAttribute, withoutSource, ...text, ...period(sent, now) };
 }
 
-/** Whether messages are selected by more than their state. */
+/**
+ * Whether messages are selected by more than their state.
+ *
+ * @param {Filters} filters
+ */
 export function isSearch({ by, name, value, sent, messageGroup, source, withoutAttribute, withoutSource }) {
   return Boolean(value && (!by || name) || sent || messageGroup || source || withoutAttribute || withoutSource);
 }
@@ -43,7 +47,11 @@ function period(sent, now) {
   return { sentAfter: text(from), sentBefore: text(until) };
 }
 
-/** What is searched for, in words that follow "messages". */
+/**
+ * What is searched for, in words that follow "messages".
+ *
+ * @param {Filters} filters
+ */
 export function described({ state, by, name, value, sent, messageGroup, source, withoutAttribute, withoutSource }) {
   const parts = [
     state && { visible: 'are visible', inFlight: 'are in flight', delayed: 'are delayed' }[state],
@@ -59,8 +67,15 @@ export function described({ state, by, name, value, sent, messageGroup, source, 
   return parts.length > 0 ? ` that ${parts.join(' and ')}` : '';
 }
 
-/** Says which messages are listed. All of it is in the address. */
+/** @typedef {{ isBetween?: boolean }} SearchFormState */
+
+/**
+ * Says which messages are listed. All of it is in the address.
+ *
+ * @extends {Component<{ filters: Filters, groups: string[][], isOrdered: boolean }, SearchFormState>}
+ */
 export class SearchForm extends Component {
+  /** @type {SearchFormState} */
   state = {};
 
   choosePeriod = event => {
@@ -75,7 +90,9 @@ export class SearchForm extends Component {
     filter({ sent: times.some(Boolean) ? times.join('~') : '' });
   }
 
-  render({ filters, groups, isOrdered }, { isBetween }) {
+  render() {
+    const { filters, groups, isOrdered } = this.props;
+    const { isBetween } = this.state;
     const { by = '', name = '', value = '', order = '', group = '', sent = '' } = filters;
     const changed = field => event => filter({ [field]: event.target.value });
     const isOwn = isBetween || sent.includes('~');
@@ -102,5 +119,5 @@ export class SearchForm extends Component {
 /** A time in the form that its field expects. */
 function local(time) {
   const date = time && new Date(time);
-  return date ? new Date(date - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 16) : '';
+  return date ? new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 16) : '';
 }

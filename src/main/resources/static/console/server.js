@@ -13,8 +13,15 @@ function purpose(name) {
   return name.startsWith('push') ? 'Publish to topics' : 'Send, receive, delete, change visibility';
 }
 
-/** How the server and its database are, and what would be normal. */
+/** @typedef {{ server?: Schemas['ServerView'], failure?: string }} ServerState */
+
+/**
+ * How the server and its database are, and what would be normal.
+ *
+ * @extends {Component<{}, ServerState>}
+ */
 export class ServerScreen extends Component {
+  /** @type {ServerState} */
   state = {};
   clock = new Clock();
   rates = new Rates();
@@ -25,7 +32,7 @@ export class ServerScreen extends Component {
   }
 
   componentWillUnmount() {
-    this.live.stop();
+    this.live?.stop();
   }
 
   async load() {
@@ -40,7 +47,8 @@ export class ServerScreen extends Component {
     }
   }
 
-  render(_, { server, failure }) {
+  render() {
+    const { server, failure } = this.state;
     if (!server) {
       return failure && p({ class: 'empty', role: 'alert' }, failure);
     }
@@ -55,6 +63,7 @@ export class ServerScreen extends Component {
     ];
   }
 
+  /** @param {Schemas['ServerView']} server */
   statistics({ problems, servers, waitingConsumers, oldestTransaction: oldest, tables }) {
     const isBad = figure => problems.some(({ about }) => about === figure);
     const dead = tables.reduce((sum, each) => sum + each.dead, 0);

@@ -9,8 +9,15 @@ import { address } from './route.js';
 
 const { a, button, dd, div, dl, dt, h2, pre, section, small } = tags;
 
-/** The attributes and tags of a queue, to look at and to change. */
+/** @typedef {{ format?: object, isOpen?: boolean }} SettingsState */
+
+/**
+ * The attributes and tags of a queue, to look at and to change.
+ *
+ * @extends {Component<Pick<QueueProps, 'api' | 'queue' | 'refresh'>, SettingsState>}
+ */
 export class Settings extends Component {
+  /** @type {SettingsState} */
   state = {};
 
   async componentDidMount() {
@@ -27,7 +34,9 @@ export class Settings extends Component {
     this.close();
   };
 
-  render({ queue }, { format, isOpen }) {
+  render() {
+    const { queue } = this.props;
+    const { format, isOpen } = this.state;
     return div({ class: 'settings' },
       section(
         div({ class: 'title' },

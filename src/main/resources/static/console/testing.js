@@ -10,8 +10,18 @@ import { snapshots } from './snapshots.js';
 
 const { a, button, code, div, h1, option, p, select } = tags;
 
-/** The test tools for one account: its time, its faults and its snapshots. */
+/**
+ * @typedef {{ tools?: { clock: import('./clock.js').ReadClock, faults: ToolSchemas['FaultView'][], kept: ToolSchemas['Snapshot'][] },
+ *   accounts?: Schemas['OwnerView'][], names?: { actions: string[], errors: string[] }, failure?: string, problem?: string }} TestState
+ */
+
+/**
+ * The test tools for one account: its time, its faults and its snapshots.
+ *
+ * @extends {Component<{ filters: Filters }, TestState>}
+ */
 export class TestScreen extends Component {
+  /** @type {TestState} */
   state = {};
 
   componentDidMount() {
@@ -29,7 +39,7 @@ export class TestScreen extends Component {
   componentDidUpdate({ filters }) {
     if (filters.account !== this.props.filters.account) {
       this.setState({ tools: undefined });
-      this.live.now();
+      this.live?.now();
     }
   }
 
@@ -67,12 +77,14 @@ export class TestScreen extends Component {
     return this.change(...what).catch(problem => this.setState({ problem: problem.message }));
   };
 
-  render({ filters }, { tools, accounts = [], names, failure, problem }) {
+  render() {
+    const { filters } = this.props;
+    const { tools, accounts = [], names, failure, problem } = this.state;
     if (!server.testTools) {
       return off();
     }
     const { account = '' } = filters;
-    const choices = accounts.some(each => each.account === account) || !account ? accounts : [{ account }, ...accounts];
+    const choices = accounts.some(each => each.account === account) || !account ? accounts : [{ account, queues: 0 }, ...accounts];
     return [
       div({ class: 'heading' },
         h1('Test'),

@@ -10,8 +10,15 @@ import { format } from './schema.js';
 
 const { a, button, code, div, h1, h2, input, p, section, small, span, table, tbody, td, th, thead, tr } = tags;
 
-/** All topics. */
+/** @typedef {{ topics?: ResponseTo<'GET', '/topics'>['topics'], failure?: string }} TopicsState */
+
+/**
+ * All topics.
+ *
+ * @extends {Component<{ filters: Filters }, TopicsState>}
+ */
 export class TopicsScreen extends Component {
+  /** @type {TopicsState} */
   state = {};
 
   componentDidMount() {
@@ -20,7 +27,7 @@ export class TopicsScreen extends Component {
   }
 
   componentWillUnmount() {
-    this.live.stop();
+    this.live?.stop();
   }
 
   componentDidUpdate({ filters }) {
@@ -46,7 +53,9 @@ export class TopicsScreen extends Component {
     location.assign(address({ topic }));
   };
 
-  render({ filters: { search } }, { topics, failure }) {
+  render() {
+    const { filters: { search } } = this.props;
+    const { topics, failure } = this.state;
     const form = !server.readOnly && h(Form, { kind: 'inline', action: 'Create', submit: this.create },
       input({ name: 'name', required: true, placeholder: 'New topic', 'aria-label': 'Name of the new topic', autocomplete: 'off' }));
     if (topics?.length === 0 && !search) {
@@ -86,8 +95,18 @@ export class TopicsScreen extends Component {
 const ATTRIBUTES = ['name', 'Endpoint', 'FilterTag', 'NotifyContentFormat', 'NotifyStrategy'];
 const CHANGEABLE = ['FilterTag', 'NotifyStrategy'];
 
-/** A topic with its subscriptions. */
+/**
+ * @typedef {{ topic?: ResponseTo<'GET', '/topics/name'>, missing?: string, edited?: Partial<Schemas['SubscriptionView']>,
+ *   properties?: object, endpoints?: string[] }} TopicState
+ */
+
+/**
+ * A topic with its subscriptions.
+ *
+ * @extends {Component<{ topic: { account: string, region: string, name: string } }, TopicState>}
+ */
 export class TopicScreen extends Component {
+  /** @type {TopicState} */
   state = {};
   clock = new Clock();
 
@@ -98,7 +117,7 @@ export class TopicScreen extends Component {
   }
 
   componentWillUnmount() {
-    this.live.stop();
+    this.live?.stop();
   }
 
   async loadChoices() {
@@ -108,9 +127,15 @@ export class TopicScreen extends Component {
       .map(({ name }) => `acs:mns:${region}:${account}:queues/${name}`) });
   }
 
+  /**
+   * @template {string} Method
+   * @template {string} Path
+   * @param {Method} method
+   * @param {Path} path below that of the topic
+   */
   request(method, path, body) {
     const { account, region, name } = this.props.topic;
-    return request(method, `/topics/${encodeURIComponent(name)}${path}`, { account, region }, body);
+    return request(method, /** @type {`/topics/{topic}${Path}`} */ (`/topics/${encodeURIComponent(name)}${path}`), { account, region }, body);
   }
 
   async load() {
@@ -120,7 +145,7 @@ export class TopicScreen extends Component {
       this.setState({ topic });
     } catch (failure) {
       if (failure.status === 404) {
-        this.live.stop();
+        this.live?.stop();
         this.setState({ missing: failure.message });
       }
     }
@@ -144,7 +169,7 @@ export class TopicScreen extends Component {
       name,
       action: 'Delete',
       run: async () => {
-        this.live.stop();
+        this.live?.stop();
         await this.request('DELETE', '');
         location.assign(address({ screen: 'topics' }));
       },
@@ -158,7 +183,8 @@ export class TopicScreen extends Component {
     run: () => this.request('DELETE', `/subscriptions/${encodeURIComponent(name)}`).then(() => this.load()),
   });
 
-  render(_, { topic, missing, edited, properties }) {
+  render() {
+    const { topic, missing, edited, properties } = this.state;
     if (missing) {
       return div({ class: 'empty' }, h1('No such topic'), p(missing), a({ href: address({ screen: 'topics' }) }, 'All topics'));
     }
@@ -180,6 +206,7 @@ export class TopicScreen extends Component {
     ];
   }
 
+  /** @param {Partial<Schemas['SubscriptionView']>} subscription */
   form({ name, attributes }, properties) {
     return h(AttributesForm, {
       format: properties, names: name ? CHANGEABLE : ATTRIBUTES, values: attributes, suggestions: { Endpoint: this.state.endpoints },

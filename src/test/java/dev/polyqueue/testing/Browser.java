@@ -1,10 +1,12 @@
 package dev.polyqueue.testing;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +26,7 @@ import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
 import org.openqa.selenium.support.ui.WebDriverWait;
+import org.springframework.core.io.ClassPathResource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -33,6 +36,12 @@ public final class Browser implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Deque<ChromeDriver> IDLE = new ConcurrentLinkedDeque<>();
+
+    private static final String SERIOUS_FINDINGS = """
+            return axe.run({ resultTypes: ['violations'], preload: false }).then(({ violations }) => violations
+              .filter(({ impact, id }) => impact === 'serious' || impact === 'critical' || id === 'empty-table-header')
+              .flatMap(({ id, nodes }) => nodes.map(({ html, failureSummary }) => `${id}: ${html} ${failureSummary}`)));
+            """;
 
     private final ChromeDriver driver;
 
@@ -74,6 +83,7 @@ public final class Browser implements AutoCloseable {
                 .usingAnyFreePort()
                 .build();
         ChromeDriver driver = new ChromeDriver(service, options);
+        driver.manage().timeouts().scriptTimeout(PATIENCE);
         Runtime.getRuntime().addShutdownHook(new Thread(driver::quit));
         return driver;
     }
@@ -115,6 +125,20 @@ public final class Browser implements AutoCloseable {
     /** Brings a part of the page into view. */
     public void show(WebElement part) {
         driver.executeScript("arguments[0].scrollIntoView({block: 'center'})", part);
+    }
+
+    /** Fails if axe-core finds a serious or critical fault of accessibility, or a column without a name, on the page as it is. */
+    public void assertAccessible() {
+        if (!Boolean.TRUE.equals(driver.executeScript("return 'axe' in window"))) {
+            try {
+                driver.executeScript(new ClassPathResource("axe.min.js").getContentAsString(StandardCharsets.UTF_8));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        assertThat(driver.executeScript(SERIOUS_FINDINGS))
+                .as("what axe-core finds on %s", driver.getCurrentUrl())
+                .isEqualTo(List.of());
     }
 
     /** Saves a screenshot of the page below {@code target}. */
