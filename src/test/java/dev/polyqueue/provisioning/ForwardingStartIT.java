@@ -19,6 +19,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
+import dev.polyqueue.testing.LongRun;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
 /** How the server applies {@code copyTo} and {@code moveTo} when it starts. */
@@ -94,6 +95,7 @@ class ForwardingStartIT {
 
     /** A queue belongs to the region in which it was created, and an ElasticMQ file sets one region for all clients. */
     @Test
+    @LongRun
     void queuesThatTheRegionOfAnElasticMqFileHidesAreLogged(CapturedOutput output) {
         try (TestServer server = TestServer.on(database);
                 SqsClient sqs = client(server)) {
@@ -106,6 +108,7 @@ class ForwardingStartIT {
     }
 
     @Test
+    @LongRun
     void queuesThatAreHiddenWithoutTheElasticMqFileAreLogged(CapturedOutput output) {
         start(ELASTICMQ).close();
         assertThat(output).doesNotContain("All SQS queues are in elasticmq");
@@ -124,6 +127,7 @@ class ForwardingStartIT {
     }
 
     @Test
+    @LongRun
     void copyToAndMoveToChangeOnlyIfTheQueueFileNamesThem(CapturedOutput output) {
         try (TestServer server = start("{name: a}, {name: b}, {name: c}");
                 SqsClient sqs = client(server)) {
@@ -179,6 +183,7 @@ class ForwardingStartIT {
     }
 
     @Test
+    @LongRun
     void copyToAndMoveToAreCheckedAgainstExistingQueues() {
         assertThatThrownBy(() ->
                         start("{name: a, copyTo: b}, {name: c, moveTo: d}").close())

@@ -13,6 +13,9 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import java.util.concurrent.locks.ReentrantLock;
+import org.springframework.boot.ApplicationContextFactory;
+import org.springframework.boot.web.server.servlet.context.AnnotationConfigServletWebServerApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 
 /**
@@ -22,12 +25,15 @@ import org.springframework.context.support.GenericApplicationContext;
  */
 public final class TestServer implements AutoCloseable {
 
+    private static final ReentrantLock LOGGING = new ReentrantLock();
+
     private final TestDatabase database;
     private final ConfigurableApplicationContext context;
 
     private TestServer(TestDatabase database, Consumer<SpringApplication> more, String... properties) {
         this.database = database;
         SpringApplication application = new SpringApplication(PolyqueueApplication.class);
+        application.setApplicationContextFactory(ApplicationContextFactory.of(CacheKeepingContext::new));
         more.accept(application);
         Map<String, String> arguments = new LinkedHashMap<>();
         Stream.concat(
@@ -42,10 +48,21 @@ public final class TestServer implements AutoCloseable {
         this.context = run(application, arguments.values().toArray(String[]::new));
     }
 
-    /** Starts an application. Synchronized because all share one logging system, which cannot be set up concurrently. */
-    public static synchronized ConfigurableApplicationContext run(SpringApplication application, String... arguments) {
+    /** Starts an application. All share one logging system, so only one at a time gets as far as its context. */
+    public static ConfigurableApplicationContext run(SpringApplication application, String... arguments) {
         application.setDefaultProperties(Map.of("spring.autoconfigure.exclude", autoConfigurationsOfTestLibraries()));
-        return application.run(arguments);
+        Runnable unlock = () -> {
+            if (LOGGING.isHeldByCurrentThread()) {
+                LOGGING.unlock();
+            }
+        };
+        application.addInitializers(context -> unlock.run());
+        LOGGING.lock();
+        try {
+            return application.run(arguments);
+        } finally {
+            unlock.run();
+        }
     }
 
     /** The value for {@code spring.autoconfigure.exclude}: they are on the class path of the tests, but not on that of the server. */
@@ -117,6 +134,12 @@ public final class TestServer implements AutoCloseable {
     @Override
     public void close() {
         context.close();
+    }
+
+    /** Keeps what Spring has found out about classes and annotations, which makes the next start faster. */
+    private static final class CacheKeepingContext extends AnnotationConfigServletWebServerApplicationContext {
+        @Override
+        protected void resetCommonCaches() {}
     }
 
     private static final class Shared {

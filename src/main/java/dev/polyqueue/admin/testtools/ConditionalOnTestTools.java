@@ -8,6 +8,10 @@ import java.lang.annotation.Target;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
+import java.util.Map;
+import java.util.Collections;
+import java.util.WeakHashMap;
+import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /** Registers a bean only if the test tools are on. */
@@ -18,9 +22,14 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 
     final class Enabled implements Condition {
 
+        /** Binding the settings again for each bean would take a twentieth of the start. */
+        private static final Map<Environment, Boolean> RESULTS = Collections.synchronizedMap(new WeakHashMap<>());
+
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            return PolyqueueSettings.of(context.getEnvironment()).hasTestTools();
+            return RESULTS.computeIfAbsent(
+                    context.getEnvironment(),
+                    environment -> PolyqueueSettings.of(environment).hasTestTools());
         }
     }
 }
