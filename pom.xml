@@ -61,6 +61,7 @@
     <springdoc.version>3.2.1</springdoc.version>
     <therapi.version>0.15.0</therapi.version>
     <preact.version>10.26.4</preact.version>
+    <dagre.version>0.8.4</dagre.version>
     <swagger-parser.version>2.1.48</swagger-parser.version>
     <swagger-parser.core.version>2.2.47</swagger-parser.core.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
@@ -235,11 +236,24 @@
       <artifactId>therapi-runtime-javadoc</artifactId>
       <version>${therapi.version}</version>
     </dependency>
-    <!-- what the console's pages are made with; it has no other libraries -->
+    <!-- what the console's pages are made with -->
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>preact</artifactId>
       <version>${preact.version}</version>
+    </dependency>
+    <!-- lays out the console's diagram -->
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>dagre</artifactId>
+      <version>${dagre.version}</version>
+      <exclusions>
+        <!-- its bundle contains what it needs -->
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- creates the certificate for MNS pushes if there is none yet -->
     <dependency>

@@ -44,7 +44,8 @@ echo "+ $command"
 start "$scratch/first.log" . "$command"
 first=$server
 curl -fsS "$url/?Action=CreateQueue&QueueName=hello" > /dev/null
-curl -fsS "$url/console/preact.module.js" > /dev/null # the console, with a library from another jar
+curl -fsS "$url/console/preact.module.js" > /dev/null # the console, with libraries from other jars
+curl -fsS "$url/console/dagre.min.js" > /dev/null
 curl -fsS "$url/000000000000/hello?Action=SendMessage&MessageBody=Hello" > /dev/null
 curl -fsS "$url/v3/api-docs/console" | grep 'Lists the queues' > /dev/null # generated, with Javadoc from the jar
 echo 'ok  the run command of the README'

@@ -28,11 +28,13 @@ class ConsoleConfiguration {
             @Override
             public void addResourceHandlers(ResourceHandlerRegistry registry) {
                 String preact = Objects.requireNonNull(new WebJarVersionLocator().path("preact", "dist/"));
+                String dagre = Objects.requireNonNull(new WebJarVersionLocator().path("dagre", "dist/"));
                 registry.addResourceHandler(ConsoleSettings.PAGE + "**")
                         .addResourceLocations(
                                 "classpath:/static/console/",
                                 "classpath:/openapi/", // for the format of queues
-                                "classpath:/META-INF/resources/webjars/" + preact)
+                                "classpath:/META-INF/resources/webjars/" + preact,
+                                "classpath:/META-INF/resources/webjars/" + dagre)
                         .setCacheControl(CacheControl.noCache());
             }
 

@@ -9,18 +9,16 @@ import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.platform.web.InvalidRequest;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /**
- * All queues of all APIs, sorted by name. Reads them again when one has changed, but with thousands of queues
+ * All queues of all APIs. Reads them again when one has changed, but with thousands of queues
  * only so often that it takes 5 % of the time.
  */
 @Component
@@ -38,28 +36,9 @@ final class QueueCatalog {
      */
     record Entry(Queue queue, String name, List<String> sources) {
 
-        private static final Comparator<Entry> ORDER =
-                Comparator.comparing(Entry::sortKey).thenComparing(entry -> entry.queue.id());
-
-        private String sortKey() {
-            return name.toLowerCase(Locale.ROOT);
-        }
-
-        /** Where a page ends with this queue. Valid even after its deletion. */
-        String cursor() {
-            return queue.id() + ":" + sortKey();
-        }
-
-        static Predicate<Entry> after(String cursor) {
-            int colon = cursor.indexOf(':');
-            if (colon < 1 || !cursor.substring(0, colon).matches("[0-9]{1,18}")) {
-                throw new InvalidRequest("after must be the value of next in an earlier response");
-            }
-            long id = Long.parseLong(cursor.substring(0, colon));
-            return entry -> {
-                int order = entry.sortKey().compareTo(cursor.substring(colon + 1));
-                return order > 0 || order == 0 && entry.queue.id() > id;
-            };
+        /** Whether its name contains a text, in any case. */
+        boolean isNamedLike(String part) {
+            return name.toLowerCase(Locale.ROOT).contains(part.toLowerCase(Locale.ROOT));
         }
     }
 
@@ -106,7 +85,7 @@ final class QueueCatalog {
         }
         users.values().forEach(Collections::sort);
         sources = users;
-        return all.stream().map(this::entry).sorted(Entry.ORDER).toList();
+        return all.stream().map(this::entry).toList();
     }
 
     private Entry entry(Queue queue) {

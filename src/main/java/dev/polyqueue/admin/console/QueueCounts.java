@@ -1,5 +1,11 @@
 package dev.polyqueue.admin.console;
 
+import dev.polyqueue.engine.time.Clocks;
+import java.util.TreeMap;
+import dev.polyqueue.admin.console.QueueCatalog.Entry;
+import dev.polyqueue.admin.console.QueueOrder.Position;
+import java.util.NavigableMap;
+import java.util.stream.Stream;
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.platform.metrics.DepthCache;
 import dev.polyqueue.platform.metrics.DepthCache.Snapshot;
@@ -24,12 +30,14 @@ final class QueueCounts {
 
     private final DepthCache depths;
     private final MessageEventCounts events;
+    private final Clocks clocks;
     private CompletableFuture<Map<Long, Depth>> running = CompletableFuture.completedFuture(Map.of());
     private long startedAt;
     private @Nullable Snapshot counted;
     private volatile Map<Long, Depth> latest = Map.of();
 
-    QueueCounts(DepthCache depths, MessageEventCounts events) {
+    QueueCounts(DepthCache depths, MessageEventCounts events, Clocks clocks) {
+        this.clocks = clocks;
         this.depths = depths;
         this.events = events;
     }
@@ -60,6 +68,15 @@ final class QueueCounts {
             latest = snapshot.depths().stream().collect(Collectors.toMap(Depth::queueId, depth -> depth));
         }
         return latest;
+    }
+
+    /** Sorts queues by the given counts. */
+    NavigableMap<Position, Entry> sorted(Stream<Entry> entries, QueueOrder order, Map<Long, Depth> counted) {
+        long now = clocks.service().now();
+        NavigableMap<Position, Entry> sorted = new TreeMap<>();
+        entries.forEach(entry ->
+                sorted.put(order.position(entry, counted.get(entry.queue().id()), now), entry));
+        return sorted;
     }
 
     /** How often something has happened to messages of a queue since the start of this server. */

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param key identifies it in its account. Differs from the name only in OCI Queue
  * @param visible how many messages can be received; absent if not counted yet, like the other counts
  * @param deadLetters how many messages are in the dead-letter groups of the queue itself
+ * @param blockedMessageGroups how many message groups wait for a first message that is hidden; only in FIFO queues
  * @param oldest when the oldest message was sent; absent if there is none
  * @param deadLetterQueue the name of its dead-letter queue
  * @param sources the names of the queues whose dead-letter queue it is
@@ -35,6 +36,7 @@ record QueueView(
         @Nullable Long inFlight,
         @Nullable Long delayed,
         @Nullable Long deadLetters,
+        @Nullable Long blockedMessageGroups,
         @Nullable Instant oldest,
         @Nullable String deadLetterQueue,
         List<String> sources,
@@ -56,6 +58,7 @@ record QueueView(
                 depth == null ? null : depth.inFlight(),
                 depth == null ? null : depth.delayed(),
                 depth == null ? null : depth.deadLetters(),
+                depth == null || !queue.isFifo() ? null : depth.blockedMessageGroups(),
                 depth == null || depth.oldestSentAt() < 0 ? null : Instant.ofEpochMilli(depth.oldestSentAt()),
                 redrive == null ? null : redrive.deadLetterQueue(),
                 entry.sources(),

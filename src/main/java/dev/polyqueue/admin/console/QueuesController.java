@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.admin.console.QueueCatalog.Entry;
 import dev.polyqueue.admin.console.QueueDetails.Group;
 import dev.polyqueue.admin.console.QueueDetails.RedriveView;
+import dev.polyqueue.admin.console.QueueOrder.Position;
 import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.api.ApiDescription.ConsumerGroupActions;
 import dev.polyqueue.api.ApiNames;
@@ -25,7 +26,7 @@ import dev.polyqueue.platform.web.InvalidRequest;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.NavigableMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -94,11 +95,15 @@ class QueuesController {
             List<QueueView> queues, int total, @Nullable String next) {}
 
     /**
-     * Lists the queues of all APIs. Sorted by name. With many messages, the counts may be some seconds old, and at
+     * Lists the queues of all APIs. With many messages, the counts may be some seconds old, and at
      * first they may be missing.
      *
      * @param search a part of the name, in any case
      * @param api {@code SQS}, {@code OCI} or {@code MNS}. By default, all
+     * @param account an account, or {@code default} for the default accounts. By default, all
+     * @param sort {@code name}; {@code worst} for dead letters, then blocked message groups, then the age of the oldest
+     *     message, then the backlog; {@code oldest}; or the highest count of {@code visible}, {@code inFlight} or
+     *     {@code delayed} first
      * @param empty whether to include queues without messages
      * @param after the value of {@code next} in the previous response
      * @param limit how many to list at most, from 1 to 1000
@@ -108,6 +113,7 @@ class QueuesController {
             @RequestParam(defaultValue = "") String search,
             @RequestParam(required = false) @Nullable String api,
             @RequestParam(required = false) @Nullable String account,
+            @RequestParam(defaultValue = "name") String sort,
             @RequestParam(defaultValue = "true") boolean empty,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(defaultValue = "100") int limit) {
@@ -115,27 +121,29 @@ class QueuesController {
             throw new InvalidRequest("limit must be from 1 to " + MAX_PAGE + ", not " + limit);
         }
         Dialect dialect = QueueReference.dialect(api);
-        String part = search.toLowerCase(Locale.ROOT);
+        AccountFilter accounts = AccountFilter.of(account, apis);
         Map<Long, Depth> depths = counts.latest();
-        List<Entry> all = catalog.all().stream()
-                .filter(entry -> entry.name().toLowerCase(Locale.ROOT).contains(part))
-                .filter(entry -> dialect == null || entry.queue().key().dialect() == dialect)
-                .filter(entry -> account == null || entry.queue().account().equals(account))
-                .filter(entry -> empty || !isEmpty(depths.get(entry.queue().id())))
-                .toList();
-        List<Entry> page = all.stream()
-                .filter(after == null ? entry -> true : Entry.after(after))
-                .limit(limit + 1L)
-                .toList();
-        boolean last = page.size() <= limit;
+        NavigableMap<Position, Entry> all = counts.sorted(
+                catalog.all().stream()
+                        .filter(entry -> entry.isNamedLike(search))
+                        .filter(entry -> dialect == null || entry.queue().key().dialect() == dialect)
+                        .filter(entry -> accounts.includes(entry.queue().account()))
+                        .filter(entry ->
+                                empty || !isEmpty(depths.get(entry.queue().id()))),
+                QueueOrder.of(sort),
+                depths);
+        Map<Position, Entry> rest = after == null ? all : all.tailMap(Position.parse(after), false);
+        List<Map.Entry<Position, Entry>> page =
+                rest.entrySet().stream().limit(limit + 1L).toList();
         return new QueuePage(
                 page.stream()
                         .limit(limit)
+                        .map(Map.Entry::getValue)
                         .map(entry ->
                                 QueueView.of(entry, depths.get(entry.queue().id()), counts))
                         .toList(),
                 all.size(),
-                last ? null : page.get(limit - 1).cursor());
+                page.size() <= limit ? null : page.get(limit - 1).getKey().cursor());
     }
 
     private static boolean isEmpty(@Nullable Depth depth) {
@@ -200,7 +208,8 @@ class QueuesController {
         }
         boolean isEmpty = sums[0] + sums[1] + sums[2] + sums[3] == 0;
         long oldest = roughly == null || isEmpty ? -1 : roughly.oldestSentAt();
-        return new Depth(queue.id(), queue.key(), sums[0], sums[1], sums[2], sums[3], oldest);
+        long blocked = roughly == null || isEmpty ? 0 : roughly.blockedMessageGroups();
+        return new Depth(queue.id(), queue.key(), sums[0], sums[1], sums[2], sums[3], blocked, oldest);
     }
 
     /**

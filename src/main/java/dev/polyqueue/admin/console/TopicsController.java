@@ -53,6 +53,7 @@ class TopicsController {
     private final TopicService topics;
     private final Map<Dialect, PushSender> senders;
     private final Clocks clocks;
+    private final ApiNames apis;
     private final ApiDescription api;
     private final TopicActions actions;
 
@@ -60,6 +61,7 @@ class TopicsController {
         this.topics = topics;
         this.senders = senders.stream().collect(Collectors.toMap(PushSender::dialect, Function.identity()));
         this.clocks = clocks;
+        this.apis = apis;
         this.api = apis.of(Dialect.MNS);
         this.actions = (TopicActions) api;
     }
@@ -89,13 +91,15 @@ class TopicsController {
     record TopicList(List<TopicView> topics) {}
 
     /**
-     * Lists the topics of all accounts by name.
+     * Lists topics by name.
      *
      * @param search a part of the name, in any case
+     * @param account an account, or {@code default} for the default accounts. By default, all
      */
     @GetMapping
-    CompletableFuture<TopicList> listTopics(@RequestParam(defaultValue = "") String search) {
-        List<Topic> found = topics.search(search, MAX_LISTED);
+    CompletableFuture<TopicList> listTopics(
+            @RequestParam(defaultValue = "") String search, @RequestParam(required = false) @Nullable String account) {
+        List<Topic> found = topics.search(AccountFilter.of(account, apis).names(), search, MAX_LISTED);
         return topics.messageCounts(found)
                 .thenApply(waiting -> new TopicList(found.stream()
                         .map(topic -> view(topic, waiting.getOrDefault(topic.id(), 0L)))

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.topic;
 
+import java.util.Set;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import jakarta.persistence.LockModeType;
@@ -38,4 +39,7 @@ interface TopicRepository extends JpaRepository<TopicEntity, Long> {
             Dialect dialect, String account, String region, String after, String prefix, Limit limit);
 
     List<TopicEntity> findByNameContainingIgnoreCaseOrderByNameAscAccountAscRegionAsc(String part, Limit limit);
+
+    List<TopicEntity> findByAccountInAndNameContainingIgnoreCaseOrderByNameAscAccountAscRegionAsc(
+            Set<String> accounts, String part, Limit limit);
 }

@@ -1,5 +1,7 @@
 package dev.polyqueue.engine.topic;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Set;
 import dev.polyqueue.engine.database.ChangeCounter;
 import dev.polyqueue.engine.database.Transactions;
 import dev.polyqueue.engine.time.Clocks;
@@ -93,11 +95,19 @@ public class TopicService {
                 Limit.of(listing.limit())));
     }
 
-    /** Topics of all accounts whose name contains a text in any case, by name. */
+    /**
+     * Topics whose name contains a text in any case, by name.
+     *
+     * @param accounts null for all
+     */
     @Transactional(readOnly = true)
-    public List<Topic> search(String part, int limit) {
+    public List<Topic> search(@Nullable Set<String> accounts, String part, int limit) {
         return toTopics(
-                repository.findByNameContainingIgnoreCaseOrderByNameAscAccountAscRegionAsc(part, Limit.of(limit)));
+                accounts == null
+                        ? repository.findByNameContainingIgnoreCaseOrderByNameAscAccountAscRegionAsc(
+                                part, Limit.of(limit))
+                        : repository.findByAccountInAndNameContainingIgnoreCaseOrderByNameAscAccountAscRegionAsc(
+                                accounts, part, Limit.of(limit)));
     }
 
     /** Adds a subscription to messages published from now on; empty if the topic does not exist or the name is taken. */

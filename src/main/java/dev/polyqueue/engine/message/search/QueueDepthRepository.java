@@ -19,7 +19,8 @@ import org.springframework.transaction.annotation.Transactional;
 class QueueDepthRepository implements QueueDepths {
 
     /**
-     * One row per queue: the counts of its consumer groups, the count of their dead-letter groups, and the id of the oldest message.
+     * One row per queue: the counts of its consumer groups, the count of their dead-letter groups, the id of the oldest message,
+     * and the count of blocked message groups.
      * For standard queues the index alone is enough.
      */
     private static final String DEPTHS = """
@@ -29,7 +30,8 @@ class QueueDepthRepository implements QueueDepths {
                    coalesce(sum(counts.delayed) FILTER (WHERE consumer_group.dead_letters_of IS NULL), 0),
                    coalesce(sum(counts.visible + counts.in_flight + counts.delayed)
                               FILTER (WHERE consumer_group.dead_letters_of IS NOT NULL), 0),
-                   min(counts.oldest)
+                   min(counts.oldest),
+                   sum(counts.blocked)
             FROM queue
             LEFT JOIN unnest(:accounts::text[], :times::int8[]) AS own(account, time) ON own.account = queue.account
             CROSS JOIN LATERAL (SELECT coalesce(own.time, :now) AS now) AS clock
@@ -37,12 +39,16 @@ class QueueDepthRepository implements QueueDepths {
             CROSS JOIN LATERAL (
               SELECT count(*) FILTER (WHERE visible_at <= clock.now) AS visible,
                      count(*) FILTER (WHERE visible_at > clock.now AND receive_count > 0) AS in_flight,
-                     count(*) FILTER (WHERE visible_at > clock.now AND receive_count = 0) AS delayed, min(id) AS oldest
+                     count(*) FILTER (WHERE visible_at > clock.now AND receive_count = 0) AS delayed, min(id) AS oldest,
+                     0 AS blocked
               FROM delivery WHERE queue.kind = 'STANDARD' AND consumer_group_id = consumer_group.consumer_group_id
               UNION ALL
               SELECT count(*) FILTER (WHERE visible_at <= clock.now),
                      count(*) FILTER (WHERE visible_at > clock.now AND receive_count > 0),
-                     count(*) FILTER (WHERE visible_at > clock.now AND receive_count = 0), min(id)
+                     count(*) FILTER (WHERE visible_at > clock.now AND receive_count = 0), min(id),
+                     (SELECT count(*) FROM fifo_message_group
+                      WHERE queue.kind = 'FIFO' AND consumer_group_id = consumer_group.consumer_group_id
+                        AND ready_at > clock.now AND ready_at < 9000000000000000000)
               FROM fifo_delivery WHERE queue.kind = 'FIFO' AND consumer_group_id = consumer_group.consumer_group_id) AS counts
             GROUP BY queue.id
             """;
@@ -79,6 +85,6 @@ class QueueDepthRepository implements QueueDepths {
         QueueKey key =
                 new QueueKey(Dialect.valueOf(row.getString(2)), row.getString(3), row.getString(4), row.getString(5));
         return new Depth(
-                row.getLong(1), key, row.getLong(6), row.getLong(7), row.getLong(8), row.getLong(9), oldestSentAt);
+                row.getLong(1), key, row.getLong(6), row.getLong(7), row.getLong(8), row.getLong(9), row.getLong(11), oldestSentAt);
     }
 }

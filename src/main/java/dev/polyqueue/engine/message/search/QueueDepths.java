@@ -19,6 +19,7 @@ public interface QueueDepths {
      * @param inFlight messages that were received and are still hidden
      * @param delayed messages that were never received and are still hidden
      * @param deadLetters messages in the dead-letter groups of its consumer groups
+     * @param blockedMessageGroups message groups of a FIFO queue whose first message is hidden
      * @param oldestSentAt when the oldest message was sent, epoch milliseconds of the real clock of the node that
      *     accepted it; -1 if there is none
      */
@@ -29,6 +30,7 @@ public interface QueueDepths {
             long inFlight,
             long delayed,
             long deadLetters,
+            long blockedMessageGroups,
             long oldestSentAt) {
 
         /** The total number of messages. */

@@ -1,0 +1,29 @@
+package dev.polyqueue.admin.console;
+
+import dev.polyqueue.api.ApiDescription;
+import dev.polyqueue.api.ApiNames;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import java.util.Set;
+/**
+ * The accounts that a list is restricted to.
+ *
+ * @param names null for all
+ */
+record AccountFilter(@Nullable Set<String> names) {
+
+    /** @param account an account, {@code default} for the default accounts of all APIs, or null for all accounts */
+    static AccountFilter of(@Nullable String account, ApiNames apis) {
+        if (account == null || account.isEmpty()) {
+            return new AccountFilter(null);
+        }
+        return new AccountFilter(
+                account.equals("default")
+                        ? apis.all().stream().map(ApiDescription::defaultAccount).collect(Collectors.toSet())
+                        : Set.of(account));
+    }
+
+    boolean includes(String account) {
+        return names == null || names.contains(account);
+    }
+}
