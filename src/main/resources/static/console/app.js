@@ -1,5 +1,7 @@
 import { Component, h, render } from './preact.module.js';
+import { AccountSelector } from './accounts.js';
 import { connect, connection, server } from './api.js';
+import { DiagramScreen } from './diagram.js';
 import { tags } from './elements.js';
 import { moveByKeys } from './keys.js';
 import { NewQueueScreen } from './new-queue.js';
@@ -13,7 +15,7 @@ import { TopicScreen, TopicsScreen } from './topics.js';
 
 const { a, button, header, main, nav, p, span } = tags;
 
-const SCREENS = { new: NewQueueScreen, topics: TopicsScreen, server: ServerScreen, test: TestScreen };
+const SCREENS = { new: NewQueueScreen, topics: TopicsScreen, diagram: DiagramScreen, server: ServerScreen, test: TestScreen };
 
 class App extends Component {
   state = { route: current(), lost: false };
@@ -26,7 +28,7 @@ class App extends Component {
 
   render(_, { route, lost }) {
     const { queue, topic, screen, filters } = route;
-    const account = queue?.account ?? filters.account;
+    const account = filters.account ?? queue?.account;
     const link = (to, name) => a({ href: address(to), 'aria-current': to.screen === screen && !queue ? 'page' : undefined }, name);
     return [
       header({ class: 'top' },
@@ -34,17 +36,19 @@ class App extends Component {
         nav({ 'aria-label': 'Screens' },
           link({}, 'Queues'),
           link({ screen: 'topics' }, 'Topics'),
+          link({ screen: 'diagram' }, 'Diagram'),
           link({ screen: 'test', filters: { account } }, 'Test'),
           link({ screen: 'server' }, 'Server')),
         server.readOnly && server.user?.role !== 'viewer' && span({ class: 'tag', title: 'POLYQUEUE_CONSOLE=read-only' }, 'Read-only'),
         lost && span({ class: 'lost', role: 'status' }, 'The server does not respond. Trying again…'),
+        h(AccountSelector, { route }),
         a({ href: '../swagger-ui.html', class: 'quiet' }, 'API'),
         server.user && span({ class: 'user' },
           span({ class: 'name', title: server.user.name }, server.user.name),
           span({ class: 'tag' }, server.user.role),
           button({ type: 'button', class: 'quiet', onClick: logOut }, 'Log out'))),
-      main(queue ? h(QueueScreen, { key: address({ queue }), route })
-        : topic ? h(TopicScreen, { key: address({ topic }), topic })
+      main(queue ? h(QueueScreen, { key: JSON.stringify(queue), route })
+        : topic ? h(TopicScreen, { key: JSON.stringify(topic), topic })
         : h(SCREENS[screen] ?? QueuesScreen, { filters })),
     ];
   }

@@ -3,7 +3,7 @@ import { get, request, server } from './api.js';
 import { tags } from './elements.js';
 import { AttributesForm } from './attributes-form.js';
 import { attributeNames, queueFormat } from './schema.js';
-import { address, filter } from './route.js';
+import { address, filter, numberedAccount } from './route.js';
 
 const { a, div, h1, input, label, option, p, select, small, span } = tags;
 
@@ -18,7 +18,7 @@ const NAMES = { SQS: 'Amazon SQS', OCI: 'OCI Queue', MNS: 'Alibaba MNS' };
  */
 export class NewQueueScreen extends Component {
   /** @type {NewQueueState} */
-  state = { name: '', fifo: false };
+  state = { name: '', fifo: false, account: numberedAccount() };
 
   async componentDidMount() {
     document.title = 'New queue · Polyqueue';
@@ -28,6 +28,9 @@ export class NewQueueScreen extends Component {
   }
 
   componentDidUpdate({ filters }) {
+    if (filters.account !== this.props.filters.account) {
+      this.setState({ account: numberedAccount() });
+    }
     if (filters.api !== this.props.filters.api) {
       this.load();
     }

@@ -1,16 +1,26 @@
 import { Component, h } from './preact.module.js';
 import { get, Live, server } from './api.js';
-import { copyable, mark, SearchField, tags, when } from './elements.js';
+import { copyable, mark, named, SearchField, tags, when } from './elements.js';
 import { Clock, count, rate, Rates } from './format.js';
-import { address, filter } from './route.js';
+import { address, DEFAULT_ACCOUNTS, filter } from './route.js';
 
 const { a, button, div, h1, input, label, option, p, select, small, span, table, tbody, td, th, thead, tr } = tags;
 
 const PAGE = 100;
 const MAX_LIVE = 1000;
 
-/** All queues of all APIs. */
+const ORDERS = [['', 'Worst first'], ['name', 'By name'], ['visible', 'Most visible'], ['inFlight', 'Most in flight'], ['delayed', 'Most delayed'],
+  ['oldest', 'Oldest first']];
+
+/** @typedef {{ queues?: Schemas['QueueView'][], total: number, next?: string, failure?: string }} QueuesState */
+
+/**
+ * The queues of all APIs.
+ *
+ * @extends {Component<{ filters: Filters }, QueuesState>}
+ */
 export class QueuesScreen extends Component {
+  /** @type {QueuesState} */
   state = { queues: undefined, total: 0, next: undefined, failure: undefined };
   rates = new Rates();
   clock = new Clock();
@@ -21,24 +31,23 @@ export class QueuesScreen extends Component {
   }
 
   componentWillUnmount() {
-    this.live.stop();
+    this.live?.stop();
   }
 
-  async componentDidUpdate({ filters }) {
+  componentDidUpdate({ filters }) {
     if (JSON.stringify(filters) !== JSON.stringify(this.props.filters)) {
-      this.load();
+      this.load(0);
     }
   }
 
   parameters() {
-    const { search, api, empty } = this.props.filters;
-    return { search, api, empty };
+    const { search, api, empty, account, sort } = this.props.filters;
+    return { search, api, empty, account, sort: sort ?? 'worst' };
   }
 
   /** Gets again what is shown. */
-  async load() {
+  async load(shown = this.state.queues?.length ?? 0) {
     const asked = this.props.filters;
-    const shown = this.state.queues?.length ?? 0;
     const limit = Math.min(MAX_LIVE, Math.max(PAGE, shown));
     try {
       const page = await get('/queues', { ...this.parameters(), limit });
@@ -47,7 +56,7 @@ export class QueuesScreen extends Component {
       }
       this.sample(page.queues);
       this.setState(({ queues, next }) => shown > MAX_LIVE
-        ? { queues: [...page.queues, ...queues.slice(MAX_LIVE)], next, total: page.total, failure: undefined }
+        ? { queues: joined(page.queues, queues.slice(MAX_LIVE)), next, total: page.total, failure: undefined }
         : { ...page, next: page.next, failure: undefined });
     } catch (failure) {
       this.setState({ failure: failure.message });
@@ -56,7 +65,7 @@ export class QueuesScreen extends Component {
 
   more = async () => {
     const page = await get('/queues', { ...this.parameters(), limit: PAGE, after: this.state.next });
-    this.setState(({ queues }) => ({ queues: [...queues, ...page.queues], next: page.next }));
+    this.setState(({ queues }) => ({ queues: joined(queues, page.queues), next: page.next }));
   };
 
   sample(queues) {
@@ -68,10 +77,12 @@ export class QueuesScreen extends Component {
     this.rates.add(counters);
   }
 
-  render({ filters }, { queues, total, next, failure }) {
+  render() {
+    const { filters } = this.props;
+    const { queues, total, next, failure } = this.state;
     const isFiltered = filters.search || filters.api || filters.empty;
     if (queues?.length === 0 && !isFiltered) {
-      return welcome();
+      return filters.account ? emptyAccount(filters.account) : welcome();
     }
     return [
       div({ class: 'heading' },
@@ -84,6 +95,9 @@ export class QueuesScreen extends Component {
             option({ value: 'SQS' }, 'Amazon SQS'),
             option({ value: 'OCI' }, 'OCI Queue'),
             option({ value: 'MNS' }, 'Alibaba MNS')),
+          select({ 'aria-label': 'Order', value: filters.sort ?? '', onChange: event => filter({ sort: event.target.value }),
+            title: 'Worst first: dead letters, then blocked message groups, then old messages, then the backlog' },
+          ORDERS.map(([value, text]) => option({ value }, text))),
           label({ class: 'check' },
             input({ type: 'checkbox', checked: filters.empty === 'false',
               onChange: event => filter({ empty: event.target.checked ? 'false' : '' }) }),
@@ -98,39 +112,53 @@ export class QueuesScreen extends Component {
     ];
   }
 
+  /** The heading of a column that the list can be sorted by. Pressed again, it returns to the worst first. */
+  sortable(order, text, kind = '') {
+    const isChosen = this.props.filters.sort === order;
+    return th({ class: kind, 'aria-sort': isChosen ? order === 'name' ? 'ascending' : 'descending' : undefined },
+      button({ type: 'button', class: 'sort', onClick: () => filter({ sort: isChosen ? '' : order }) }, text));
+  }
+
+  /** @param {Schemas['QueueView'][]} queues */
   list(queues) {
-    const places = new Map();
+    const owners = new Map();
     for (const { api, account, region } of queues) {
-      places.set(api, (places.get(api) ?? new Set()).add(`${account} ${region}`));
+      owners.set(api, (owners.get(api) ?? new Set()).add(`${account} ${region}`));
     }
     return table({ class: 'queues' },
       thead(tr(
-        th('Name'),
+        this.sortable('name', 'Name'),
         th({ class: 'wide' }, 'API'),
-        th({ class: 'number' }, 'Visible'),
-        th({ class: 'number' }, 'In flight'),
-        th({ class: 'number wide' }, 'Delayed'),
+        this.sortable('visible', 'Visible', 'number'),
+        this.sortable('inFlight', 'In flight', 'number'),
+        this.sortable('delayed', 'Delayed', 'number wide'),
         th({ class: 'number wide', title: 'Messages per second on this server' }, 'Sent/s'),
         th({ class: 'number wide', title: 'Messages per second on this server' }, 'Deleted/s'),
-        th({ class: 'number' }, 'Oldest'))),
-      tbody(queues.map(queue => this.row(queue, places.get(queue.api).size > 1))));
+        this.sortable('oldest', 'Oldest', 'number'))),
+      tbody(queues.map(queue => this.row(queue, owners.get(queue.api).size > 1))));
   }
 
-  row(queue, showsPlace) {
-    const { api, account, region, name, visible, inFlight, delayed, deadLetters, oldest, deadLetterQueue, sources } = queue;
+  /**
+   * @param {Schemas['QueueView']} queue
+   * @param {boolean} showsOwner
+   */
+  row(queue, showsOwner) {
+    const { api, account, region, name, visible, inFlight, delayed, deadLetters, oldest, deadLetterQueue, sources, blockedMessageGroups: blocked } = queue;
     const href = address({ queue });
     const sibling = key => address({ queue: { api, account, region, key } });
     const isAlarming = sources.length > 0 && visible + inFlight + delayed > 0;
     return tr({ key: href, class: visible + inFlight + delayed + deadLetters === 0 ? 'idle' : '' },
       td({ class: 'name' },
         a({ class: 'row', href }, name),
-        isAlarming && mark('dead'),
+        isAlarming && named('dead', 'Has dead letters'),
         deadLetters > 0 && span({ class: 'alarm', title: 'Dead letters' }, mark('dead'), count(deadLetters)),
+        blocked > 0 && a({ class: 'blocked', href: address({ queue, filters: { view: 'message-groups', blocked: 'true' } }) },
+          `${count(blocked)} blocked message ${blocked === 1 ? 'group' : 'groups'}`),
         small(
           deadLetterQueue && span('dead-letter queue ', a({ href: sibling(deadLetterQueue) }, deadLetterQueue)),
           sources.length > 0 && span('dead letters of ', sources.slice(0, 3).map((source, i) =>
             [i > 0 && ', ', a({ href: sibling(source) }, source)]), sources.length > 3 && ` and ${sources.length - 3} more`),
-          showsPlace && span(`${account} · ${region}`))),
+          showsOwner && span(`${account} · ${region}`))),
       td({ class: 'wide api' }, api, queue.fifo && span({ class: 'tag' }, 'FIFO')),
       number(visible, isAlarming ? 'alarm' : ''),
       number(inFlight),
@@ -139,6 +167,19 @@ export class QueuesScreen extends Component {
       speed(this.rates.of(`deleted ${href}`)),
       td({ class: 'number' }, when(oldest, oldest && this.clock.since(oldest))));
   }
+}
+
+/** A queue whose counts have changed between two pages may be on both. */
+function joined(queues, more) {
+  const known = new Set(queues.map(queue => address({ queue })));
+  return [...queues, ...more.filter(queue => !known.has(address({ queue })))];
+}
+
+function emptyAccount(account) {
+  return div({ class: 'empty' },
+    h1(account === DEFAULT_ACCOUNTS ? 'No queues in the default accounts' : `No queues in account ${account}`),
+    p('A test that has ended leaves none behind.'),
+    a({ href: address({ filters: { account: '' } }) }, 'Show all accounts'));
 }
 
 /** Zeros are pale, so that the eye finds the others. */

@@ -2,7 +2,10 @@
 export const NEW = 'new';
 export const IMPORT = 'import';
 
-const SCREENS = ['new', 'topics', 'server', 'test'];
+/** In place of an account: those of all clients whose credentials name none. */
+export const DEFAULT_ACCOUNTS = 'default';
+
+const SCREENS = ['new', 'topics', 'diagram', 'server', 'test'];
 
 /**
  * What the address shows: `#/`, another screen such as `#/test`, `#/topics/account/region/topic`, `#/SQS/account/region/queue` or
@@ -22,13 +25,16 @@ export function current() {
 }
 
 /**
+ * The address of a screen. It keeps the selected account, unless the filters have another, or an empty one for all accounts.
+ *
  * @param {{ screen?: string, topic?: { account: string, region: string, name: string }, queue?: QueueProps['route']['queue'],
  *   message?: string, filters?: Filters }} route
  */
 export function address({ screen, topic, queue, message, filters = {} }) {
   const path = queue ? [queue.api, queue.account, queue.region, queue.key, message]
     : topic ? ['topics', topic.account, topic.region, topic.name] : [screen];
-  const given = Object.entries(filters).filter(([, value]) => value !== undefined && value !== '');
+  const given = Object.entries({ ...filters, account: filters.account ?? current().filters.account })
+    .filter(([, value]) => value !== undefined && value !== '');
   const query = given.length ? `?${new URLSearchParams(given)}` : '';
   return `#/${path.filter(part => part !== undefined).map(encodeURIComponent).join('/')}${query}`;
 }
@@ -37,4 +43,9 @@ export function address({ screen, topic, queue, message, filters = {} }) {
 export function filter(changes) {
   const route = current();
   location.replace(address({ ...route, filters: { ...route.filters, ...changes } }));
+}
+
+/** The selected account if it has 12 digits, which any API can create something in. */
+export function numberedAccount() {
+  return current().filters.account?.match(/^[0-9]{12}$/)?.[0];
 }

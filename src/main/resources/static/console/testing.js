@@ -4,15 +4,13 @@ import { ClockSection, seconds } from './clock.js';
 import { ask } from './dialog.js';
 import { tags } from './elements.js';
 import { FaultsSection } from './faults.js';
-import { count } from './format.js';
-import { filter } from './route.js';
 import { snapshots } from './snapshots.js';
 
-const { a, button, code, div, h1, option, p, select } = tags;
+const { a, button, code, div, h1, p } = tags;
 
 /**
  * @typedef {{ tools?: { clock: import('./clock.js').ReadClock, faults: ToolSchemas['FaultView'][], kept: ToolSchemas['Snapshot'][] },
- *   accounts?: Schemas['OwnerView'][], names?: { actions: string[], errors: string[] }, failure?: string, problem?: string }} TestState
+ *   names?: { actions: string[], errors: string[] }, failure?: string, problem?: string }} TestState
  */
 
 /**
@@ -53,11 +51,11 @@ export class TestScreen extends Component {
   async load() {
     const { account } = this.props.filters;
     try {
-      const [clock, { faults }, { snapshots: kept }, { accounts }] = await Promise.all([
-        get('/clock', { account }), get('/faults', { account }), get('/snapshots', { account }), get('/accounts')]);
+      const [clock, { faults }, { snapshots: kept }] = await Promise.all([
+        get('/clock', { account }), get('/faults', { account }), get('/snapshots', { account })]);
       if (account === this.props.filters.account) {
         this.setState({
-          tools: { clock: { ...clock, ahead: seconds(clock.offset), read: performance.now() }, faults, kept }, accounts, failure: undefined,
+          tools: { clock: { ...clock, ahead: seconds(clock.offset), read: performance.now() }, faults, kept }, failure: undefined,
         });
       }
     } catch (failure) {
@@ -78,21 +76,14 @@ export class TestScreen extends Component {
   };
 
   render() {
-    const { filters } = this.props;
-    const { tools, accounts = [], names, failure, problem } = this.state;
+    const { tools, names, failure, problem } = this.state;
     if (!server.testTools) {
       return off();
     }
-    const { account = '' } = filters;
-    const choices = accounts.some(each => each.account === account) || !account ? accounts : [{ account, queues: 0 }, ...accounts];
     return [
       div({ class: 'heading' },
         h1('Test'),
         div({ class: 'filters' },
-          select({ 'aria-label': 'Account', value: account, onChange: event => filter({ account: event.target.value }) },
-            option({ value: '' }, 'Clients that name no account'),
-            choices.map(each => option({ value: each.account },
-              each.queues ? `${each.account} (${count(each.queues)} ${each.queues === 1 ? 'queue' : 'queues'})` : each.account))),
           !server.readOnly && button({ type: 'button', class: 'danger', onClick: this.reset }, 'Reset'))),
       failure && !tools && p({ class: 'empty', role: 'alert' }, failure),
       problem && p({ class: 'notice alarm', role: 'alert' }, problem),

@@ -5,7 +5,7 @@ import { ask } from './dialog.js';
 import { mark, SearchField, tags, when } from './elements.js';
 import { Form } from './form.js';
 import { Clock, count, duration } from './format.js';
-import { address, filter } from './route.js';
+import { address, filter, numberedAccount } from './route.js';
 import { format } from './schema.js';
 
 const { a, button, code, div, h1, h2, input, p, section, small, span, table, tbody, td, th, thead, tr } = tags;
@@ -31,16 +31,16 @@ export class TopicsScreen extends Component {
   }
 
   componentDidUpdate({ filters }) {
-    if (filters.search !== this.props.filters.search) {
+    if (filters !== this.props.filters) {
       this.load();
     }
   }
 
   async load() {
-    const { search } = this.props.filters;
+    const { filters } = this.props;
     try {
-      const { topics } = await get('/topics', { search });
-      if (search === this.props.filters.search) {
+      const { topics } = await get('/topics', { search: filters.search, account: filters.account });
+      if (filters === this.props.filters) {
         this.setState({ topics, failure: undefined });
       }
     } catch (failure) {
@@ -49,7 +49,7 @@ export class TopicsScreen extends Component {
   }
 
   create = async ({ name }) => {
-    const topic = await request('POST', '/topics', {}, { name });
+    const topic = await request('POST', '/topics', { account: numberedAccount() }, { name });
     location.assign(address({ topic }));
   };
 

@@ -1,0 +1,72 @@
+import { Component } from './preact.module.js';
+import { get, Live } from './api.js';
+import { tags } from './elements.js';
+import { count } from './format.js';
+import { address, DEFAULT_ACCOUNTS, filter } from './route.js';
+
+const { optgroup, option, select } = tags;
+
+const INTERVAL = 5000;
+
+/** The filters that name something in an account, and so mean nothing in another. */
+const OF_ONE_ACCOUNT = { after: '', event: '' };
+
+/** @typedef {{ accounts: Schemas['OwnerView'][], apis: Schemas['Api'][] }} AccountSelectorState */
+
+/**
+ * Chooses the account that all screens show.
+ *
+ * @extends {Component<{ route: ReturnType<typeof import('./route.js').current> }, AccountSelectorState>}
+ */
+export class AccountSelector extends Component {
+  /** @type {AccountSelectorState} */
+  state = { accounts: [], apis: [] };
+
+  componentDidMount() {
+    this.live = new Live(() => this.load(), INTERVAL);
+  }
+
+  componentWillUnmount() {
+    this.live?.stop();
+  }
+
+  async load() {
+    try {
+      const [{ accounts }, { apis }] = await Promise.all([get('/accounts'), this.state.apis.length > 0 ? this.state : get('/apis')]);
+      this.setState({ accounts, apis });
+    } catch {
+      // the next attempt may work, and the top of the page says so if the server does not respond
+    }
+  }
+
+  /** Stays on the screen unless that shows a queue or topic of another account. */
+  choose = event => {
+    const account = event.target.value;
+    const { queue, topic, screen } = this.props.route;
+    const owner = (queue ?? topic)?.account;
+    const isDefault = this.state.apis.some(api => api.account === owner);
+    if (!owner || !account || account === owner || account === DEFAULT_ACCOUNTS && isDefault) {
+      filter({ ...OF_ONE_ACCOUNT, account });
+    } else {
+      location.assign(address({ screen, filters: { account } }));
+    }
+  };
+
+  render() {
+    const { screen, filters } = this.props.route;
+    const { accounts, apis } = this.state;
+    const offersAll = screen !== 'test'; // the test tools never change all accounts at once
+    const chosen = filters.account || (offersAll ? '' : DEFAULT_ACCOUNTS);
+    const queues = new Map(accounts.map(each => [each.account, each.queues]));
+    const defaults = new Map(apis.map(({ account, api }) => [account, api]));
+    const others = [...new Set([...queues.keys(), chosen])].filter(each => each && each !== DEFAULT_ACCOUNTS && !defaults.has(each));
+    const choice = account => option({ key: account, value: account }, account === chosen && !defaults.has(account) ? account
+      : [account, defaults.get(account) ?? `${count(queues.get(account))} ${queues.get(account) === 1 ? 'queue' : 'queues'}`].join(' · '));
+    return select({ class: `account ${chosen ? 'chosen' : ''}`, 'aria-label': 'Selected account', value: chosen, onChange: this.choose,
+      onFocus: () => this.live?.now() },
+    offersAll && option({ value: '' }, 'All accounts'),
+    option({ value: DEFAULT_ACCOUNTS }, 'Default accounts'),
+    defaults.size > 0 && optgroup({ label: 'Default account of an API' }, [...defaults.keys()].map(choice)),
+    others.length > 0 && optgroup({ label: 'Other accounts' }, others.map(choice)));
+  }
+}

@@ -1,0 +1,89 @@
+/* global dagre */
+
+/** The size of every node, in pixels. */
+export const NODE = { width: 216, height: 74 };
+
+const LABEL = { characterWidth: 6.6, padding: 14, maxWidth: 150, height: 20 };
+
+let loading;
+
+/** Loads the library, which only the diagram needs. */
+export function loadLayout() {
+  loading ??= new Promise((resolve, reject) => {
+    document.head.append(Object.assign(document.createElement('script'), {
+      src: 'dagre.min.js',
+      onload: resolve,
+      onerror: () => {
+        loading = undefined;
+        reject(new Error('The server does not respond'));
+      },
+    }));
+  });
+  return loading;
+}
+
+/**
+ * Splits a graph into the parts that no edge connects.
+ *
+ * @template {{ id: string }} Node
+ * @template {{ from: string, to: string }} Edge
+ * @param {Node[]} nodes
+ * @param {Edge[]} edges
+ */
+export function components(nodes, edges) {
+  const roots = new Map();
+  const root = id => roots.has(id) ? root(roots.get(id)) : id;
+  for (const { from, to } of edges) {
+    if (root(from) !== root(to)) {
+      roots.set(root(to), root(from));
+    }
+  }
+  return [...new Set(nodes.map(({ id }) => root(id)))].map(key => ({
+    nodes: nodes.filter(({ id }) => root(id) === key),
+    edges: edges.filter(({ from }) => root(from) === key),
+  }));
+}
+
+/**
+ * Arranges a graph so that its edges lead from left to right, or from top to bottom.
+ *
+ * @param {string[]} ids of the nodes
+ * @param {{ from: string, to: string, label: string }[]} edges at most one from one node to another
+ * @param {boolean} isVertical
+ * @returns its size, the centers of the nodes, and the paths of the edges with the centers of their labels, in the given order
+ */
+export function layout(ids, edges, isVertical) {
+  const graph = new dagre.graphlib.Graph();
+  const key = id => `n${ids.indexOf(id)}`; // the library uses them as names of properties
+  graph.setGraph({ rankdir: isVertical ? 'TB' : 'LR', nodesep: 14, ranksep: isVertical ? 44 : 64, edgesep: 12, marginx: 4, marginy: 4 });
+  ids.forEach(id => graph.setNode(key(id), { ...NODE }));
+  edges.forEach(({ from, to, label }) => graph.setEdge(key(from), key(to), {
+    width: Math.min(LABEL.maxWidth, label.length * LABEL.characterWidth + LABEL.padding), height: LABEL.height, labelpos: 'c',
+  }));
+  dagre.layout(graph);
+  return {
+    ...graph.graph(),
+    nodes: ids.map(id => graph.node(key(id))),
+    edges: edges.map(({ from, to }) => {
+      const { x, y, points } = graph.edge(key(from), key(to));
+      return { x, y, path: curve(graph.node(key(from)), points, graph.node(key(to)), isVertical) };
+    }),
+  };
+}
+
+/** A smooth line from the middle of one side to that of another. An edge that closes a cycle keeps the library's corners. */
+function curve(from, points, to, isVertical) {
+  const [axis, half] = isVertical ? ['y', NODE.height / 2] : ['x', NODE.width / 2];
+  if (to[axis] <= from[axis]) {
+    return points.map(({ x, y }, i) => `${i ? 'L' : 'M'}${x} ${y}`).join('');
+  }
+  const end = { ...to, [axis]: to[axis] - half };
+  const all = [{ ...from, [axis]: from[axis] + half }, ...points.slice(1, -1), { ...end, [axis]: end[axis] - 8 }, end];
+  return all.map((point, i) => {
+    if (i === 0) {
+      return `M${point.x} ${point.y}`;
+    }
+    const middle = { [axis]: (all[i - 1][axis] + point[axis]) / 2 };
+    return `C${[{ ...all[i - 1], ...middle }, { ...point, ...middle }, point].map(({ x, y }) => `${x} ${y}`).join(' ')}`;
+  }).join('');
+}
