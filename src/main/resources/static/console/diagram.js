@@ -19,6 +19,7 @@ const KINDS = {
   endpoint: ['Endpoint', 'M8 2a6 6 0 1 0 0 12A6 6 0 0 0 8 2M2 8h12M8 2c-3 3-3 9 0 12 3-3 3-9 0-12'],
 };
 
+const FORWARDING = { copyTo: 'copied', moveTo: 'moved' };
 const NARROW = matchMedia('(max-width: 700px)');
 const DIRECTIONS = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
 
@@ -203,7 +204,8 @@ function merged(edges) {
   for (const edge of edges) {
     const ends = JSON.stringify([edge.from, edge.to]);
     const other = byEnds.get(ends);
-    const label = edge.maxReceiveCount ? `after ${count(edge.maxReceiveCount)} ${edge.maxReceiveCount === 1 ? 'receive' : 'receives'}` : edge.filter ?? '';
+    const label = edge.maxReceiveCount ? `after ${count(edge.maxReceiveCount)} ${edge.maxReceiveCount === 1 ? 'receive' : 'receives'}`
+      : edge.filter ?? FORWARDING[edge.kind] ?? '';
     byEnds.set(ends, other ? { ...edge, failure: edge.failure ?? other.failure, label: `${other.label || 'all'}, ${label || 'all'}` } : { ...edge, label });
   }
   return [...byEnds.values()];

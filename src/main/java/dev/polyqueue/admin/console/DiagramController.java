@@ -33,6 +33,7 @@ import dev.polyqueue.engine.topic.TopicService;
 import java.util.TreeSet;
 import dev.polyqueue.admin.console.QueueCatalog.Entry;
 import dev.polyqueue.api.ApiDescription.ConsumerGroupActions;
+import dev.polyqueue.api.aws.sqs.queue.Forwarding;
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
@@ -112,7 +113,7 @@ class DiagramController {
     /**
      * A way that messages take.
      *
-     * @param kind {@code subscription}, {@code consumerGroup} or {@code deadLetters}
+     * @param kind {@code subscription}, {@code consumerGroup}, {@code deadLetters}, {@code copyTo} or {@code moveTo}
      * @param filter the tag of a subscription, or the filter of a consumer group; absent if it takes all messages
      * @param maxReceiveCount after how many receives a message is dead-lettered
      * @param failure why the latest push from this server failed; absent if it did not
@@ -179,6 +180,12 @@ class DiagramController {
             if (redrive != null && redrive.deadLetterQueue() != null) {
                 String target = id(key.sibling(redrive.deadLetterQueue()));
                 edges.add(new DiagramEdge(id, target, "deadLetters", null, redrive.maxReceiveCount(), null));
+            }
+            for (Forwarding forwarding : Forwarding.values()) {
+                forwarding
+                        .target(queue)
+                        .ifPresent(target ->
+                                edges.add(new DiagramEdge(id, id(target), forwarding.key(), null, null, null)));
             }
             boolean hasSeveral = queue.consumerGroups().size() > 1;
             for (ConsumerGroup consumerGroup : queue.consumerGroups()) {
