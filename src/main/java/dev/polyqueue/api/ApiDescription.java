@@ -1,5 +1,6 @@
 package dev.polyqueue.api;
 
+import org.jspecify.annotations.Nullable;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.message.AttributeFilter;
 import dev.polyqueue.engine.message.NewMessage;
@@ -113,6 +114,20 @@ public abstract class ApiDescription {
     /** The names of the actions that receive messages. */
     public abstract Set<String> receiveActions();
 
+    /** The batch forms of actions, by the action for a single message. */
+    public abstract Map<String, String> batchActions();
+
+    /** The batch actions of which some entries can fail while the others succeed. */
+    public abstract Set<String> partialActions();
+
+    /** Whether an action is the one with a name, or its batch form. */
+    public final boolean covers(String name, @Nullable String action) {
+        return action != null && (name.equals(action) || action.equals(batchActions().get(name)));
+    }
+
+    /** One of {@link #errors} after which SDKs neither repeat the request nor treat their credentials or queue as lost. */
+    public abstract String permanentError();
+
     /** The codes of all errors, as clients see them. */
     public abstract Set<String> errors();
 
@@ -120,6 +135,7 @@ public abstract class ApiDescription {
      * An error with which an action can fail.
      *
      * @param code one of {@link #errors}
+     * @return an {@link ApiError}
      */
     public abstract RuntimeException error(String code);
 

@@ -1,5 +1,6 @@
 package dev.polyqueue.api;
 
+import org.jspecify.annotations.Nullable;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import java.util.List;
@@ -37,5 +38,10 @@ public final class ApiNames {
 
     public ApiDescription of(Dialect dialect) {
         return Objects.requireNonNull(byDialect.get(dialect));
+    }
+
+    /** Whether an action asks for messages. */
+    public boolean isReceive(Dialect dialect, @Nullable String action) {
+        return action != null && of(dialect).receiveActions().contains(action);
     }
 }

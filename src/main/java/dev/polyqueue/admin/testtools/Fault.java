@@ -1,5 +1,7 @@
 package dev.polyqueue.admin.testtools;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
@@ -30,6 +32,11 @@ final class Fault {
         /** The message that it would have received comes after the next one. */
         REORDER;
 
+        /** Whether a request that it hits does nothing. */
+        boolean preventsAction() {
+            return this == ERROR || this == DROP_BEFORE;
+        }
+
         /** Whether it happens to the messages that a request receives, and not to the request. */
         boolean isForMessages() {
             return this == DUPLICATE || this == REORDER;
@@ -45,11 +52,13 @@ final class Fault {
     private final Effect effect;
     private final Duration delay;
     private final long endsAt;
+    private final long addedAfter;
     private final @Nullable Random random;
     private final double probability;
     private int remaining;
     private int hits;
-    private volatile boolean removed;
+    private int answers;
+    private final CompletableFuture<Void> removal = new CompletableFuture<>();
 
     /**
      * @param request with either a number of times, or a probability and a seed
@@ -57,6 +66,7 @@ final class Fault {
      * @param apis those whose requests it applies to
      * @param delay zero for none
      * @param duration how long it applies, in real time
+     * @param addedAfter the number of the latest request or event before it
      */
     Fault(
             FaultRequest request,
@@ -64,12 +74,14 @@ final class Fault {
             Map<Dialect, ApiDescription> apis,
             Effect effect,
             Duration delay,
-            Duration duration) {
+            Duration duration,
+            long addedAfter) {
         this.request = request;
         this.accounts = accounts;
         this.apis = apis;
         this.effect = effect;
         this.delay = delay;
+        this.addedAfter = addedAfter;
         this.endsAt = System.nanoTime() + duration.toNanos();
         this.random = request.seed() == null ? null : new Random(request.seed());
         this.probability = Objects.requireNonNullElse(request.probability(), 1.0);
@@ -94,7 +106,14 @@ final class Fault {
 
     /** The error with which requests to an API fail. */
     RuntimeException error(Dialect dialect) {
-        return Objects.requireNonNull(apis.get(dialect)).error(Objects.requireNonNull(request.error()));
+        ApiDescription api = Objects.requireNonNull(apis.get(dialect));
+        return api.error(Objects.requireNonNullElse(request.errorCode(), api.permanentError()));
+    }
+
+    /** Whether it lets only some entries of a call fail, and not the call. */
+    boolean isForEntriesOf(ApiCall call) {
+        return request.entries() != null
+                && Objects.requireNonNull(apis.get(call.dialect())).partialActions().contains(call.action());
     }
 
     /** How many more requests it will hit; null if that is left to chance. */
@@ -107,17 +126,41 @@ final class Fault {
         return hits;
     }
 
+    /** How many of the requests that it has hit are over. */
+    synchronized int answers() {
+        return answers;
+    }
+
+    /** Reports that a request that it has hit is over. */
+    synchronized void answered() {
+        answers++;
+    }
+
+    long addedAfter() {
+        return addedAfter;
+    }
+
     long nanosLeft() {
         return endsAt - System.nanoTime();
     }
 
     /** Whether it no longer applies, because its time is over or it was removed. */
     boolean isOver() {
-        return removed || nanosLeft() <= 0;
+        return isRemoved() || nanosLeft() <= 0;
     }
 
     void remove() {
-        removed = true;
+        removal.complete(null);
+    }
+
+    boolean isRemoved() {
+        return removal.isDone();
+    }
+
+    /** Completes after the delay, or when the fault is removed, so that no request is held back into the next test. */
+    CompletableFuture<?> pause() {
+        return CompletableFuture.anyOf(
+                removal, new CompletableFuture<Boolean>().completeOnTimeout(true, delay.toNanos(), TimeUnit.NANOSECONDS));
     }
 
     /** Whether it may hit another request. */
@@ -129,19 +172,44 @@ final class Fault {
         return names.stream().anyMatch(accounts::contains);
     }
 
-    boolean matches(ApiCall call) {
-        return accounts.contains(call.account())
-                && apis.containsKey(call.dialect())
-                && matchesAction(call)
-                && (request.queue() == null || request.queue().equals(call.queueName()));
+    /** Decides whether a call is hit, and records it if so. */
+    boolean hit(ApiCall call) {
+        boolean hit = !effect.isForMessages()
+                && isOpen()
+                && matchesAction(call.dialect(), call.action())
+                && accounts.contains(call.account())
+                && (request.queue() == null || namesQueue(call))
+                && hit();
+        if (hit) {
+            call.recordFault(id);
+        }
+        return hit;
+    }
+
+    /** Requests for the dead letters of an OCI queue are requests for that queue, but the journal has another name for them. */
+    private boolean namesQueue(ApiCall call) {
+        return Objects.equals(request.queue(), call.queueName())
+                || Objects.equals(request.queue(), call.knownQueueName());
+    }
+
+    /** Whether a request in the journal has its action and its queue. */
+    boolean matches(RequestView past) {
+        return matchesAction(past.dialect(), past.action())
+                && (request.queue() == null || request.queue().equals(past.queue()));
     }
 
     /** A fault without an action spares what is no action of the API, such as a CORS preflight. */
-    private boolean matchesAction(ApiCall call) {
-        return request.action() == null
-                ? Objects.requireNonNull(apis.get(call.dialect())).actions().contains(call.action())
-                : request.action().equals(call.action());
+    private boolean matchesAction(Dialect dialect, @Nullable String action) {
+        ApiDescription api = apis.get(dialect);
+        if (api == null || action == null) {
+            return false;
+        }
+        if (request.action() != null) {
+            return api.covers(request.action(), action);
+        }
+        return FaultRequest.actions(api, effect, request.entries() != null).contains(action);
     }
+
 
     /** Whether it applies to receives from a queue. */
     boolean matches(Queue queue) {
@@ -165,5 +233,20 @@ final class Fault {
     synchronized void miss() {
         remaining++;
         hits--;
+    }
+
+    /** Such as {@code fault 7 (AccessDenied on DeleteMessage, queue orders)}. */
+    @Override
+    public String toString() {
+        String what = switch (effect) {
+            case ERROR -> Objects.requireNonNullElse(request.errorCode(), "error");
+            case DELAY -> "delay";
+            case DROP_BEFORE -> "dropped request";
+            case DROP_AFTER_COMMIT -> "dropped response";
+            case DUPLICATE -> "duplicate";
+            case REORDER -> "reorder";
+        };
+        return "fault " + id + " (" + what + (request.action() == null ? "" : " on " + request.action())
+                + (request.queue() == null ? "" : ", queue " + request.queue()) + ")";
     }
 }

@@ -1,5 +1,7 @@
 package dev.polyqueue.admin.testtools;
 
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.util.stream.Stream;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.admin.testtools.Fault.Effect;
 import dev.polyqueue.api.ApiDescription;
@@ -24,9 +26,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A fault as tests describe it, in JSON. Everything is optional, but something must happen.
  *
- * @param action the name of the action that it happens to
+ * @param action the name of the action that it happens to. It also happens to the batch form of that action
  * @param queue the name of the queue that it happens to
- * @param error the code of the error with which requests fail
+ * @param error the code of the error with which requests fail, or {@code true} for one that the SDKs of each API do not retry
+ * @param entries lets only so many entries at the beginning of a batch fail with the error. The others are done. A request
+ *     for one message counts as a batch of one
  * @param delay how long requests take longer, or messages are held back
  * @param drop {@code before} or {@code after-commit}
  * @param duplicate whether received messages are delivered again
@@ -34,13 +38,14 @@ import org.jspecify.annotations.Nullable;
  * @param times how many requests it happens to
  * @param probability how likely it happens to each request, up to 1
  * @param seed determines which requests are hit. The same ones are every time
- * @param expiresIn how long it applies at most, in real time
+ * @param expiresIn how long it applies at most, in real time, unless a reset ends it before. By default {@code 10m}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record FaultRequest(
         @Nullable String action,
         @Nullable String queue,
-        @Nullable String error,
+        @Schema(types = {"string", "boolean"}) @Nullable Object error,
+        @Nullable Integer entries,
         @Nullable String delay,
         @Nullable String drop,
         @Nullable Boolean duplicate,
@@ -52,7 +57,7 @@ record FaultRequest(
 
     static final Duration MAX_DELAY = Duration.ofMinutes(10);
 
-    private static final String DEFAULT_DURATION = "1m";
+    private static final String DEFAULT_DURATION = "10m";
     private static final Duration MAX_DURATION = Duration.ofHours(1);
     /** Only names of FIFO queues can have it. */
     private static final String FIFO_SUFFIX = ".fifo";
@@ -62,14 +67,28 @@ record FaultRequest(
 
     /** Shows what applies by default as if the test had written it. */
     FaultRequest {
+        error = Boolean.FALSE.equals(error) ? null : "true".equals(error) ? Boolean.TRUE : error;
         times = times == null && probability == null ? Integer.valueOf(1) : times;
         expiresIn = expiresIn == null ? DEFAULT_DURATION : expiresIn;
     }
 
-    /** @throws InvalidRequest if this makes no sense */
-    Fault toFault(Set<String> accounts, ApiNames apis) {
+    /** The code of the error; null if there is no error, or if each API chooses one. */
+    @Nullable
+    String errorCode() {
+        return error instanceof String code ? code : null;
+    }
+
+    /**
+     * @param addedAfter the number of the latest request or event
+     * @throws InvalidRequest if this makes no sense
+     */
+    Fault toFault(Set<String> accounts, ApiNames apis, long addedAfter) {
         Effect effect = effect();
         checkCount();
+        checkError();
+        if (queue != null && queue.length() > Redaction.MAX_NAME_LENGTH) {
+            throw new InvalidRequest("queue must not have more than " + Redaction.MAX_NAME_LENGTH + " characters");
+        }
         if (effect.isForMessages() && queue != null && queue.endsWith(FIFO_SUFFIX)) {
             throw new InvalidRequest(queue
                     + " is a FIFO queue, which keeps the order and delivers no message twice. Name another queue");
@@ -81,7 +100,8 @@ record FaultRequest(
                 apis(effect, apis.all()),
                 effect,
                 wait,
-                duration("expiresIn", Objects.requireNonNull(expiresIn), MAX_DURATION));
+                duration("expiresIn", Objects.requireNonNull(expiresIn), MAX_DURATION),
+                addedAfter);
     }
 
     private Effect effect() {
@@ -114,6 +134,18 @@ record FaultRequest(
         return effects.get(0);
     }
 
+    private void checkError() {
+        if (error != null && errorCode() == null && !Boolean.TRUE.equals(error)) {
+            throw new InvalidRequest("error must be true or the code of an error, not " + error);
+        }
+        if (entries != null && (error == null || entries < 1)) {
+            throw new InvalidRequest(
+                    error == null
+                            ? "entries needs an error, with which these entries fail"
+                            : "entries must be at least 1, not " + entries);
+        }
+    }
+
     private void checkCount() {
         if (times != null && (probability != null || times < 1)) {
             throw new InvalidRequest(
@@ -137,24 +169,41 @@ record FaultRequest(
         return duration;
     }
 
+
     /** The APIs that have the action and the error. */
     private Map<Dialect, ApiDescription> apis(Effect effect, List<ApiDescription> all) {
         List<ApiDescription> found = all;
         if (action != null) {
-            Function<ApiDescription, Set<String>> actions =
-                    effect.isForMessages() ? ApiDescription::receiveActions : ApiDescription::actions;
-            String what =
-                    effect.isForMessages() ? "No action that receives messages is called " : "There is no action ";
-            found = having(action, what + action, actions, found);
+            String otherwise = effect.isForMessages()
+                    ? "No action that receives messages is called "
+                    : entries != null ? "No action whose entries can fail one by one is called " : "There is no action ";
+            found = having(action, otherwise + action, api -> actions(api, effect, entries != null), found);
         }
-        if (error != null) {
-            String what = (action == null ? "There is" : action + " has") + " no error " + error;
-            found = having(error, what, ApiDescription::errors, found);
+        String code = errorCode();
+        if (code != null) {
+            String what = (action == null ? "There is" : action + " has") + " no error " + code;
+            found = having(code, what, ApiDescription::errors, found);
         }
         return found.stream().collect(Collectors.toUnmodifiableMap(ApiDescription::dialect, api -> api));
     }
 
-    private static List<ApiDescription> having(
+    /** The actions of an API that a kind of fault can hit. */
+    static Set<String> actions(ApiDescription api, Effect effect, boolean forEntries) {
+        if (!forEntries) {
+            return effect.isForMessages() ? api.receiveActions() : api.actions();
+        }
+        return api.batchActions().entrySet().stream()
+                .filter(forms -> api.partialActions().contains(forms.getValue()))
+                .flatMap(forms -> Stream.of(forms.getKey(), forms.getValue()))
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * The APIs that have a name among some of theirs.
+     *
+     * @throws InvalidRequest with a text and a suggestion if none has
+     */
+    static List<ApiDescription> having(
             String name, String otherwise, Function<ApiDescription, Set<String>> names, List<ApiDescription> apis) {
         List<ApiDescription> having =
                 apis.stream().filter(api -> names.apply(api).contains(name)).toList();

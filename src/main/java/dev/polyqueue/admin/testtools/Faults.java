@@ -1,5 +1,14 @@
 package dev.polyqueue.admin.testtools;
 
+import dev.polyqueue.api.ApiNames;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import java.util.Comparator;
+import java.util.concurrent.ConcurrentHashMap;
+import dev.polyqueue.engine.message.Delivery;
+import dev.polyqueue.platform.web.InvalidRequest;
+import java.util.Objects;
+import java.util.Optional;
 import dev.polyqueue.admin.testtools.Fault.Effect;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
@@ -19,15 +28,79 @@ import org.jspecify.annotations.Nullable;
 /** The faults of all accounts on this server. If several match a request, the one that was added first applies. */
 final class Faults implements FaultInjector, AccountState {
 
+    private static final int MAX_FAULTS = 10_000;
+
+    /** How long a fault is kept after its time is over, so that a test still learns whether it has hit. */
+    private static final long KEPT_NANOS = TimeUnit.HOURS.toNanos(1);
+
+    private final Supplier<ApiNames> apis;
+    private final Runnable endInterruptedWaits;
+    private final Set<Poll> polls = ConcurrentHashMap.newKeySet();
+
+    /** The faults that have hit the messages of receives, by the identity of the first message. */
+    private final Cache<Delivery, Fault> byDelivery =
+            Caffeine.newBuilder().weakKeys().build();
+
     /** Replaced with every change, so that requests need no lock. Usually empty. */
     private volatile List<Fault> all = List.of();
 
-    /** Adds a fault until its time is over. */
-    synchronized void add(Fault fault) {
-        all = Stream.concat(all.stream(), Stream.of(fault)).toList();
-        CompletableFuture.delayedExecutor(fault.nanosLeft(), TimeUnit.NANOSECONDS)
-                .execute(() -> remove(fault::equals));
+    /**
+     * @param apis not called before the first request
+     * @param endInterruptedWaits lets the engine answer the receives that were interrupted
+     */
+    Faults(Supplier<ApiNames> apis, Runnable endInterruptedWaits) {
+        this.apis = apis;
+        this.endInterruptedWaits = endInterruptedWaits;
     }
+
+    /**
+     * Adds a fault, and lets it hit the receives that already wait, in the order in which they would get messages.
+     *
+     * @throws InvalidRequest if the server has too many faults
+     */
+    void add(Fault fault) {
+        synchronized (this) {
+            long kept = all.size() < MAX_FAULTS ? KEPT_NANOS : 0;
+            remove(old -> old.nanosLeft() <= -kept);
+            if (all.size() >= MAX_FAULTS) {
+                throw InvalidRequest.conflict("The server has " + MAX_FAULTS + " faults. End some, or reset their accounts");
+            }
+            all = Stream.concat(all.stream(), Stream.of(fault)).toList();
+        }
+        polls.stream()
+                .sorted(Comparator.comparingLong(poll -> poll.since))
+                .forEach(poll -> poll.offer(fault));
+    }
+
+    /** The faults of some accounts since their reset, also those whose time is over. */
+    List<Fault> sinceReset(Set<String> accounts) {
+        return all.stream().filter(fault -> fault.isOf(accounts)).toList();
+    }
+
+    /** The faults that have hit a call or its messages. */
+    List<Fault> of(ApiCall call) {
+        List<Fault> faults = all;
+        if (faults.isEmpty()) {
+            return faults;
+        }
+        List<Delivery> messages = call.entries().deliveries();
+        Fault ofMessages = messages.isEmpty() ? null : byDelivery.getIfPresent(messages.get(0));
+        return call.fault() == null && ofMessages == null
+                ? List.of()
+                : faults.stream()
+                        .filter(fault -> fault.equals(ofMessages) || fault.id().equals(call.fault()))
+                        .toList();
+    }
+
+    /** Reports which messages the receive gets that a fault for messages has hit. */
+    void delivered(Fault fault, List<Delivery> messages) {
+        if (messages.isEmpty()) {
+            fault.answered(); // it goes on waiting, and is not told apart from others
+        } else {
+            byDelivery.put(messages.get(0), fault);
+        }
+    }
+
 
     /** The faults of some accounts, in the order in which they were added. */
     List<Fault> of(Set<String> accounts) {
@@ -48,51 +121,128 @@ final class Faults implements FaultInjector, AccountState {
         all = all.stream().filter(condition.negate()).toList();
     }
 
+
+
+
+
     @Override
     public <R> CompletableFuture<? extends R> run(
             ApiCall call, Executor worker, Supplier<CompletableFuture<? extends R>> action) {
         List<Fault> faults = all;
-        if (faults.isEmpty()) {
-            return action.get();
-        }
         for (Fault fault : faults) {
-            if (!fault.effect().isForMessages() && fault.matches(call) && fault.hit()) {
-                return run(fault, call.dialect(), worker, action);
+            if (fault.hit(call)) {
+                call.queueName(); // for the journal. The action may never look for the queue, and only this thread may
+                return after(fault, worker, () -> run(fault, call, action));
             }
         }
-        return action.get();
-    }
-
-    private static <R> CompletableFuture<? extends R> run(
-            Fault fault, Dialect dialect, Executor worker, Supplier<CompletableFuture<? extends R>> action) {
-        if (fault.delay().isZero()) {
-            return run(fault, dialect, action);
+        CompletableFuture<? extends R> result = action.get();
+        if (result.isDone() || !isReceive(call)) {
+            return result;
         }
-        long millis = fault.delay().toMillis();
-        return CompletableFuture.supplyAsync(
-                        () -> run(fault, dialect, action),
-                        CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, worker))
-                .thenCompose(started -> started.thenApply(result -> result));
+        Poll poll = new Poll(call);
+        polls.add(poll);
+        List<Fault> now = all;
+        if (now != faults) {
+            now.stream().filter(added -> !faults.contains(added)).forEach(poll::offer);
+        }
+        return poll.<R>watch(result, worker);
     }
 
-    private static <R> CompletableFuture<? extends R> run(
-            Fault fault, Dialect dialect, Supplier<CompletableFuture<? extends R>> action) {
+    private boolean isReceive(ApiCall call) {
+        return apis.get().isReceive(call.dialect(), call.action());
+    }
+
+    /** Goes on after the delay of a fault. */
+    private static <R> CompletableFuture<R> after(
+            Fault fault, Executor worker, Supplier<CompletableFuture<? extends R>> next) {
+        Supplier<CompletableFuture<R>> step = () -> next.get().thenApply(result -> result);
+        return fault.delay().isZero() ? step.get() : fault.pause().thenComposeAsync(over -> step.get(), worker);
+    }
+
+    private <R> CompletableFuture<? extends R> run(
+            Fault fault, ApiCall call, Supplier<CompletableFuture<? extends R>> action) {
         return switch (fault.effect()) {
-            case ERROR -> CompletableFuture.failedFuture(fault.error(dialect));
-            case DROP_BEFORE -> CompletableFuture.failedFuture(new ConnectionDropped());
-            case DROP_AFTER_COMMIT -> withoutResponse(action);
+            case ERROR ->
+                fault.isForEntriesOf(call)
+                        ? withFailedEntries(fault, call, action)
+                        : CompletableFuture.<R>failedFuture(fault.error(call.dialect()));
+            case DROP_BEFORE -> CompletableFuture.<R>failedFuture(new ConnectionDropped());
+            case DROP_AFTER_COMMIT -> withoutResponse(fault, call, action.get());
             default -> action.get();
         };
     }
 
-    /** Runs an action whose client does not hear how it ended. */
-    private static <R> CompletableFuture<R> withoutResponse(Supplier<CompletableFuture<? extends R>> action) {
-        try {
-            return action.get().handle((result, failure) -> {
-                throw new ConnectionDropped();
+    private static <R> CompletableFuture<? extends R> withFailedEntries(
+            Fault fault, ApiCall call, Supplier<CompletableFuture<? extends R>> action) {
+        call.entries().failFirst(Objects.requireNonNull(fault.request().entries()), fault.error(call.dialect()));
+        return action.get().whenComplete((result, failure) -> {
+            if (call.entries().count() == null) { // the batch has failed as a whole, for a reason of its own
+                miss(fault, call);
+            }
+        });
+    }
+
+    /** Keeps the client from hearing how an action has ended. Spares a long poll that has outlasted the fault's test. */
+    private <R> CompletableFuture<R> withoutResponse(Fault fault, ApiCall call, CompletableFuture<? extends R> result) {
+        return result.handle((value, failure) -> fault.isRemoved() && isReceive(call))
+                .thenCompose(spared -> {
+                    if (!spared) {
+                        throw new ConnectionDropped();
+                    }
+                    miss(fault, call);
+                    return result.thenApply(value -> value);
+                });
+    }
+
+    private static void miss(Fault fault, ApiCall call) {
+        fault.miss();
+        call.recordFault(null);
+    }
+
+    /** A receive that no fault has hit at its beginning. One that is added while it waits can still hit it. */
+    private final class Poll {
+
+        private final ApiCall call;
+        private final long since = System.nanoTime();
+        private @Nullable Fault fault;
+        private boolean over;
+
+        Poll(ApiCall call) {
+            this.call = call;
+        }
+
+        void offer(Fault added) {
+            synchronized (this) {
+                if (over || fault != null || !added.isOpen() || !call.request().isConnected() || !added.hit(call)) {
+                    return;
+                }
+                fault = added;
+            }
+            if (added.effect().preventsAction()) {
+                call.request().interrupt(); // the engine must know first, or it would claim messages for nobody
+                endInterruptedWaits.run();
+            }
+        }
+
+        private synchronized @Nullable Fault end() {
+            over = true;
+            polls.remove(this);
+            return fault;
+        }
+
+        <R> CompletableFuture<R> watch(CompletableFuture<? extends R> result, Executor worker) {
+            return result.handle((value, failure) -> Optional.ofNullable(end())).thenCompose(hit -> {
+                if (hit.isPresent()) {
+                    Fault late = hit.get();
+                    boolean tooLate = late.effect().preventsAction()
+                            && !call.entries().deliveries().isEmpty();
+                    if (!tooLate && !late.isRemoved()) {
+                        return Faults.<R>after(late, worker, () -> run(late, call, () -> result));
+                    }
+                    miss(late, call);
+                }
+                return result.<R>thenApply(value -> value);
             });
-        } catch (RuntimeException refused) {
-            return CompletableFuture.failedFuture(new ConnectionDropped());
         }
     }
 

@@ -38,8 +38,10 @@ class FaultsController {
 
     private final Faults faults;
     private final ApiNames apis;
+    private final History history;
 
-    FaultsController(Faults faults, ApiNames apis) {
+    FaultsController(Faults faults, ApiNames apis, History history) {
+        this.history = history;
         this.faults = faults;
         this.apis = apis;
     }
@@ -76,7 +78,7 @@ class FaultsController {
     FaultView addFault(
             TestAccounts accounts,
             @RequestBody @Schema(implementation = FaultRequest.class) Map<String, Object> fields) {
-        Fault fault = read(fields).toFault(accounts.names(), apis);
+        Fault fault = read(fields).toFault(accounts.names(), apis, history.lastNumber());
         faults.add(fault);
         return FaultView.of(fault);
     }

@@ -95,6 +95,7 @@ final class FaultyMessageStore implements MessageStore {
             Fault fault = share.isEmpty() ? null : faults.hit(Effect.DUPLICATE, request.queue());
             if (fault != null) {
                 duplicates.add(fault, share);
+                faults.delivered(fault, share);
                 wake(request.consumerGroup().id(), fault.delay());
             }
         }

@@ -136,16 +136,21 @@ final class LateMessages {
             }
             Late held = hold(first, fault.delay());
             if (!fault.delay().isZero()) {
-                return claimNow(claim, request);
+                return claimNow(claim, request).thenApply(others -> overtake(fault, others));
             }
             return claimNext(claim, request, System.nanoTime()).thenCompose(others -> {
                 if (isEmpty(others) && late.remove(held)) {
                     fault.miss();
                     return deliver(first, claim, request);
                 }
-                return CompletableFuture.completedFuture(others);
+                return CompletableFuture.completedFuture(overtake(fault, others));
             });
         });
+    }
+
+    private List<List<Delivery>> overtake(Fault fault, List<List<Delivery>> shares) {
+        faults.delivered(fault, shares.isEmpty() ? List.of() : shares.get(0));
+        return shares;
     }
 
     private static ClaimRequest first(ClaimRequest request) {

@@ -1,5 +1,7 @@
 package dev.polyqueue.admin.testtools;
 
+import dev.polyqueue.api.ApiNames;
+import org.springframework.util.function.SingletonSupplier;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.MessageStore;
 import dev.polyqueue.engine.message.Receivers;
@@ -25,8 +27,17 @@ class TestToolsConfiguration {
     }
 
     @Bean
-    Faults faults() {
-        return new Faults();
+    Faults faults(ObjectProvider<ApiNames> apis, ObjectProvider<Receivers> receivers) {
+        return new Faults(
+                SingletonSupplier.of(apis::getObject),
+                () -> receivers.getObject().endAbandonedWaits());
+    }
+
+    @Bean
+    RequestJournal requestJournal(
+            History history, Faults faults, Clocks clocks, ObjectProvider<ApiNames> apis, PolyqueueSettings settings) {
+        return new RequestJournal(
+                history, faults, clocks, SingletonSupplier.of(apis::getObject), settings.journalBytes());
     }
 
     /** What the engine keeps messages in. */

@@ -1,5 +1,7 @@
 package dev.polyqueue.api.aws;
 
+import dev.polyqueue.platform.web.CallEntries;
+import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.api.aws.auth.Signer;
 import dev.polyqueue.engine.message.Caller;
 import dev.polyqueue.platform.web.ApiCall;
@@ -86,9 +88,15 @@ public final class AwsCaller {
         return call.request();
     }
 
-    /** See {@link ApiCall#recordDestination}. */
-    public void recordDestination(String name) {
-        call.recordDestination(name);
+    /** Names the queue of the call, for traces and the test tools. */
+    public void recordQueue(QueueKey queue) {
+        call.recordDestination(queue.name());
+        call.recordQueue(queue.name(), queue.account());
+    }
+
+    /** Where a batch or a receive reports its outcome. */
+    public CallEntries entries() {
+        return call.entries();
     }
 
     /** See {@link ApiCall#ifUndelivered}. */

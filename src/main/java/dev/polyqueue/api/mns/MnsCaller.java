@@ -1,5 +1,6 @@
 package dev.polyqueue.api.mns;
 
+import dev.polyqueue.platform.web.CallEntries;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.message.Caller;
@@ -73,6 +74,11 @@ public final class MnsCaller {
             throw MnsErrors.accessDenied("use " + name);
         }
         return name;
+    }
+
+    /** Where a batch or a receive reports its outcome. */
+    public CallEntries entries() {
+        return call.entries();
     }
 
     /** Tells a long poll whether the caller is still waiting. */

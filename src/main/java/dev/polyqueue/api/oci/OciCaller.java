@@ -1,5 +1,6 @@
 package dev.polyqueue.api.oci;
 
+import dev.polyqueue.platform.web.CallEntries;
 import dev.polyqueue.engine.message.Caller;
 import dev.polyqueue.security.keys.Rights;
 
@@ -21,6 +22,9 @@ public interface OciCaller extends Caller {
      * @param bytes about the size of the response
      */
     void ifUndelivered(long bytes, Runnable undo);
+
+    /** Where a batch or a receive reports its outcome. */
+    CallEntries entries();
 
     /** @throws OciException if the caller may not use queues with this display name */
     default void checkMayUseQueue(String displayName) {

@@ -1,9 +1,10 @@
 package dev.polyqueue.api.oci;
 
+import dev.polyqueue.platform.web.ApiError;
 import dev.polyqueue.platform.web.ErrorMessages;
 
 /** An OCI Queue error, created by {@link OciErrors}. */
-public final class OciException extends RuntimeException {
+public final class OciException extends RuntimeException implements ApiError {
 
     private final int status;
     private final String code;
@@ -18,7 +19,13 @@ public final class OciException extends RuntimeException {
         return status;
     }
 
+    @Override
     public String code() {
         return code;
+    }
+
+    @Override
+    public String message() {
+        return String.valueOf(getMessage());
     }
 }

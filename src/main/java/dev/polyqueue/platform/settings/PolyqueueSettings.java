@@ -36,7 +36,8 @@ import org.springframework.util.unit.DataSize;
  * @param transferTimeout how long a client may take to send a whole body, or to read a whole response
  * @param testTools whether the test tools below {@code /_polyqueue/} are on. Without logins, everyone who can reach the port can use them. By
  *     default, they are on with the bundled PostgreSQL, unless keys or logins are configured, and off with a database of your own
- * @param historySize memory for the history of messages, which the test tools show. The oldest events are dropped first. By
+ * @param historySize memory for the history of messages, which the test tools show. The journal of requests takes a
+ *     quarter as much again. The oldest events and requests are dropped first. By
  *     default {@code 64MB}, or a sixteenth of the heap if that is less
  * @param memoryBudget how many bytes of messages the server holds at once, in requests and responses. Beyond that, receives return
  *     fewer messages and requests are throttled. By default, an eighth of the heap; at least {@code 8MB}
@@ -158,6 +159,11 @@ public record PolyqueueSettings(
 
     public boolean hasTestTools() {
         return testTools == null ? !database.isGiven() : testTools;
+    }
+
+    /** The memory for the journal of requests, in bytes. */
+    public long journalBytes() {
+        return historyBytes() / 4;
     }
 
     /** The memory for the history of messages, in bytes. Reading the history takes as much again. */

@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.web;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import dev.polyqueue.engine.queue.Dialect;
 import jakarta.servlet.ServletRequest;
 import java.util.Map;
@@ -15,16 +16,22 @@ import org.springframework.web.method.HandlerMethod;
 public abstract class ApiCall {
 
     private static final String ATTRIBUTE = ApiCall.class.getName();
+    private static final int MAX_PARSED_BYTES = 64 * 1024;
 
     private final Dialect dialect;
     private final ApiRequest request;
     private final long startNanos = System.nanoTime();
+    private final CallEntries entries = new CallEntries();
+    private final AtomicBoolean ended = new AtomicBoolean();
 
     private @Nullable HandlerMethod handler;
     private @Nullable String action;
     private Map<String, String> pathVariables = Map.of();
     private @Nullable Object principal;
     private volatile @Nullable String destination;
+    private volatile @Nullable String queueName;
+    private volatile @Nullable String queueOwner;
+    private volatile @Nullable String fault;
     private volatile @Nullable ClaimedMessages claimed;
 
     protected ApiCall(Dialect dialect, ApiRequest request) {
@@ -76,9 +83,77 @@ public abstract class ApiCall {
     /** The account of the caller. */
     public abstract String account();
 
-    /** The name that its owner has given to the queue of this call, or null. Only for faults of tests; may ask the database. */
-    public @Nullable String queueName() {
+    /** Reads from the request which queue it is for. May ask the database, and may throw the API's error. */
+    protected @Nullable String findQueueName() {
         return null;
+    }
+
+    /** The name that its owner has given to the queue of this call, or null. For the test tools; may ask the database. */
+    public final @Nullable String queueName() {
+        if (queueName == null) {
+            try {
+                queueName = findQueueName();
+            } catch (RuntimeException unreadable) {
+                return null;
+            }
+        }
+        return queueName;
+    }
+
+    /** Like {@link #queueName}, but neither asks the database nor parses a long body. */
+    public @Nullable String knownQueueName() {
+        return request.isLongerThan(MAX_PARSED_BYTES) ? queueName : queueName();
+    }
+
+    /** The name that {@link #recordQueue} or {@link #queueName} has found so far. */
+    protected final @Nullable String recordedQueueName() {
+        return queueName;
+    }
+
+    /**
+     * Names the queue of this call once the action has found it, which saves the test tools a second search.
+     *
+     * @param owner the account of the queue; null if that is always the caller's
+     */
+    public final void recordQueue(String name, @Nullable String owner) {
+        if (queueName == null) {
+            queueName = name;
+        }
+        queueOwner = owner;
+    }
+
+    /** The account of the queue, if the action has recorded it. */
+    public final @Nullable String queueOwner() {
+        return queueOwner;
+    }
+
+    /** The name of the topic of this call, or null. */
+    public @Nullable String topicName() {
+        return null;
+    }
+
+    public final CallEntries entries() {
+        return entries;
+    }
+
+    /** The ID of the fault with which a test has hit this call, or null. */
+    public final @Nullable String fault() {
+        return fault;
+    }
+
+    /** @param id null takes the hit back */
+    public final void recordFault(@Nullable String id) {
+        fault = id;
+    }
+
+    /** Returns true the first time only. */
+    final boolean end() {
+        return !ended.getAndSet(true);
+    }
+
+    /** Whether the {@link CallListener} has been told, or is being told, that this call is over. */
+    public final boolean hasEnded() {
+        return ended.get();
     }
 
     /** Whether this is a browser's CORS preflight, which never has credentials. */
@@ -154,7 +229,8 @@ public abstract class ApiCall {
         }
     }
 
-    final long elapsedNanos() {
+    /** The time since the request was read. */
+    public final long elapsedNanos() {
         return System.nanoTime() - startNanos;
     }
 }

@@ -67,6 +67,9 @@ final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
             try {
                 responder.respond(current, future(invokeForRequest(request, container, provided)), getResponseStatus());
             } catch (Exception | Error failure) {
+                if (faults != null) {
+                    current.queueName(); // for the journal. No action has looked for the queue, and only this thread may
+                }
                 responder.fail(current, failure);
             }
         }

@@ -35,6 +35,7 @@ public final class ApiRequest implements Caller {
     private final byte[] body;
 
     private volatile boolean hasSlot;
+    private volatile boolean interrupted;
     private byte @Nullable [] decodedBody;
 
     /** Names and values in turn. */
@@ -210,9 +211,15 @@ public final class ApiRequest implements Caller {
         return address(localHost, localPort);
     }
 
+    /** Also false after {@link #interrupt}. */
     @Override
     public boolean isConnected() {
-        return exchange.isConnected();
+        return !interrupted && exchange.isConnected();
+    }
+
+    /** Lets the engine end the wait of a receive as if the client had left. The client still gets the response. */
+    public void interrupt() {
+        interrupted = true;
     }
 
     @Override

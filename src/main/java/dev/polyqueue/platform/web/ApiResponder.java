@@ -33,7 +33,10 @@ public final class ApiResponder {
     private final Map<Dialect, Advice> advices = new EnumMap<>(Dialect.class);
     private final Map<Dialect, RequestObserver> observers = new EnumMap<>(Dialect.class);
 
-    ApiResponder(ApplicationContext context, List<RequestObserver> observers) {
+    private final @Nullable CallListener listener;
+
+    ApiResponder(ApplicationContext context, List<RequestObserver> observers, @Nullable CallListener listener) {
+        this.listener = listener;
         for (RequestObserver observer : observers) {
             this.observers.put(observer.dialect(), observer);
         }
@@ -46,6 +49,19 @@ public final class ApiResponder {
         }
     }
 
+    /** Makes sure that the listener hears of the end of a call even if its client leaves before there is a response. */
+    void begin(ApiCall call) {
+        if (listener != null) {
+            call.request().exchange().whenClosed(() -> ended(call, 0, null));
+        }
+    }
+
+    private void ended(ApiCall call, int status, @Nullable Object body) {
+        if (listener != null && call.end()) {
+            listener.ended(call, status, body instanceof ApiError error ? error : null);
+        }
+    }
+
     /** Responds with the API's error for a failure. For filters; controllers just throw. */
     public void fail(ApiCall call, Throwable failure) {
         respond(call, CompletableFuture.failedFuture(failure), null);
@@ -53,6 +69,9 @@ public final class ApiResponder {
 
     /** @param status that of the method's {@code @ResponseStatus}, or null */
     void respond(ApiCall call, CompletableFuture<?> outcome, @Nullable HttpStatusCode status) {
+        if (listener != null && !outcome.isDone()) {
+            listener.pending(call);
+        }
         call.request().exchange().respondWhen(outcome, () -> render(call, outcome, status));
     }
 
@@ -62,12 +81,13 @@ public final class ApiResponder {
             Object result = outcome.join();
             if (call.holdsMessages()
                     && call.elapsedNanos() > MAX_HALF_CLOSED_NANOS
-                    && !call.request().isConnected()) {
+                    && !call.request().exchange().isConnected()) {
                 return cut(call);
             }
             ApiResponse response = render(call, result, status);
             call.settle(Outcome.SENT);
             observer.answered(observed(call, response));
+            ended(call, response.status(), null);
             return response;
         } catch (RuntimeException | Error failure) {
             Throwable cause = EngineException.causeOf(failure);
@@ -78,7 +98,12 @@ public final class ApiResponder {
             call.settle(Outcome.WITHHELD);
             Object error = Objects.requireNonNull(advices.get(call.dialect())).handle(cause, call);
             ApiResponse response = render(call, error, null);
-            observer.failed(observed(call, response), cause);
+            if (call.fault() == null) {
+                observer.failed(observed(call, response), cause);
+            } else {
+                observer.answered(observed(call, response)); // nobody needs a warning of what a test has asked for
+            }
+            ended(call, response.status(), error instanceof ResponseEntity<?> entity ? entity.getBody() : error);
             return response;
         }
     }
@@ -95,7 +120,8 @@ public final class ApiResponder {
         return response;
     }
 
-    private static ApiResponse cut(ApiCall call) {
+    private ApiResponse cut(ApiCall call) {
+        ended(call, 0, null);
         call.request().exchange().cut();
         return new ApiResponse();
     }

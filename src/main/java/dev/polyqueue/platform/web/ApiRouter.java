@@ -43,6 +43,7 @@ final class ApiRouter {
     /** Chooses the controller method. Returns false if the API has refused the call, which is then answered. */
     boolean route(ApiCall call, HttpServletRequest request) {
         call.attachTo(request);
+        responder.begin(call);
         try {
             Objects.requireNonNull(WebUtils.getNativeRequest(request, BufferedRequest.class))
                     .normalize(call.route(), call.parameters());

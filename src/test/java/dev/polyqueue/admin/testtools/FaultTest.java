@@ -65,10 +65,10 @@ class FaultTest {
     }
 
     private static Fault fault(FaultRequest request, Duration duration) {
-        return new Fault(request, Set.of("account"), Map.of(), Effect.DELAY, Duration.ZERO, duration);
+        return new Fault(request, Set.of("account"), Map.of(), Effect.DELAY, Duration.ZERO, duration, 0);
     }
 
     private static FaultRequest request(@Nullable Integer times, @Nullable Double probability, @Nullable Long seed) {
-        return new FaultRequest(null, null, null, null, null, null, null, times, probability, seed, null);
+        return new FaultRequest(null, null, null, null, null, null, null, null, times, probability, seed, null);
     }
 }

@@ -1,9 +1,10 @@
 package dev.polyqueue.api.aws.error;
 
+import dev.polyqueue.platform.web.ApiError;
 import dev.polyqueue.platform.web.ErrorMessages;
 
 /** An error that is returned to the client. It has no stack trace, because it is a normal response and not a bug. */
-public class AwsException extends RuntimeException {
+public class AwsException extends RuntimeException implements ApiError {
 
     private final ErrorShape shape;
 
@@ -24,5 +25,15 @@ public class AwsException extends RuntimeException {
     @Override
     public String getMessage() {
         return String.valueOf(super.getMessage());
+    }
+
+    @Override
+    public String code() {
+        return shape.code();
+    }
+
+    @Override
+    public String message() {
+        return getMessage();
     }
 }

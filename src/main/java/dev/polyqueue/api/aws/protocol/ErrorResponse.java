@@ -1,9 +1,15 @@
 package dev.polyqueue.api.aws.protocol;
 
+import dev.polyqueue.platform.web.ApiError;
 import dev.polyqueue.api.aws.error.ErrorShape;
 
 /** The body of an error, in any protocol. */
-public record ErrorResponse(ErrorShape shape, String message) {
+public record ErrorResponse(ErrorShape shape, String message) implements ApiError {
+
+    @Override
+    public String code() {
+        return shape.code();
+    }
 
     /** Whose fault the error is, in the words of the query protocol. */
     String fault() {

@@ -45,22 +45,14 @@ import org.springframework.stereotype.Component;
 @Component
 class MnsDescription extends ApiDescription implements TopicActions {
 
+    private static final Map<String, String> BATCH_ACTIONS = Map.of(
+            "SendMessage", "BatchSendMessage",
+            "ReceiveMessage", "BatchReceiveMessage",
+            "PeekMessage", "BatchPeekMessage",
+            "DeleteMessage", "BatchDeleteMessage");
+
     /** The errors that a test can ask for. */
-    private static final Map<String, ErrorCode> FAULTS = Stream.of(
-                    ErrorCode.INVALID_ARGUMENT,
-                    ErrorCode.MALFORMED_XML,
-                    ErrorCode.QPS_LIMIT_EXCEEDED,
-                    ErrorCode.RECEIPT_HANDLE_ERROR,
-                    ErrorCode.INVALID_ACCESS_KEY_ID,
-                    ErrorCode.MESSAGE_NOT_EXIST,
-                    ErrorCode.QUEUE_NOT_EXIST,
-                    ErrorCode.SUBSCRIPTION_NOT_EXIST,
-                    ErrorCode.TOPIC_NOT_EXIST,
-                    ErrorCode.TIME_EXPIRED,
-                    ErrorCode.QUEUE_ALREADY_EXIST,
-                    ErrorCode.TOPIC_ALREADY_EXIST,
-                    ErrorCode.INTERNAL_ERROR,
-                    ErrorCode.INTERNAL_SERVER_ERROR)
+    private static final Map<String, ErrorCode> FAULTS = Stream.of(ErrorCode.values())
             .collect(Collectors.toUnmodifiableMap(ErrorCode::code, Function.identity()));
 
     private static final String NAME = "name";
@@ -200,6 +192,21 @@ class MnsDescription extends ApiDescription implements TopicActions {
     @Override
     public Set<String> receiveActions() {
         return Set.of("ReceiveMessage", "BatchReceiveMessage");
+    }
+
+    @Override
+    public Map<String, String> batchActions() {
+        return BATCH_ACTIONS;
+    }
+
+    @Override
+    public Set<String> partialActions() {
+        return Set.of("BatchSendMessage", "BatchDeleteMessage");
+    }
+
+    @Override
+    public String permanentError() {
+        return ErrorCode.INVALID_ARGUMENT.code();
     }
 
     @Override

@@ -1,10 +1,11 @@
 package dev.polyqueue.api.mns.error;
 
+import dev.polyqueue.platform.web.ApiError;
 import dev.polyqueue.platform.web.ErrorMessages;
 import org.jspecify.annotations.Nullable;
 
 /** An MNS error, created by {@link MnsErrors}. It has no stack trace, because it is an answer and not a bug. */
-public final class MnsException extends RuntimeException {
+public final class MnsException extends RuntimeException implements ApiError {
 
     private final ErrorCode errorCode;
     private final @Nullable String stringToSign;
@@ -23,7 +24,7 @@ public final class MnsException extends RuntimeException {
         return errorCode;
     }
 
-    /** The code as clients see it. */
+    @Override
     public String code() {
         return errorCode.code();
     }
@@ -36,5 +37,10 @@ public final class MnsException extends RuntimeException {
     /** The text that the signature should have covered; null unless the signature does not match. */
     public @Nullable String stringToSign() {
         return stringToSign;
+    }
+
+    @Override
+    public String message() {
+        return getMessage();
     }
 }

@@ -55,8 +55,9 @@ class MnsMessageController {
     @PostMapping
     @RootElement("Messages")
     CompletableFuture<ResponseEntity<BatchSendMessageResponse>> batchSendMessage(
+            MnsCaller caller,
             @PathVariable("queueName") Queue queue, @Valid @RequestBody BatchSendMessageRequest request) {
-        return messages.sendBatch(queue, request)
+        return messages.sendBatch(caller, queue, request)
                 .thenApply(response -> ResponseEntity.status(
                                 response.allSent() ? HttpStatus.CREATED : HttpStatus.INTERNAL_SERVER_ERROR)
                         .body(response));
@@ -147,12 +148,13 @@ class MnsMessageController {
      */
     @DeleteMapping
     CompletableFuture<ResponseEntity<BatchDeleteMessageResponse>> batchDeleteMessage(
+            MnsCaller caller,
             @PathVariable("queueName") Queue queue,
             @Valid @RequestBody(required = false) @Nullable BatchDeleteMessageRequest request) {
         if (request == null) {
             throw MnsErrors.missingParameter("ReceiptHandle"); // more likely a DeleteMessage without it
         }
-        return messages.deleteBatch(queue, request)
+        return messages.deleteBatch(caller, queue, request)
                 .thenApply(response -> response.error().isEmpty()
                         ? ResponseEntity.noContent().build()
                         : ResponseEntity.status(HttpStatus.NOT_FOUND).body(response));

@@ -69,12 +69,12 @@ class MnsMessageService {
     }
 
     /** Sends the valid messages of a batch, and refuses each of the others on its own (contract section 3.4). */
-    CompletableFuture<BatchSendMessageResponse> sendBatch(Queue queue, BatchSendMessageRequest request) {
+    CompletableFuture<BatchSendMessageResponse> sendBatch(MnsCaller caller, Queue queue, BatchSendMessageRequest request) {
         return onCurrent(queue, current -> {
-            List<BatchEntry<NewMessage>> entries = request.message().stream()
-                    .map(message ->
-                            BatchEntry.of(() -> requests.validate(message).toMessage(current.settings())))
-                    .toList();
+            List<BatchEntry<NewMessage>> entries = BatchEntry.read(
+                    request.message(),
+                    caller.entries(),
+                    message -> requests.validate(message).toMessage(current.settings()));
             List<NewMessage> accepted = BatchEntry.accepted(entries);
             int size = accepted.stream()
                     .mapToInt(message -> MessageContent.size(message.body(), message.attributes()))
@@ -86,7 +86,10 @@ class MnsMessageService {
             CompletableFuture<List<SentMessage>> stored = accepted.isEmpty()
                     ? CompletableFuture.completedFuture(List.of())
                     : messages.send(current, accepted);
-            return stored.thenApply(sent -> batchResponse(current, entries, sent));
+            return stored.thenApply(sent -> {
+                caller.entries().completed(entries.size(), BatchEntry.refusals(entries));
+                return batchResponse(current, entries, sent);
+            });
         });
     }
 
@@ -140,6 +143,7 @@ class MnsMessageService {
                 caller.connection(),
                 null);
         return messages.receive(receive).thenApply(deliveries -> {
+            caller.entries().received(deliveries);
             if (deliveries.isEmpty()) {
                 throw MnsErrors.noMessage();
             }
@@ -194,30 +198,31 @@ class MnsMessageService {
     }
 
     /** Deletes the messages that can be deleted, and lists the others. A handle is valid only once in a batch. */
-    CompletableFuture<BatchDeleteMessageResponse> deleteBatch(Queue queue, BatchDeleteMessageRequest request) {
+    CompletableFuture<BatchDeleteMessageResponse> deleteBatch(MnsCaller caller, Queue queue, BatchDeleteMessageRequest request) {
         List<String> handles =
                 request.receiptHandle().stream().map(String::strip).toList();
         Set<String> seen = new HashSet<>();
-        List<BatchEntry<Receipt>> entries = handles.stream()
-                .map(handle -> BatchEntry.of(() -> {
-                    if (!seen.add(handle)) {
-                        throw MnsErrors.noMessage();
-                    }
-                    return receipts.read(queue, handle);
-                }))
-                .toList();
+        List<BatchEntry<Receipt>> entries = BatchEntry.read(handles, caller.entries(), handle -> {
+            if (!seen.add(handle)) {
+                throw MnsErrors.noMessage();
+            }
+            return receipts.read(queue, handle);
+        });
         return receipts.delete(queue, BatchEntry.accepted(entries)).thenApply(settled -> {
             Iterator<Settled> next = settled.iterator();
             List<BatchDeleteError> errors = new ArrayList<>();
+            List<MnsException> refusals = new ArrayList<>();
             for (int i = 0; i < handles.size(); i++) {
                 MnsException refusal = entries.get(i).refusal();
                 if (refusal == null && next.next().outcome() != Outcome.DONE) {
                     refusal = MnsErrors.noMessage();
                 }
                 if (refusal != null) {
+                    refusals.add(refusal);
                     errors.add(new BatchDeleteError(refusal.code(), refusal.getMessage(), handles.get(i)));
                 }
             }
+            caller.entries().completed(handles.size(), refusals);
             return new BatchDeleteMessageResponse(errors);
         });
     }

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.mns.web;
 
+import dev.polyqueue.platform.web.ApiError;
 import dev.polyqueue.api.mns.xml.XmlRoot;
 import org.jspecify.annotations.Nullable;
 
@@ -18,4 +19,5 @@ public record ErrorResponse(
         String message,
         String requestId,
         String hostId,
-        @Nullable String stringToSign) {}
+        @Nullable String stringToSign)
+        implements ApiError {}

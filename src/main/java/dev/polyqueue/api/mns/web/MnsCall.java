@@ -79,7 +79,7 @@ final class MnsCall extends ApiCall {
         if (action() == null) {
             throw noSuchOperation();
         }
-        String destination = pathVariables().getOrDefault("topicName", queueName());
+        String destination = topicName() != null ? topicName() : queueName();
         if (destination != null) {
             recordDestination(destination);
         }
@@ -159,8 +159,13 @@ final class MnsCall extends ApiCall {
     }
 
     @Override
-    public @Nullable String queueName() {
+    protected @Nullable String findQueueName() {
         return pathVariables().get("queueName");
+    }
+
+    @Override
+    public @Nullable String topicName() {
+        return pathVariables().get("topicName");
     }
 
     String requestId() {

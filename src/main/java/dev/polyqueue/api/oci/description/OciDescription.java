@@ -47,14 +47,22 @@ import org.springframework.util.StringUtils;
 @Component
 final class OciDescription extends ApiDescription implements ConsumerGroupActions {
 
+    private static final Map<String, String> BATCH_ACTIONS = Map.of(
+            "DeleteMessage", "DeleteMessages",
+            "UpdateMessage", "UpdateMessages");
+
     /** The statuses of the errors that a test can ask for, by code. */
     private static final Map<String, Integer> STATUSES = Map.ofEntries(
             Map.entry("CannotParseRequest", 400),
             Map.entry("InvalidParameter", 400),
             Map.entry("MissingParameter", 400),
+            Map.entry("RelatedResourceNotAuthorizedOrNotFound", 400),
             Map.entry("NotAuthenticated", 401),
             Map.entry("NotAuthorized", 403),
             Map.entry("NotAuthorizedOrNotFound", 404),
+            Map.entry("NotFound", 404),
+            Map.entry("MethodNotAllowed", 405),
+            Map.entry("InvalidatedRetryToken", 409),
             Map.entry("Conflict", 409),
             Map.entry("IncorrectState", 409),
             Map.entry("NoEtagMatch", 412),
@@ -221,6 +229,21 @@ final class OciDescription extends ApiDescription implements ConsumerGroupAction
     @Override
     public Set<String> receiveActions() {
         return Set.of("GetMessages");
+    }
+
+    @Override
+    public Map<String, String> batchActions() {
+        return BATCH_ACTIONS;
+    }
+
+    @Override
+    public Set<String> partialActions() {
+        return Set.copyOf(BATCH_ACTIONS.values());
+    }
+
+    @Override
+    public String permanentError() {
+        return "InvalidParameter";
     }
 
     @Override

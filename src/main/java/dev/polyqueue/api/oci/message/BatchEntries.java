@@ -1,5 +1,6 @@
 package dev.polyqueue.api.oci.message;
 
+import dev.polyqueue.platform.web.CallEntries;
 import dev.polyqueue.api.oci.OciException;
 import dev.polyqueue.engine.message.Settled;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ final class BatchEntries {
     /**
      * Returns a result for each entry, in their order.
      *
+     * @param report says which entries a test lets fail, and is told the outcome
      * @param prepare converts an entry for the engine, or throws an {@link OciException}
      * @param settle hands all valid entries to the engine at once
      * @param succeeded converts the engine's outcome, or throws an {@link OciException}
@@ -24,31 +26,44 @@ final class BatchEntries {
      */
     static <E, V, R> CompletableFuture<List<R>> run(
             List<E> entries,
+            CallEntries report,
             Function<E, V> prepare,
             Function<List<V>, CompletableFuture<List<Settled>>> settle,
             Function<Settled, R> succeeded,
             Function<OciException, R> failed) {
         List<V> valid = new ArrayList<>();
-        List<Optional<R>> refusals = new ArrayList<>();
-        for (E entry : entries) {
+        List<Optional<OciException>> refusals = new ArrayList<>();
+        for (int i = 0; i < entries.size(); i++) {
             try {
-                valid.add(prepare.apply(entry));
+                report.check(i);
+                valid.add(prepare.apply(entries.get(i)));
                 refusals.add(Optional.empty());
             } catch (OciException refused) {
-                refusals.add(Optional.of(failed.apply(refused)));
+                refusals.add(Optional.of(refused));
             }
         }
         return settle.apply(valid).thenApply(settled -> {
             Iterator<Settled> outcomes = settled.iterator();
             List<R> results = new ArrayList<>();
-            for (Optional<R> refusal : refusals) {
+            List<OciException> errors = new ArrayList<>();
+            for (Optional<OciException> refusal : refusals) {
                 try {
-                    results.add(refusal.orElseGet(() -> succeeded.apply(outcomes.next())));
+                    if (refusal.isPresent()) {
+                        throw refusal.get();
+                    }
+                    results.add(succeeded.apply(outcomes.next()));
                 } catch (OciException refused) {
+                    errors.add(refused);
                     results.add(failed.apply(refused));
                 }
             }
+            report.completed(entries.size(), errors);
             return results;
         });
+    }
+
+    /** Counts the entries that have failed because of the server, given the statuses of all that have failed. */
+    static long serverFailures(List<Integer> statuses) {
+        return statuses.stream().filter(status -> status >= 500).count();
     }
 }

@@ -85,6 +85,7 @@ class OciMessageService {
             String queueId, @Nullable String consumerGroupId, ReceiveOptions options, OciCaller caller) {
         OciConsumerGroup source = directory.openConsumerGroupOrDeadLetters(queueId, consumerGroupId, caller);
         return messages.receive(options.toReceive(source, caller)).thenApply(deliveries -> {
+            caller.entries().received(deliveries);
             if (!deliveries.isEmpty()) {
                 caller.ifUndelivered(size(deliveries), () -> makeVisibleAgain(source, deliveries));
             }
@@ -130,6 +131,7 @@ class OciMessageService {
         OciConsumerGroup source = directory.openConsumerGroupOrDeadLetters(queueId, consumerGroupId, caller);
         return BatchEntries.run(
                         details.entries(),
+                        caller.entries(),
                         entry -> visibilityChange(source, entry.receipt(), inRange(entry.visibilityInSeconds())),
                         valid -> messages.changeVisibility(source.engineQueue(), valid, ReceiptRule.LATEST),
                         settled -> UpdateMessagesResultEntry.of(updated(source, settled)),
@@ -170,6 +172,7 @@ class OciMessageService {
         OciConsumerGroup source = directory.openConsumerGroupOrDeadLetters(queueId, consumerGroupId, caller);
         return BatchEntries.run(
                         details.entries(),
+                        caller.entries(),
                         entry -> decode(source, entry.receipt()),
                         valid -> messages.delete(source.engineQueue(), valid, ReceiptRule.LATEST),
                         settled -> {

@@ -122,7 +122,7 @@ final class OciCall extends ApiCall implements OciCaller {
 
     /** The display name. The OCID of a primary consumer group is that of its queue. */
     @Override
-    public @Nullable String queueName() {
+    protected @Nullable String findQueueName() {
         if ("CreateQueue".equals(action())) {
             return JsonBody.field(request().body(), "displayName");
         }
@@ -131,6 +131,24 @@ final class OciCall extends ApiCall implements OciCaller {
                 .findQueue(Ocid.withoutDeadLetters(id))
                 .map(OciQueue::displayName)
                 .orElse(null);
+    }
+
+    /** The OCID if the request has ended before anything looked for its queue. */
+    @Override
+    public @Nullable String knownQueueName() {
+        String name = recordedQueueName();
+        String id = pathVariables().get("queueId");
+        if (name == null) {
+            return id;
+        }
+        return id != null && id.endsWith(Ocid.DEAD_LETTERS) ? name + Ocid.DEAD_LETTERS : name;
+    }
+
+    /** Every operation on a queue makes this check. */
+    @Override
+    public void checkMayUseQueue(String displayName) {
+        recordQueue(displayName, null);
+        OciCaller.super.checkMayUseQueue(displayName);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.sqs.batch;
 
+import dev.polyqueue.platform.web.CallEntries;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.api.aws.sqs.SqsValidator;
@@ -55,18 +56,22 @@ public final class Batch<E extends BatchRequestEntry> {
     /**
      * Executes all valid entries in a single call.
      *
+     * @param report says which entries a test lets fail, and is told the outcome
      * @param prepare converts an entry to a command, or throws an {@link AwsException} to let the entry fail
      * @param execute returns the outcomes in the order of the commands
      */
     public <C, R, S> CompletableFuture<BatchOutcome<S>> run(
+            CallEntries report,
             Function<E, C> prepare,
             Function<List<C>, CompletableFuture<List<R>>> execute,
             ResultMapper<C, R, S> result) {
         BatchOutcome<S> outcome = new BatchOutcome<>(new ArrayList<>(entries.size()), new ArrayList<>());
         List<String> ids = new ArrayList<>(entries.size());
         List<C> commands = new ArrayList<>(entries.size());
-        for (E entry : entries) {
+        for (int i = 0; i < entries.size(); i++) {
+            E entry = entries.get(i);
             try {
+                report.check(i);
                 commands.add(prepare.apply(valid(entry)));
                 ids.add(entry.id());
             } catch (AwsException refused) {
@@ -74,6 +79,7 @@ public final class Batch<E extends BatchRequestEntry> {
             }
         }
         if (commands.isEmpty()) {
+            report.completed(entries.size(), outcome.failed());
             return CompletableFuture.completedFuture(outcome);
         }
         return execute.apply(commands).thenApply(outcomes -> {
@@ -84,6 +90,7 @@ public final class Batch<E extends BatchRequestEntry> {
                     outcome.failed().add(BatchResultErrorEntry.of(ids.get(i), refused));
                 }
             }
+            report.completed(entries.size(), outcome.failed());
             return outcome;
         });
     }

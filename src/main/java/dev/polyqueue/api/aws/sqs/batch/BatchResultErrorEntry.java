@@ -1,9 +1,10 @@
 package dev.polyqueue.api.aws.sqs.batch;
 
+import dev.polyqueue.platform.web.ApiError;
 import dev.polyqueue.api.aws.error.AwsException;
 
 /** An entry of a batch that has failed. */
-public record BatchResultErrorEntry(String id, boolean senderFault, String code, String message) {
+public record BatchResultErrorEntry(String id, boolean senderFault, String code, String message) implements ApiError {
 
     static BatchResultErrorEntry of(String id, AwsException error) {
         return new BatchResultErrorEntry(

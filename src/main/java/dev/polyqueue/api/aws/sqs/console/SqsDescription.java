@@ -39,6 +39,11 @@ import org.springframework.stereotype.Component;
 @Component
 class SqsDescription extends ApiDescription {
 
+    private static final Map<String, String> BATCH_ACTIONS = Map.of(
+            "SendMessage", "SendMessageBatch",
+            "DeleteMessage", "DeleteMessageBatch",
+            "ChangeMessageVisibility", "ChangeMessageVisibilityBatch");
+
     /** By the names in the API's reference and, where they differ, by the codes that clients see. */
     private static final Map<String, ErrorShape> ERRORS = new TreeMap<>();
 
@@ -156,6 +161,21 @@ class SqsDescription extends ApiDescription {
     @Override
     public Set<String> receiveActions() {
         return Set.of("ReceiveMessage");
+    }
+
+    @Override
+    public Map<String, String> batchActions() {
+        return BATCH_ACTIONS;
+    }
+
+    @Override
+    public Set<String> partialActions() {
+        return Set.copyOf(BATCH_ACTIONS.values());
+    }
+
+    @Override
+    public String permanentError() {
+        return AwsErrorShape.INVALID_PARAMETER_VALUE.code();
     }
 
     @Override

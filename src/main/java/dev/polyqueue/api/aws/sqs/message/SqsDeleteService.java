@@ -43,6 +43,7 @@ class SqsDeleteService {
         Queue queue = finder.find(request, caller);
         return new Batch<>(request.entries(), validator)
                 .run(
+                        caller.entries(),
                         entry -> prepare(queue, entry.receiptHandle()),
                         deletions -> execute(queue, deletions),
                         (id, deletion, settled) -> {

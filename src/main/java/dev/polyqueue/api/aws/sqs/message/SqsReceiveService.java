@@ -53,6 +53,7 @@ class SqsReceiveService {
                 attemptId);
         CompletableFuture<ReceiveMessageResult> received = inFlight.receive(receive)
                 .thenApply(deliveries -> {
+                    caller.entries().received(deliveries);
                     if (!deliveries.isEmpty()) {
                         caller.ifUndelivered(renderedBytes(deliveries), () -> release(queue, deliveries));
                     }

@@ -58,6 +58,7 @@ public class SqsSendService {
             request.entries().forEach(entry -> drafts.put(entry.id(), MessageDraft.of(entry)));
             checkWholeBatch(queue, drafts.values());
             return batch.run(
+                            caller.entries(),
                             entry -> Objects.requireNonNull(drafts.get(entry.id()))
                                     .check(queue, caller.account(), caller.traceHeader(), true),
                             checked -> store(queue, checked),

@@ -56,6 +56,7 @@ class SqsVisibilityService {
         Queue queue = finder.find(request, caller);
         return new Batch<>(request.entries(), validator)
                 .run(
+                        caller.entries(),
                         entry -> prepare(queue, entry.receiptHandle(), entry.visibilityTimeout()),
                         changes -> execute(queue, changes),
                         (id, change, settled) -> {

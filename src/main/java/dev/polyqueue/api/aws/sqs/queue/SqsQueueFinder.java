@@ -38,7 +38,7 @@ public class SqsQueueFinder {
         if (!QueueNames.canExist(key)) {
             throw SqsError.QUEUE_DOES_NOT_EXIST.exception();
         }
-        caller.recordDestination(key.name());
+        caller.recordQueue(key);
         Queue queue = cache.find(key).orElseThrow(SqsError.QUEUE_DOES_NOT_EXIST::exception);
         access.check(caller, queue);
         return queue;

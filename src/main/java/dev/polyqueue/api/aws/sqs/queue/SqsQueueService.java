@@ -72,7 +72,7 @@ public class SqsQueueService {
 
     CreateQueueResult create(CreateQueueRequest request, AwsCaller caller) {
         QueueKey key = keyOf(request, caller.account(), caller.region());
-        caller.recordDestination(key.name());
+        caller.recordQueue(key);
         access.checkName(caller, key);
         checkAccessToDeadLetterQueue(request.attributes(), key, caller);
         create(key, request);
@@ -145,7 +145,7 @@ public class SqsQueueService {
                 .filter(QueueNames::canExist)
                 .flatMap(queues::find)
                 .orElseThrow(SqsError.QUEUE_DOES_NOT_EXIST::exception);
-        caller.recordDestination(key.name());
+        caller.recordQueue(key);
         access.check(caller, queue);
         return new GetQueueUrlResult(url(key, caller));
     }

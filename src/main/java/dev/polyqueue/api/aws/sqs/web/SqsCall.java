@@ -106,7 +106,7 @@ abstract sealed class SqsCall extends AwsCall permits SqsJsonCall, SqsQueryCall,
     }
 
     @Override
-    public @Nullable String queueName() {
+    protected @Nullable String findQueueName() {
         NamedQueue named = bind(NamedQueue.class);
         String url = named.queueUrl() == null || named.queueUrl().isEmpty() ? queuePath : named.queueUrl();
         QueuePath path = url == null ? null : QueuePath.of(url);

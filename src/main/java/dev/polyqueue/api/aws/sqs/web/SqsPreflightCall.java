@@ -28,7 +28,7 @@ final class SqsPreflightCall extends SqsCall {
     }
 
     @Override
-    public @Nullable String queueName() {
+    protected @Nullable String findQueueName() {
         return null;
     }
 

@@ -1,0 +1,11 @@
+package dev.polyqueue.platform.web;
+
+/** An error of a queue API as its clients see it. Exceptions and the bodies of responses implement it. */
+public interface ApiError {
+
+    /** What clients distinguish errors by, such as {@code QueueNotExist}. */
+    String code();
+
+    /** The text for humans. May quote the request, with its secrets. */
+    String message();
+}
