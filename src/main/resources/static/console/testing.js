@@ -98,8 +98,8 @@ export class TestScreen extends Component {
     const { account } = this.props.filters;
     ask({
       title: account ? `Reset account ${account}?` : 'Reset?',
-      text: `Deletes all queues, topics, messages, snapshots and faults of ${account ? 'the account' : 'clients that name no account'},`
-        + ' and returns to real time.',
+      text: `Deletes all messages, snapshots and faults of ${account ? 'the account' : 'clients that name no account'},`
+        + ' and returns to real time. Queues and topics remain.',
       name: account || 'reset',
       action: 'Reset',
       run: () => this.change('POST', '/reset'),

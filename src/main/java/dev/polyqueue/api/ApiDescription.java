@@ -12,11 +12,13 @@ import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.platform.web.ApiRequest;
 import dev.polyqueue.platform.web.InvalidRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** What the test tools and the console need to know of an API to use its names and errors. Each dialect registers one as a bean. */
 public abstract class ApiDescription {
@@ -57,6 +59,16 @@ public abstract class ApiDescription {
     /** The name of a queue as its owner has chosen it. */
     public String queueName(Queue queue) {
         return queue.key().name();
+    }
+
+    /** The URL by which a client that has sent a request addresses a queue; null if the API uses none. */
+    public @Nullable String queueUrl(Queue queue, ApiRequest request) {
+        return null;
+    }
+
+    /** The ID by which clients address a queue; null if the API uses none. */
+    public @Nullable String queueId(Queue queue) {
+        return null;
     }
 
     /** The attributes of a queue as clients see them, by their names in the API. */

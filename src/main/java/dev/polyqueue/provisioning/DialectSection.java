@@ -22,7 +22,7 @@ public interface DialectSection {
      * @param parts the section of each file that has one
      * @param environment the source of the dialect's settings
      */
-    Declarations read(List<Value> parts, Environment environment, Problems problems);
+    Declarations read(List<Value> parts, Environment environment, AccountMapping accounts, Problems problems);
 
     /** The declarations for one dialect in all queue files. */
     interface Declarations {
@@ -34,7 +34,7 @@ public interface DialectSection {
          * Creates what is missing and changes what differs from its declaration. Leaves everything else as it is and deletes
          * nothing. Another node may do the same at the same time.
          *
-         * @param problems receives mistakes that are only found now; any of them prevents the start
+         * @param problems receives mistakes that are only found now; at the start of the server, any of them prevents it
          */
         void apply(EngineServices engine, Report report, Problems problems);
     }

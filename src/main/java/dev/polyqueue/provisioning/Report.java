@@ -2,13 +2,16 @@ package dev.polyqueue.provisioning;
 
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.provisioning.DialectSection.Declared;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Makes objects match their declarations, logs one line for each that did not, and counts the objects. */
 public final class Report {
@@ -17,6 +20,10 @@ public final class Report {
 
     private final Consumer<String> info;
     private final Consumer<String> warning;
+
+    /** The titles of what may be changed, which is what this report has created; null for everything. */
+    private @Nullable Set<String> changeable;
+
     private int created;
     private int changed;
     private int unchanged;
@@ -28,6 +35,13 @@ public final class Report {
     public Report(Consumer<String> info, Consumer<String> warning) {
         this.info = info;
         this.warning = warning;
+    }
+
+    /** A report that leaves alone what has existed before. */
+    static Report creatingOnly(Consumer<String> info) {
+        Report report = new Report(info, info);
+        report.changeable = new HashSet<>();
+        return report;
     }
 
     /**
@@ -71,6 +85,9 @@ public final class Report {
             if (result.isPresent()) {
                 if (present.isEmpty()) {
                     created++;
+                    if (changeable != null) {
+                        changeable.add(declared.title());
+                    }
                     info.accept("Created " + declared.title() + " (" + declared.location() + ")");
                 }
                 return result.get();
@@ -80,6 +97,9 @@ public final class Report {
     }
 
     private <T> Optional<T> change(Declared declared, T present, Function<T, Change<T>> changes) {
+        if (changeable != null && !changeable.contains(declared.title())) {
+            return Optional.of(present);
+        }
         Change<T> change = changes.apply(present);
         if (change.differences().isEmpty()) {
             unchanged++;

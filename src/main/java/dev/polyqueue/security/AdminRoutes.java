@@ -15,7 +15,7 @@ public final class AdminRoutes {
     static final RequestMatcher CONSOLE_PAGES = pathPattern("/console/**");
 
     public static final RequestMatcher TEST_TOOLS = new OrRequestMatcher(
-            pathPattern("/_polyqueue/{tool:clock|events|faults|reset|snapshots}/**"),
+            pathPattern("/_polyqueue/{tool:accounts|clock|events|faults|report|requests|reset|snapshots}/**"),
             pathPattern("/_polyqueue/queues/*/idle"));
 
     /** The console's pages, and the requests that they make. */

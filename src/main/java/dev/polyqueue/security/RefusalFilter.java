@@ -58,16 +58,17 @@ abstract class RefusalFilter extends OncePerRequestFilter {
         }
     }
 
-    /** Applies to operators too, but not to the test tools. */
+    /** Applies to operators too, and to the test tools, which can delete as much as the console. */
     static final class ReadOnlyConsole extends RefusalFilter {
 
         ReadOnlyConsole() {
-            super("ReadOnly", "The console is read-only. To change something with it, set POLYQUEUE_CONSOLE=on");
+            super("ReadOnly", "The console and the test tools are read-only. To change something, set POLYQUEUE_CONSOLE=on");
         }
 
         @Override
         boolean refuses(HttpServletRequest request) {
-            return AdminRoutes.CHANGES.matches(request) && AdminRoutes.CONSOLE.matches(request);
+            return AdminRoutes.CHANGES.matches(request)
+                    && (AdminRoutes.CONSOLE.matches(request) || AdminRoutes.TEST_TOOLS.matches(request));
         }
     }
 }

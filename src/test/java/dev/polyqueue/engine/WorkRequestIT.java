@@ -84,7 +84,7 @@ class WorkRequestIT {
         Position after = null;
         List<WorkRequest> page;
         do {
-            page = store.list(new WorkRequestListing(Dialect.OCI, owner, after, 2));
+            page = store.list(new WorkRequestListing(Dialect.OCI, "1", owner, after, 2));
             page.forEach(request -> seen.add(request.id()));
             WorkRequest last = page.isEmpty() ? null : page.get(page.size() - 1);
             after = last == null ? null : new Position(last.acceptedAt(), last.id());
@@ -94,7 +94,7 @@ class WorkRequestIT {
                 .hasSize(5)
                 .startsWith(id("e"))
                 .containsExactlyInAnyOrder(id("a"), id("b"), id("c"), id("d"), id("e"));
-        assertThat(store.list(new WorkRequestListing(Dialect.MNS, owner, null, 2)))
+        assertThat(store.list(new WorkRequestListing(Dialect.MNS, "1", owner, null, 2)))
                 .isEmpty();
     }
 

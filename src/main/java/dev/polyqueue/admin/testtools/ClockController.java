@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.testtools;
 
+import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.engine.account.AccountTime;
 import dev.polyqueue.engine.account.Due;
 import dev.polyqueue.engine.time.Clocks;
@@ -9,8 +10,8 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -24,16 +25,18 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @ConditionalOnTestTools
 @RequestMapping(TestToolsConfiguration.PATH + "/clock")
-class ClockController implements AccountState {
+class ClockController {
 
     private static final Duration MAX_ADVANCE = Duration.ofDays(3_650);
 
     private final Clocks clocks;
     private final AccountTime time;
+    private final ApiNames apis;
 
-    ClockController(Clocks clocks, AccountTime time) {
+    ClockController(Clocks clocks, AccountTime time, ApiNames apis) {
         this.clocks = clocks;
         this.time = time;
+        this.apis = apis;
     }
 
     /**
@@ -56,8 +59,8 @@ class ClockController implements AccountState {
 
     /**
      * Shows the time of an account. Each account has its own clock, which all times of its queues, messages and topics
-     * follow. After an hour without requests to the test tools, it shows real time again. Each server has its own
-     * clocks.
+     * follow. After an hour without requests to the test tools, it shows real time again. A restart keeps it, but
+     * servers that are running do not share their clocks.
      */
     @GetMapping
     ShownClock getClock(TestAccounts accounts) {
@@ -98,28 +101,32 @@ class ClockController implements AccountState {
 
     /** Stops the clock. It then moves only when it is advanced. Receives that wait for messages end in real time. */
     @PostMapping("/freeze")
-    ShownClock freezeClock(TestAccounts accounts) {
-        accounts.names().forEach(clocks::freeze);
-        return getClock(accounts);
+    CompletableFuture<ShownClock> freezeClock(TestAccounts accounts) {
+        return change(accounts, time::freeze);
     }
 
     /** Lets a stopped clock continue from the time that it shows. */
     @PostMapping("/resume")
-    ShownClock resumeClock(TestAccounts accounts) {
-        accounts.names().forEach(clocks::release);
-        return getClock(accounts);
+    CompletableFuture<ShownClock> resumeClock(TestAccounts accounts) {
+        return change(accounts, time::resume);
     }
 
-    /** Returns to real time. */
+    /**
+     * Returns to real time. Messages that were visible stay visible. Delayed messages and those in flight stay hidden for
+     * as long as they had left.
+     */
     @DeleteMapping
-    ShownClock resetClock(TestAccounts accounts) {
-        reset(accounts.names());
-        return getClock(accounts);
+    CompletableFuture<ShownClock> resetClock(TestAccounts accounts) {
+        return change(accounts, this::returnToRealTime);
     }
 
-    @Override
-    public void reset(Set<String> accounts) {
-        accounts.forEach(clocks::reset);
+    CompletableFuture<?> returnToRealTime(String account) {
+        return time.returnToRealTime(account).thenRun(() -> apis.all().forEach(api -> api.forget(account)));
+    }
+
+    private CompletableFuture<ShownClock> change(TestAccounts accounts, Function<String, CompletableFuture<?>> change) {
+        return CompletableFuture.allOf(accounts.names().stream().map(change).toArray(CompletableFuture[]::new))
+                .thenApply(changed -> getClock(accounts));
     }
 
     private static String first(TestAccounts accounts) {

@@ -3,6 +3,7 @@ package dev.polyqueue.admin.testtools;
 import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.platform.web.InvalidRequest;
 import jakarta.servlet.http.HttpServletRequest;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -10,9 +11,11 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
 import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.support.WebDataBinderFactory;
 import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
@@ -24,10 +27,27 @@ import org.springframework.web.method.support.ModelAndViewContainer;
  */
 record TestAccounts(Set<String> names) {
 
+    /** Stands for the default accounts of all APIs. */
+    static final String DEFAULT = "default";
+
+    static TestAccounts defaultsOf(List<ApiDescription> apis) {
+        return new TestAccounts(
+                apis.stream().map(ApiDescription::defaultAccount).collect(Collectors.toUnmodifiableSet()));
+    }
+
+    /** Whether these are the default accounts of all APIs, and not a single account. */
+    boolean isDefault() {
+        return names.size() > 1;
+    }
+
+    /** The value of the parameter {@code account} that selects these accounts. */
+    String name() {
+        return isDefault() ? DEFAULT : names.iterator().next();
+    }
+
     /** Finds the accounts of a request, for methods of controllers that have a parameter of this type. */
     static final class Resolver implements HandlerMethodArgumentResolver {
 
-        /** Requests that change something have no other, so that a typo does not make them change other accounts. */
         private static final String ACCOUNT = "account";
 
         private static final Pattern NUMBER = Pattern.compile("[0-9]{1,20}");
@@ -39,7 +59,7 @@ record TestAccounts(Set<String> names) {
         /** @param users is told for which accounts there was a request */
         Resolver(List<ApiDescription> apis, Consumer<Set<String>> users) {
             this.users = users;
-            this.defaults = apis.stream().map(ApiDescription::defaultAccount).collect(Collectors.toUnmodifiableSet());
+            this.defaults = defaultsOf(apis).names();
         }
 
         @Override
@@ -58,27 +78,35 @@ record TestAccounts(Set<String> names) {
             boolean isForm = type != null && type.startsWith(MediaType.APPLICATION_FORM_URLENCODED_VALUE);
             if (!http.getMethod().equals("GET")
                     && !isForm) { // the fields of a form, which is refused later, are parameters too
-                checkParameters(http);
+                checkParameters(http, parameter);
             }
             TestAccounts accounts = of(request);
             users.accept(accounts.names);
             return accounts;
         }
 
-        private static void checkParameters(HttpServletRequest request) {
+        /** Requests that change something have no unknown parameter, so that a typo does not make them change other accounts. */
+        private static void checkParameters(HttpServletRequest request, MethodParameter accounts) {
+            List<String> known = new ArrayList<>(List.of(ACCOUNT));
+            Stream.of(accounts.getExecutable().getParameters())
+                    .filter(parameter -> parameter.isAnnotationPresent(RequestParam.class))
+                    .forEach(parameter -> known.add(parameter.getName()));
             for (String name : request.getParameterMap().keySet()) {
-                if (!name.equals(ACCOUNT)) {
-                    throw new InvalidRequest(
-                            "There is no parameter " + name + ", only " + ACCOUNT + ". Everything else is in the body");
+                if (!known.contains(name)) {
+                    throw new InvalidRequest("There is no parameter " + name + ", only " + String.join(" and ", known)
+                            + ". Everything else is in the body");
                 }
             }
         }
 
         private TestAccounts of(NativeWebRequest request) {
             String account = request.getParameter(ACCOUNT);
+            if (DEFAULT.equals(account)) {
+                return new TestAccounts(defaults);
+            }
             if (account != null && !account.isBlank()) {
                 if (!NUMBER.matcher(account).matches() && !defaults.contains(account)) {
-                    throw new InvalidRequest("account must be a number, like the 12 digits of an access key, not "
+                    throw new InvalidRequest("account must be a number, like the 12 digits of an access key, or default, not "
                             + account + ". The accounts of callers without one are " + String.join(", ", defaults));
                 }
                 return new TestAccounts(Set.of(account));

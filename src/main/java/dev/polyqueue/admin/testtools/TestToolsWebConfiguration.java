@@ -1,11 +1,14 @@
 package dev.polyqueue.admin.testtools;
 
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.engine.account.AccountClockService;
 import dev.polyqueue.engine.account.AccountService;
 import dev.polyqueue.engine.account.AccountTime;
+import dev.polyqueue.engine.account.TestAccountService;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.Dispatcher;
+import dev.polyqueue.platform.BeforeWebServer;
 import dev.polyqueue.platform.openapi.ApiDocument;
 import dev.polyqueue.platform.web.PoolThreadFactory;
 import java.util.List;
@@ -61,23 +64,34 @@ class TestToolsWebConfiguration {
     AccountTime accountTime(
             Clocks clocks,
             AccountService accounts,
+            AccountClockService savedClocks,
             Dispatcher pushes,
             Receivers receivers,
             ExecutorService accountExecutor) {
-        return new AccountTime(clocks, accounts, pushes, receivers, accountExecutor);
+        return new AccountTime(clocks, accounts, savedClocks, pushes, receivers, accountExecutor);
     }
 
     @Bean
     UnusedAccounts unusedAccounts(
             AccountService accounts,
+            TestAccountService testAccounts,
             ClockController clocks,
             SnapshotsController snapshots,
             ExecutorService accountExecutor) {
         return new UnusedAccounts(
                 System::nanoTime,
-                accounts::used,
-                List.of(clocks, snapshots),
+                used -> {
+                    accounts.used(used);
+                    testAccounts.used(used);
+                },
+                List.of(unused -> unused.forEach(clocks::returnToRealTime), snapshots),
                 CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES, accountExecutor));
+    }
+
+    /** The clocks that tests moved before the server started return to real time after an hour, like all others. */
+    @Bean
+    BeforeWebServer restoreClocks(AccountClockService clocks, UnusedAccounts unused) {
+        return new BeforeWebServer(() -> unused.used(clocks.restoreAll()));
     }
 
     @Bean

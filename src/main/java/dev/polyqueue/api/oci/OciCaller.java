@@ -10,6 +10,9 @@ public interface OciCaller extends Caller {
     /** What the caller's key allows; everything if the API is open. */
     Rights rights();
 
+    /** The account whose queues and work requests the caller sees. */
+    String account();
+
     /** The tenancy that the request is signed for; empty if it names none. */
     String tenancy();
 

@@ -84,9 +84,9 @@ public record Ocid(String type, String region, String unique) {
         return text.endsWith(DEAD_LETTERS) ? text.substring(0, text.length() - DEAD_LETTERS.length()) : text;
     }
 
-    /** The key of the queue with this OCID. */
-    public QueueKey key() {
-        return new QueueKey(Dialect.OCI, REALM, region, unique);
+    /** The key of the queue with this OCID in an account. */
+    public QueueKey key(String account) {
+        return new QueueKey(Dialect.OCI, account, region, unique);
     }
 
     /** The OCID of the queue with that key. */
@@ -99,10 +99,6 @@ public record Ocid(String type, String region, String unique) {
         return unique.substring(0, PREFIX_LENGTH);
     }
 
-    /** The account that all queues belong to. */
-    public static String account() {
-        return REALM;
-    }
 
     @Override
     public String toString() {

@@ -36,6 +36,24 @@ class AccountRepository {
             DELETE FROM topic WHERE account = :account
             """;
 
+    /** As a purge does, gives each consumer group a new ID. Maintenance then removes the messages in small steps. */
+    private static final String PURGE = """
+            INSERT INTO discarded_consumer_group (consumer_group_id, queue_id, since)
+            SELECT consumer_group.consumer_group_id, consumer_group.queue_id, :since
+            FROM queue JOIN consumer_group ON consumer_group.queue_id = queue.id WHERE queue.account = :account;
+            UPDATE consumer_group SET consumer_group_id = nextval('consumer_group_number')
+            WHERE queue_id IN (SELECT id FROM queue WHERE account = :account);
+            UPDATE queue SET version = version + 1 WHERE account = :account
+            """;
+
+    private static final String BULK_TASKS = "DELETE FROM bulk_task WHERE account = :account";
+
+    /** One statement, so that a message that is published meanwhile stays or goes with all its pushes. */
+    private static final String DISCARD_PUSHES = """
+            WITH pushes AS (DELETE FROM push WHERE topic_id IN (SELECT id FROM topic WHERE account = :account))
+            DELETE FROM publication WHERE topic_id IN (SELECT id FROM topic WHERE account = :account)
+            """;
+
     private static final String DELETE_REST = """
             DELETE FROM queue WHERE account = :account;
             DELETE FROM work_request WHERE account = :account;
@@ -240,9 +258,26 @@ class AccountRepository {
     /** Deletes all queues, topics, tasks and snapshots of an account, and what else is known about it. */
     void delete(String account) {
         long since = clocks.service().now();
+        discardPushes(account);
         empty(account, since);
         jdbc.sql(DELETE_REST).param("account", account).update();
         remove(account, null, Long.MAX_VALUE, since);
+    }
+
+    /** Deletes all messages, deduplication IDs, pushes, tasks and snapshots of an account. */
+    void purge(String account) {
+        long since = clocks.service().now();
+        jdbc.sql(MOVE_TASKS).param("account", account).update(); // first, like each step of a task
+        jdbc.sql(BULK_TASKS).param("account", account).update();
+        jdbc.sql(LOCK_QUEUES).param("account", account).query((row, n) -> true).list();
+        jdbc.sql(PURGE).param("account", account).param("since", since).update();
+        discardPushes(account);
+        remove(account, null, Long.MAX_VALUE, since);
+    }
+
+    /** Deletes the messages of topics that are still to be pushed. */
+    void discardPushes(String account) {
+        jdbc.sql(DISCARD_PUSHES).param("account", account).update();
     }
 
     /** Deletes all messages, consumer groups, topics and move tasks. The queues remain, locked until the end of the transaction. */

@@ -25,6 +25,7 @@ public class AccountService {
     private final TopicCache topics;
     private final ChangeCounter changes;
     private final Clocks clocks;
+    private final List<PendingWork> pendingWork;
 
     AccountService(
             AccountRepository repository,
@@ -32,21 +33,37 @@ public class AccountService {
             QueueService queues,
             TopicCache topics,
             ChangeCounter changes,
-            Clocks clocks) {
+            Clocks clocks,
+            List<PendingWork> pendingWork) {
         this.repository = repository;
         this.dueMessages = dueMessages;
         this.queues = queues;
         this.topics = topics;
         this.changes = changes;
         this.clocks = clocks;
+        this.pendingWork = List.copyOf(pendingWork);
     }
 
-    /** Deletes all queues, topics, tasks and snapshots of an account; returns the number of queues. */
-    public int delete(String account) {
+    /** Deletes all queues, topics, tasks and snapshots of an account. */
+    public void delete(String account) {
         List<Queue> before = queues.ofAccount(account);
         repository.delete(account);
         replaced(before, List.of());
-        return before.size();
+    }
+
+    /**
+     * Deletes all messages, deduplication IDs, pushes, tasks and snapshots of an account. Queues, consumer groups, topics
+     * and subscriptions remain, and receivers keep waiting.
+     */
+    public void purge(String account) {
+        List<Queue> before = queues.ofAccount(account);
+        repository.purge(account);
+        replaced(before, queues.ofAccount(account));
+    }
+
+    /** Deletes the messages of an account's topics that are still to be pushed. */
+    public void discardPushes(String account) {
+        repository.discardPushes(account);
     }
 
     /** Keeps the queues with their messages, and the topics with their subscriptions, for {@link #restore}. */
@@ -60,6 +77,7 @@ public class AccountService {
         Optional<Snapshot> restored = repository.restore(account, name, clocks.now(account));
         if (restored.isPresent()) {
             replaced(before, queues.ofAccount(account));
+            pendingWork.forEach(work -> work.finish(account)); // its times are those of the snapshot
         }
         return restored;
     }

@@ -2,31 +2,43 @@ package dev.polyqueue.engine.account;
 
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.Clocks.Times;
 import dev.polyqueue.engine.topic.Dispatcher;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
-/** Lets time pass for single accounts, faster than it does. */
+/** Moves, stops and resets the clocks of single accounts, one call after another for each. The clocks outlive the server. */
 public final class AccountTime {
 
     private static final CompletableFuture<?> READY = CompletableFuture.completedFuture(null);
 
     private final Clocks clocks;
     private final AccountService accounts;
+    private final AccountClockService saved;
     private final Dispatcher pushes;
     private final Receivers receivers;
     private final Executor executor;
     /** The latest call for each account, which the next one waits for. */
-    private final Map<String, CompletableFuture<Due>> latest = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<?>> latest = new ConcurrentHashMap<>();
 
     /** @param executor runs what blocks for database round trips */
     public AccountTime(
-            Clocks clocks, AccountService accounts, Dispatcher pushes, Receivers receivers, Executor executor) {
+            Clocks clocks,
+            AccountService accounts,
+            AccountClockService saved,
+            Dispatcher pushes,
+            Receivers receivers,
+            Executor executor) {
         this.clocks = clocks;
         this.accounts = accounts;
+        this.saved = saved;
         this.pushes = pushes;
         this.receivers = receivers;
         this.executor = executor;
@@ -37,18 +49,54 @@ public final class AccountTime {
      * their times, expired messages are gone, and waiting receivers have got the messages that are visible.
      */
     public CompletableFuture<Due> advance(String account, Duration by) {
-        CompletableFuture<Due> advanced = latest.compute(
+        return inTurn(account, () -> advanceNow(account, by.toMillis()));
+    }
+
+    /** Stops the clock of an account. */
+    public CompletableFuture<?> freeze(String account) {
+        return change(account, clocks::freeze);
+    }
+
+    /** Lets a stopped clock continue from the time that it shows. */
+    public CompletableFuture<?> resume(String account) {
+        return change(account, clocks::release);
+    }
+
+    private CompletableFuture<?> change(String account, Consumer<String> change) {
+        return inTurn(account, () -> {
+            change.accept(account);
+            saved.save(account, clocks.now(account));
+            return READY;
+        });
+    }
+
+    /** Returns an account to real time. Its messages stay visible, or hidden for as long as they had left. */
+    public CompletableFuture<?> returnToRealTime(String account) {
+        Runnable reset = () -> {
+            Times times = clocks.times();
+            clocks.reset(account);
+            saved.forget(account, times.of(account) - times.service());
+        };
+        // The times of a message that was received between the two steps would be taken for those of the old clock.
+        return inTurn(
                 account,
-                (key, before) -> (before == null ? READY : before.handle((due, failure) -> null))
-                        .thenComposeAsync(ended -> advanceNow(account, by.toMillis()), executor));
-        advanced.whenComplete((due, failure) -> latest.remove(account, advanced));
-        return advanced;
+                () -> receivers.whilePaused(Set.of(account), () -> CompletableFuture.runAsync(reset, executor)));
+    }
+
+    private <T> CompletableFuture<T> inTurn(String account, Supplier<CompletableFuture<T>> call) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        CompletableFuture<?> before = Objects.requireNonNullElse(latest.put(account, done), READY);
+        return before.thenComposeAsync(ended -> call.get(), executor).whenComplete((result, failure) -> {
+            latest.remove(account, done);
+            done.complete(null);
+        });
     }
 
     private CompletableFuture<Due> advanceNow(String account, long millis) {
         long now = clocks.now(account);
         long until = now + millis;
         Due due = accounts.due(account, now, until);
+        saved.save(account, until); // first, so that no message is ever ahead of the saved clock
         return pushes.fastForward(account, until, executor)
                 .thenRunAsync(
                         () -> {

@@ -37,6 +37,7 @@ final class ConsumerGroupReceivers implements Claim {
 
     private static final long UNKNOWN = Long.MAX_VALUE;
 
+    private final String account;
     private final int consumerGroupId;
     private final @Nullable Channel channel;
     private final Receivers allReceivers;
@@ -71,6 +72,11 @@ final class ConsumerGroupReceivers implements Claim {
 
     private long lastUsed;
 
+    /** When a receiver last came or left, in epoch milliseconds of real time. */
+    private long polledAt;
+
+    private long deliveries;
+
     ConsumerGroupReceivers(
             Queue queue,
             ConsumerGroup consumerGroup,
@@ -82,6 +88,7 @@ final class ConsumerGroupReceivers implements Claim {
             Clocks clocks) {
         this.queue = queue;
         this.consumerGroup = consumerGroup;
+        this.account = queue.account();
         this.consumerGroupId = consumerGroup.id();
         this.channel = channel;
         this.allReceivers = allReceivers;
@@ -118,6 +125,16 @@ final class ConsumerGroupReceivers implements Claim {
         return receivers.size();
     }
 
+    /** Whether a receiver waits, or has been here since the given real time. */
+    synchronized boolean isPolledSince(long time) {
+        return !receivers.isEmpty() || polledAt >= time;
+    }
+
+    /** How many messages the receivers have got. */
+    synchronized long deliveries() {
+        return deliveries;
+    }
+
     synchronized List<Receive> requests() {
         return receivers.stream().map(Receiver::request).toList();
     }
@@ -138,6 +155,7 @@ final class ConsumerGroupReceivers implements Claim {
                 return false;
             }
             receivers.add(receiver);
+            polledAt = realClock.now();
             queue = current;
             consumerGroup = definition;
             if (receiver.state() == State.WAITING) {
@@ -148,7 +166,7 @@ final class ConsumerGroupReceivers implements Claim {
                 return true;
             }
         }
-        store.claim(this);
+        claim();
         return true;
     }
 
@@ -165,7 +183,7 @@ final class ConsumerGroupReceivers implements Claim {
                 return;
             }
         }
-        store.claim(this);
+        claim();
     }
 
     /** Reports that deliveries may have become visible, if it is not known when. */
@@ -183,7 +201,7 @@ final class ConsumerGroupReceivers implements Claim {
                 return;
             }
         }
-        store.claim(this);
+        claim();
     }
 
     /** Looks for messages again. Completes when the receivers that wait now have got what is visible now. */
@@ -206,6 +224,18 @@ final class ConsumerGroupReceivers implements Claim {
         }
         claiming = true;
         return true;
+    }
+
+    /** Runs a claim that was prepared. While the account is paused, it finds nothing. */
+    private void claim() {
+        if (!allReceivers.isPaused(account)) {
+            store.claim(this);
+            return;
+        }
+        ClaimRequest request = request();
+        if (request != null) {
+            claimed(Collections.nCopies(request.limits().length, List.of()));
+        }
     }
 
     @Override
@@ -295,6 +325,8 @@ final class ConsumerGroupReceivers implements Claim {
                 if (!share.isEmpty() || receiver.isOver(now, realNow) || allReceivers.isDraining()) {
                     receivers.remove(receiver);
                     answers.add(() -> answer(receiver, share));
+                    polledAt = realNow;
+                    deliveries += share.size();
                 }
                 if (!share.isEmpty()) {
                     sleepUntil(now + receiver.visibilityTimeout());
@@ -430,7 +462,7 @@ final class ConsumerGroupReceivers implements Claim {
             lookAhead();
         }
         setAlarm();
-        return claiming ? () -> store.claim(this) : () -> {};
+        return claiming ? this::claim : () -> {};
     }
 
     /** Runs when the next delivery becomes visible or a receiver's wait is over. */
@@ -451,7 +483,7 @@ final class ConsumerGroupReceivers implements Claim {
             setAlarm();
         }
         if (claim) {
-            store.claim(this);
+            claim();
         }
     }
 

@@ -8,13 +8,16 @@ import dev.polyqueue.engine.queue.QueueListener;
 import dev.polyqueue.engine.queue.Wakeups;
 import dev.polyqueue.engine.time.Alarms;
 import dev.polyqueue.engine.time.Clocks;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -45,6 +48,9 @@ public final class Receivers implements QueueListener {
     private final Map<Integer, ConsumerGroupReceivers> groups = new ConcurrentHashMap<>();
     /** Receivers that want one channel. */
     private final Map<ChannelKey, ConsumerGroupReceivers> byChannel = new ConcurrentHashMap<>();
+
+    /** For each account whose receivers get no messages, how many callers want that. */
+    private final Map<String, Integer> paused = new ConcurrentHashMap<>();
 
     private volatile long fullPollDue = System.nanoTime();
     private volatile boolean draining;
@@ -119,9 +125,45 @@ public final class Receivers implements QueueListener {
     /** Completes when the receivers of an account that wait now have got the messages that are visible now. */
     public CompletableFuture<?> serve(String account) {
         return CompletableFuture.allOf(
-                all().filter(receivers -> receivers.queue().account().equals(account))
-                        .map(ConsumerGroupReceivers::serve)
-                        .toArray(CompletableFuture[]::new));
+                ofAccount(account).map(ConsumerGroupReceivers::serve).toArray(CompletableFuture[]::new));
+    }
+
+    /**
+     * Delivers no messages of some accounts until a task has completed. Receivers keep waiting meanwhile, and other
+     * nodes go on delivering.
+     *
+     * @param task started when the claims that are running have ended
+     */
+    public <T> CompletableFuture<T> whilePaused(Set<String> accounts, Supplier<CompletableFuture<T>> task) {
+        accounts.forEach(account -> paused.merge(account, 1, Integer::sum));
+        return CompletableFuture.allOf(accounts.stream().map(this::serve).toArray(CompletableFuture[]::new))
+                .thenCompose(served -> task.get())
+                .whenComplete((result, failure) -> accounts.forEach(this::resume));
+    }
+
+    private void resume(String account) {
+        if (paused.computeIfPresent(account, (key, callers) -> callers > 1 ? callers - 1 : null) == null) {
+            ofAccount(account).forEach(receivers -> receivers.wake(0));
+        }
+    }
+
+    boolean isPaused(String account) {
+        return paused.containsKey(account);
+    }
+
+    /** Whether a receiver waits for messages of a consumer group on this node, or has done so within some real time. */
+    public boolean isPolled(ConsumerGroup consumerGroup, Duration within) {
+        long since = clocks.service().now() - within.toMillis();
+        return receiversOf(consumerGroup.id()).anyMatch(receivers -> receivers.isPolledSince(since));
+    }
+
+    /** A number that changes whenever this node delivers a message of an account. */
+    public long deliveries(String account) {
+        return ofAccount(account).mapToLong(ConsumerGroupReceivers::deliveries).sum();
+    }
+
+    private Stream<ConsumerGroupReceivers> ofAccount(String account) {
+        return all().filter(receivers -> receivers.queue().account().equals(account));
     }
 
     /** Fails the waiting receivers of a deleted queue. */

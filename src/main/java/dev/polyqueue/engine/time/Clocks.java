@@ -111,6 +111,16 @@ public final class Clocks {
         change(account, setting -> new Setting(setting.time(now) - now, null));
     }
 
+    /**
+     * Sets the clock of an account as it was on another server.
+     *
+     * @param leadMillis how far it is ahead of the time of the service
+     * @param frozenAt the time that it shows if it is frozen, or null
+     */
+    public void restore(String account, long leadMillis, @Nullable Long frozenAt) {
+        change(account, setting -> new Setting(leadMillis, frozenAt));
+    }
+
     /** Returns an account to the time of the service. */
     public void reset(String account) {
         change(account, setting -> Setting.NONE);

@@ -86,6 +86,11 @@ public final class Dispatcher implements AutoCloseable {
         return new FastForward(store, topics, inFlight, deliveries, clocks, account, until, executor).run();
     }
 
+    /** How many pushes of an account this node is attempting now. */
+    public long inProgress(String account) {
+        return inFlight.count(account);
+    }
+
     /** Stores a message with its pushes. Completes when its pushes to queues have been attempted. */
     CompletableFuture<?> send(Topic topic, Publication publication, List<Subscription> subscriptions) {
         long now = clocks.now(topic.account());

@@ -105,4 +105,11 @@ final class InFlightPushes {
     synchronized List<InFlightPush> all() {
         return List.copyOf(inProgress.values());
     }
+
+    /** How many pushes of an account are in progress. */
+    synchronized long count(String account) {
+        return inProgress.values().stream()
+                .filter(push -> push.push().topic().account().equals(account))
+                .count();
+    }
 }

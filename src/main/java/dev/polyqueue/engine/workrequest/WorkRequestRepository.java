@@ -19,17 +19,24 @@ interface WorkRequestRepository extends JpaRepository<WorkRequestEntity, String>
     /** The newest first, beginning after the one with the given time and ID. */
     @Query("""
             select w from WorkRequestEntity w
-            where w.dialect = :dialect and (:owner is null or w.owner = :owner)
+            where w.dialect = :dialect and w.account = :account and (:owner is null or w.owner = :owner)
               and w.acceptedAt <= :acceptedAt and (w.acceptedAt < :acceptedAt or w.id < :id)
             order by w.acceptedAt desc, w.id desc
             """)
     List<WorkRequestEntity> findPage(
-            Dialect dialect, @Nullable String owner, Instant acceptedAt, String id, Limit limit);
+            Dialect dialect, String account, @Nullable String owner, Instant acceptedAt, String id, Limit limit);
 
     @Modifying
     @Query(
             "update WorkRequestEntity set fingerprint = :fingerprint where dialect = :dialect and id = :id and retryToken is not null")
     void replaceFingerprint(Dialect dialect, String id, String fingerprint);
+
+    @Modifying
+    @Query("""
+            update WorkRequestEntity set retryScope = null, retryToken = null, fingerprint = null
+            where dialect = :dialect and id = :id
+            """)
+    void clearToken(Dialect dialect, String id);
 
     @Modifying
     @Query("""

@@ -56,11 +56,17 @@ public class WorkRequestService {
         repository.replaceFingerprint(dialect, id, Retry.SPENT);
     }
 
+    /** Frees the retry token of a request for another one. */
+    public void removeToken(Dialect dialect, String id) {
+        repository.clearToken(dialect, id);
+    }
+
     public List<WorkRequest> list(WorkRequestListing listing) {
         Position after = Objects.requireNonNullElse(listing.after(), START);
         return repository
                 .findPage(
                         listing.dialect(),
+                        listing.account(),
                         listing.owner(),
                         Instant.ofEpochMilli(after.acceptedAt()),
                         after.id(),

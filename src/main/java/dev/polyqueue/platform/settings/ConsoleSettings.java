@@ -7,7 +7,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * The setting {@code polyqueue.console}.
  *
  * @param console whether there is a web console, {@code on}, {@code off} or {@code read-only}. If a keys file, a key or OpenID
- *     Connect is configured, it asks for a login
+ *     Connect is configured, it asks for a login. {@code read-only} also applies to the test tools
  */
 @ConfigurationProperties("polyqueue")
 public record ConsoleSettings(@DefaultValue("on") Mode console) {

@@ -28,6 +28,10 @@ final class GivenSettings {
 
     private static final String SERVICE_ADDRESS = "(tcp|udp|sctp)://.*";
 
+    /** What the clients for tests read. They often share a shell or a CI job with the server. */
+    private static final Set<String> CLIENT_VARIABLES =
+            Set.of("POLYQUEUE_URL", "POLYQUEUE_JAR", "POLYQUEUE_IMAGE", "POLYQUEUE_TIMEOUT", "POLYQUEUE_RESET_TIMEOUT");
+
     private final Supplier<List<KnownSetting>> known;
 
     /** @param known all settings; only called if the user has given one */
@@ -56,6 +60,7 @@ final class GivenSettings {
             if (isOurs(name)) { // Docker allows dots in names
                 refuseUnknown(name, () -> "environment variable", "");
             } else if (isOurs(name, '_')
+                    && !CLIENT_VARIABLES.contains(name)
                     && known.get().stream().noneMatch(setting -> setting.matchesVariable(name))
                     && !isServiceVariable(name, String.valueOf(value))) {
                 Stream<String> variables = known.get().stream().flatMap(KnownSetting::variables);

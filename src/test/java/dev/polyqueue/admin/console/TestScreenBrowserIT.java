@@ -100,11 +100,12 @@ class TestScreenBrowserIT {
     }
 
     @Test
-    void aResetDeletesEverythingOfTheAccountAfterItsNumberWasTyped() {
+    void aResetDeletesTheMessagesOfTheAccountAfterItsNumberWasTyped() {
+        client.send(client.createQueue("kept"), "Hello");
         pages.press("Reset");
         pages.see(By.cssSelector("dialog input")).sendKeys(client.account, Keys.ENTER);
-        pages.seeNoText("Deletes all queues");
+        pages.seeNoText("Deletes all messages");
 
-        assertThat(client.sqs.listQueues().queueUrls()).isEmpty();
+        assertThat(client.get("/kept").at("/visible").intValue()).isZero();
     }
 }

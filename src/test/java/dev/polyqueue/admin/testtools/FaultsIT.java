@@ -8,7 +8,7 @@ import com.aliyun.mns.common.ServiceException;
 import com.oracle.bmc.queue.model.GetMessage;
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import dev.polyqueue.api.mns.conformance.Mns;
-import dev.polyqueue.api.oci.Ocid;
+import dev.polyqueue.api.oci.Tenancies;
 import dev.polyqueue.api.oci.conformance.Oci;
 import dev.polyqueue.testing.TestServer;
 import java.net.URI;
@@ -193,7 +193,7 @@ class FaultsIT {
         String name = Oci.newName();
         var queue = Oci.shared().queue(details -> details.displayName(name));
         fault(
-                "?account=" + Ocid.account(),
+                "?account=" + Tenancies.DEFAULT_ACCOUNT,
                 "{'action':'PutMessages','queue':'" + name + "','error':'TooManyRequests'}");
 
         Oci.assertError(429, "TooManyRequests", () -> queue.put("one"));
@@ -303,7 +303,7 @@ class FaultsIT {
     @Test
     void duplicatesOfOciAndMnsCanBeDeletedToo() {
         var oci = Oci.shared().queue(details -> details.displayName("duplicated " + account.number));
-        fault("?account=" + Ocid.account(), "{'queue':'duplicated " + account.number + "','duplicate':true}");
+        fault("?account=" + Tenancies.DEFAULT_ACCOUNT, "{'queue':'duplicated " + account.number + "','duplicate':true}");
         oci.put("one");
         GetMessage got = oci.one();
         oci.delete(got.getReceipt());

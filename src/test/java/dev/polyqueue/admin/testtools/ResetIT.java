@@ -1,14 +1,13 @@
 package dev.polyqueue.admin.testtools;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.aliyun.mns.client.CloudTopic;
+import com.aliyun.mns.model.Base64TopicMessage;
+import com.aliyun.mns.model.QueueMeta;
+import com.aliyun.mns.model.TopicMessage;
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
-import dev.polyqueue.api.mns.conformance.Mns;
-import dev.polyqueue.api.mns.conformance.TestTopic;
-import dev.polyqueue.api.oci.conformance.Oci;
-import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
 import java.sql.Connection;
@@ -20,14 +19,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
-import software.amazon.awssdk.services.sqs.model.QueueDoesNotExistException;
 
 class ResetIT {
 
@@ -36,23 +32,101 @@ class ResetIT {
     private final TestAccount account = TestAccount.shared();
 
     @Test
-    void anAccountHasNothingAfterAReset() {
+    void aResetKeepsQueuesAndWaitingReceivesAndNothingElse() {
         String queue = account.createQueue("orders");
-        account.createQueue("invoices");
-        account.send(queue, "a");
-        account.post("snapshots/base", "");
+        String fifo = account.createQueue(
+                "invoices.fifo",
+                Map.of(QueueAttributeName.FIFO_QUEUE, "true", QueueAttributeName.CONTENT_BASED_DEDUPLICATION, "true"));
+        Runnable sendInvoice = () -> account.sqs.sendMessage(
+                message -> message.queueUrl(fifo).messageBody("a").messageGroupId("a"));
         account.post("clock/advance", "{\"by\":\"1d\"}");
-        account.post("faults", "{\"action\":\"CreateQueue\",\"error\":\"RequestThrottled\"}");
+        sendInvoice.run();
+        account.post("snapshots/base", "");
+        CompletableFuture<List<Message>> poll = account.beginReceive(queue);
+        account.awaitWaitingReceive(TestServer.shared());
+        account.post("faults", "{\"action\":\"SendMessage\",\"error\":\"AccessDenied\"}");
 
         Reply reset = account.post("reset", "");
 
-        assertThat(reset.status()).isEqualTo(200);
-        assertThat(reset.at("/queues").intValue()).isEqualTo(2);
-        assertThat(account.sqs.listQueues().queueUrls()).isEmpty();
+        assertThat(reset.at("/inFlight").intValue()).isZero();
         assertThat(account.get("snapshots").at("/snapshots")).isEmpty();
         assertThat(account.get("events").at("/events")).isEmpty();
         assertThat(account.get("clock").at("/offset").stringValue()).isEqualTo("PT0S");
-        assertThat(account.receive(account.createQueue("orders"))).isEmpty();
+        assertThat(account.receive(fifo)).isEmpty();
+        sendInvoice.run();
+        assertThat(account.receive(fifo)).as("no duplicate").hasSize(1);
+        account.send(queue, "next");
+        assertThat(poll.join()).extracting(Message::body).containsExactly("next");
+    }
+
+    @Test
+    void aResetWaitsForMessagesInFlightAndDeliversNoOthers() {
+        String orders = account.createQueue("orders", Map.of(QueueAttributeName.VISIBILITY_TIMEOUT, "3600"));
+        String invoices = account.createQueue("invoices");
+        account.send(orders, "first");
+        Message first = account.receive(orders).get(0);
+        account.send(orders, "second");
+        account.post("faults", "{\"action\":\"DeleteMessage\",\"error\":\"AccessDenied\"}");
+
+        CompletableFuture<Reply> reset = account.begin("POST", "reset?wait=5m", "");
+        await().until(() -> account.get("faults").at("/faults").isEmpty());
+
+        assertThat(account.receive(orders)).isEmpty();
+        account.send(invoices, "late");
+        assertThat(reset).isNotDone();
+        account.delete(orders, first);
+        assertThat(reset.join().at("/inFlight").intValue()).isZero();
+        assertThat(account.receive(orders)).isEmpty();
+        assertThat(account.receive(invoices)).isEmpty();
+    }
+
+    @Test
+    void aResetGivesUpOnMessagesThatStayInFlight() {
+        String queue = account.createQueue("orders", Map.of(QueueAttributeName.VISIBILITY_TIMEOUT, "3600"));
+        account.send(queue, "stuck");
+        account.receive(queue);
+
+        assertThat(account.post("reset?wait=100ms", "").at("/inFlight").intValue())
+                .isOne();
+
+        account.post("clock/advance", "{\"by\":\"2h\"}");
+        assertThat(account.receive(queue)).isEmpty();
+    }
+
+    @Test
+    void aResetEmptiesTheOtherApisAndCreatesDeclaredQueuesAgain() {
+        try (CreatedAccount created = CreatedAccount.with("""
+                oci:
+                  queues: [{displayName: jobs, compartmentId: shop}]
+                mns:
+                  queues: [{name: mails}, {name: changed, DelaySeconds: 0}]
+                  topics:
+                    - name: news
+                      subscriptions:
+                        - {name: mails, Endpoint: "acs:mns:cn-local:1:queues/mails", NotifyContentFormat: SIMPLIFIED}
+                        - {name: nobody, Endpoint: "http://localhost:1/news"}
+                """)) {
+            CloudTopic news = created.mns.getTopicRef("news");
+            TopicMessage message = new Base64TopicMessage();
+            message.setMessageBody("news");
+            news.publishMessage(message);
+            created.put(created.ocid("jobs"), "job");
+            created.mns.getQueueRef("mails").delete();
+            QueueMeta delayed = new QueueMeta();
+            delayed.setQueueName("changed");
+            delayed.setDelaySeconds(9L);
+            created.mns.getQueueRef("changed").setAttributes(delayed);
+            assertThat(news.getAttribute().getMessageCount()).isOne();
+
+            created.tools.post("reset", "");
+
+            assertThat(news.getAttribute().getMessageCount()).isZero();
+            assertThat(created.get(created.ocid("jobs"))).isEmpty();
+            assertThat(created.mns.getQueueRef("changed").getAttributes().getDelaySeconds())
+                    .isEqualTo(9);
+            news.publishMessage(message);
+            assertThat(created.receiveFromMns("mails")).contains("news");
+        }
     }
 
     @Test
@@ -61,60 +135,19 @@ class ResetIT {
             TestAccount strict = TestAccount.on(server);
             String queue = strict.createQueue("orders");
             strict.sqs.deleteQueue(delete -> delete.queueUrl(queue));
-            strict.createQueue("invoices");
 
             strict.post("reset", "");
 
             assertThat(strict.createQueue("orders")).isEqualTo(queue);
-            strict.createQueue("invoices");
         }
     }
 
-    @Test
-    @ResourceLock(SoleAccounts.LOCK)
-    void waitingReceivesFailBecauseTheirQueueIsGone() {
-        TestAccount alone = TestAccount.on(SoleAccounts.SERVER);
-        CompletableFuture<List<Message>> poll = alone.beginReceive(alone.createQueue("orders"));
-        await().until(() -> SoleAccounts.SERVER.bean(Receivers.class).waiting() == 1);
 
-        alone.post("reset", "");
-
-        assertThatThrownBy(poll::join)
-                .isInstanceOf(CompletionException.class)
-                .hasCauseInstanceOf(QueueDoesNotExistException.class);
-    }
-
-    @Test
-    @ResourceLock(SoleAccounts.LOCK)
-    void queuesAndTopicsOfTheOtherApisAreDeletedToo() {
-        Mns mns = SoleAccounts.MNS;
-        Oci oci = SoleAccounts.OCI;
-        var queue = mns.queue();
-        TestTopic topic = TestTopic.create(mns).subscribe(queue);
-        var ociQueue = oci.queue();
-
-        SoleAccounts.OF_MNS.post("reset", "");
-
-        mns.http().get(queue.path()).refused(404, "QueueNotExist");
-        mns.http().get(topic.path()).refused(404, "TopicNotExist");
-        assertThat(oci.describe(ociQueue).getId()).isEqualTo(ociQueue.id());
-        assertThat(oci.http()
-                        .get("/workRequests?compartmentId=" + Oci.COMPARTMENT)
-                        .items())
-                .isNotEmpty();
-
-        SoleAccounts.OF_OCI.post("reset", "");
-
-        oci.http().get("/queues/" + ociQueue.id()).refused(404, "NotAuthorizedOrNotFound");
-        assertThat(oci.http()
-                        .get("/workRequests?compartmentId=" + Oci.COMPARTMENT)
-                        .items())
-                .isEmpty();
-    }
 
     @Test
     void aResetIsRepeatedIfItConflictsWithAnotherTransaction() throws Exception {
-        account.createQueue("orders");
+        String queue = account.createQueue("orders");
+        account.send(queue, "a");
         String queues = "FROM queue WHERE account = '" + account.number + "'";
         try (Connection other = TestServer.shared().database().connect();
                 Statement statement = other.createStatement()) {
@@ -131,7 +164,7 @@ class ResetIT {
 
             assertThat(reset.join().status()).isEqualTo(200);
         }
-        assertThat(account.sqs.listQueues().queueUrls()).isEmpty();
+        assertThat(account.receive(queue)).isEmpty();
     }
 
     private static boolean isBlocking(Statement statement) throws SQLException {
@@ -142,7 +175,7 @@ class ResetIT {
     }
 
     @Test
-    void manyAccountsMoveTheirClocksAndAreResetWithoutSeeingEachOther() throws Exception {
+    void manyAccountsMoveTheirClocksAndAreDeletedWithoutSeeingEachOther() throws Exception {
         ExecutorService clients = Executors.newFixedThreadPool(16);
         try {
             List<CompletableFuture<?>> tests = new ArrayList<>();
@@ -181,7 +214,7 @@ class ResetIT {
             assertThat(Duration.parse(alone.get("clock").at("/offset").stringValue()))
                     .isCloseTo(Duration.ofHours(hours), Duration.ofMinutes(10));
 
-            assertThat(alone.post("reset", "").at("/queues").intValue()).isEqualTo(1);
+            alone.request("DELETE", "accounts/" + alone.number, "");
             assertThat(alone.sqs.listQueues().queueUrls()).isEmpty();
         }
     }

@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.testtools;
 
 import dev.polyqueue.api.mns.conformance.Mns;
-import dev.polyqueue.api.oci.Ocid;
+import dev.polyqueue.api.oci.Tenancies;
 import dev.polyqueue.api.oci.conformance.Oci;
 import dev.polyqueue.testing.TestServer;
 
@@ -15,7 +15,7 @@ final class SoleAccounts {
     static final Mns MNS = Mns.on(SERVER);
     static final Oci OCI = Oci.on(SERVER);
     static final TestAccount OF_MNS = TestAccount.on(SERVER, Mns.ACCOUNT);
-    static final TestAccount OF_OCI = TestAccount.on(SERVER, Ocid.account());
+    static final TestAccount OF_OCI = TestAccount.on(SERVER, Tenancies.DEFAULT_ACCOUNT);
 
     private SoleAccounts() {}
 }

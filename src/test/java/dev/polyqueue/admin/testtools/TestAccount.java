@@ -1,5 +1,7 @@
 package dev.polyqueue.admin.testtools;
 
+import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.testing.TestServer;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import org.awaitility.Awaitility;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
@@ -133,5 +136,13 @@ final class TestAccount {
 
     void delete(String queue, Message message) {
         sqs.deleteMessage(request -> request.queueUrl(queue).receiptHandle(message.receiptHandle()));
+    }
+
+    /** Returns when a receive waits for messages of one of the account's queues. */
+    void awaitWaitingReceive(TestServer server) {
+        Awaitility.await()
+                .until(() -> server.bean(QueueService.class).ofAccount(number).stream()
+                        .anyMatch(queue ->
+                                !server.bean(Receivers.class).waiting(queue).isEmpty()));
     }
 }

@@ -26,7 +26,7 @@ class OcidTest {
         Ocid group = Ocid.newConsumerGroup(queue);
         assertThat(queue.unique()).startsWith(group.queuePrefix());
         assertThat(group.unique()).isNotEqualTo(queue.unique()).hasSameSizeAs(queue.unique());
-        assertThat(Ocid.of(queue.key())).isEqualTo(queue);
+        assertThat(Ocid.of(queue.key(Tenancies.DEFAULT_ACCOUNT))).isEqualTo(queue);
     }
 
     /** @param text with a star for the unique part */

@@ -109,7 +109,7 @@ final class FuzzClient {
         stories.clear();
         close(); // the server may have closed the connection meanwhile
         Caller caller = new Caller(server.url());
-        post("/_polyqueue/reset");
+        deleteEverything();
         for (ApiDocument name : ApiDocument.values()) {
             Document document = Document.of(name);
             Story story = Story.of(name, caller);
@@ -146,9 +146,9 @@ final class FuzzClient {
         }
     }
 
-    private void post(String path) {
+    private void deleteEverything() {
         try {
-            exchange("POST " + path + "\nContent-Type: application/json\n\n{}");
+            exchange("DELETE /_polyqueue/accounts/default\nContent-Type: application/json\n\n{}");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -125,6 +125,13 @@ class SettingsTest {
         assertThatCode(() -> requireKnownName(arguments(argument))).doesNotThrowAnyException();
     }
 
+    @ParameterizedTest
+    @CsvSource({"URL", "JAR", "IMAGE", "TIMEOUT", "RESET_TIMEOUT"})
+    void variablesOfTheClientsAreIgnored(String name) {
+        assertThatCode(() -> settings.check(variables(Map.of("POLYQUEUE_" + name, "any value"))))
+                .doesNotThrowAnyException();
+    }
+
     @Test
     void variablesThatKubernetesSetsForServicesAreIgnored() {
         Map<String, Object> told = Map.of(

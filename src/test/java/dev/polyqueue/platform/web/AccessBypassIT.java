@@ -52,6 +52,12 @@ class AccessBypassIT {
             "GET /_polyqueue/faults?account=000000000000",
             "POST /_polyqueue/reset?account=000000000000");
 
+    private static final List<String> CHANGES_BY_TESTS = List.of(
+            "POST /_polyqueue/reset?account=000000000000",
+            "POST /_polyqueue/accounts",
+            "DELETE /_polyqueue/accounts/default",
+            "POST /_polyqueue/clock/freeze?account=000000000000");
+
     @TempDir
     static Path directory;
 
@@ -108,7 +114,7 @@ class AccessBypassIT {
         try (TestServer server = start(TestUsers.keysFile("sqs: open"));
                 Client client = new Client(server)) {
             client.assertRefused(Map.of(), List.of(READS, PAGES, TEST_TOOLS, CHANGES));
-            client.assertRefused(login(TestUsers.VIEWER), List.of(CHANGES));
+            client.assertRefused(login(TestUsers.VIEWER), List.of(CHANGES, CHANGES_BY_TESTS));
 
             client.assertServed(login(TestUsers.OPERATOR), List.of(READS, PAGES, CHANGES));
         }
@@ -119,12 +125,12 @@ class AccessBypassIT {
     }
 
     @Test
-    void noSpellingChangesAnythingThroughAReadOnlyConsole() throws Exception {
+    void noSpellingChangesAnythingThroughAReadOnlyConsoleOrItsTestTools() throws Exception {
         try (TestServer server = start("polyqueue.console=read-only");
                 Client client = new Client(server)) {
             client.assertServed(Map.of(), List.of(READS));
 
-            client.assertRefused(Map.of(), List.of(CHANGES));
+            client.assertRefused(Map.of(), List.of(CHANGES, CHANGES_BY_TESTS));
         }
     }
 

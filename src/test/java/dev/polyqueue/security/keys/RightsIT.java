@@ -21,6 +21,7 @@ import com.oracle.bmc.queue.requests.CreateQueueRequest;
 import com.oracle.bmc.queue.requests.GetQueueRequest;
 import com.oracle.bmc.queue.requests.ListQueuesRequest;
 import com.oracle.bmc.queue.requests.PurgeQueueRequest;
+import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.oci.conformance.Clients;
 import dev.polyqueue.engine.queue.QueueService;
@@ -67,10 +68,13 @@ class RightsIT {
             oci:
               - {id: t/owner/f, publicKeyFile: oci.pem}
               - {id: t/team/f, publicKeyFile: oci.pem, queues: [team-*], actions: [Get*, List*, CreateQueue]}
+              - {id: "ocid1.tenancy.oc1..111122223333/ocid1.user.oc1..tests/00:00", publicKeyFile: oci.pem}
               - {id: t/slow/f, publicKeyFile: oci.pem, requestsPerSecond: 1}
             mns:
               - {id: OWNER, secret: one, account: 42}
               - {id: SLOW, secret: one, requestsPerSecond: 1}
+              - {id: "111122223333", secret: one}
+              - {id: "444455556666", secret: one, account: 43}
               - {id: TEAM, secret: two, account: 42, queues: [team-*], actions: [Get*, List*, SendMessage, CreateQueue]}
             """;
 
@@ -119,6 +123,32 @@ class RightsIT {
         assertThat(refused.awsErrorDetails().errorCode()).isEqualTo("AccessDenied");
         assertThat(refused.statusCode()).isEqualTo(403);
         assertThat(refused.awsErrorDetails().errorMessage()).contains(reason);
+    }
+
+    /** Only on an open API do an MNS access key or an OCI tenancy of 12 digits select an account. */
+    @Test
+    void keysDecideTheAccountEvenIfTheirIdsLookLikeAccountNumbers() {
+        String name = "numbered";
+        for (String key : List.of("111122223333", "444455556666")) {
+            MNSClient mns = Mns.client(server.url(), SignVersion.V2, key, "one");
+            QueueMeta queue = new QueueMeta();
+            queue.setQueueName(name);
+            mns.createQueue(queue);
+            mns.close();
+        }
+        try (QueueAdminClient oci = Clients.admin(server.url(), Clients.caller("ocid1.tenancy.oc1..111122223333"))) {
+            oci.createQueue(CreateQueueRequest.builder()
+                    .createQueueDetails(CreateQueueDetails.builder()
+                            .displayName(name)
+                            .compartmentId(name)
+                            .build())
+                    .build());
+        }
+
+        assertThat(server.bean(QueueService.class).all())
+                .filteredOn(queue -> server.bean(ApiNames.class).queueName(queue).equals(name))
+                .map(queue -> queue.key().dialect() + " " + queue.account())
+                .containsExactly("MNS " + Mns.ACCOUNT, "MNS 43", "OCI oc1");
     }
 
     @Test

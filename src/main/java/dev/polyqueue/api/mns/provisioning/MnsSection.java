@@ -24,6 +24,7 @@ import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.DialectSection;
 import dev.polyqueue.provisioning.Report;
 import dev.polyqueue.provisioning.Report.Change;
@@ -63,7 +64,7 @@ public final class MnsSection implements DialectSection {
     }
 
     @Override
-    public Declarations read(List<Value> parts, Environment environment, Problems problems) {
+    public Declarations read(List<Value> parts, Environment environment, AccountMapping accounts, Problems problems) {
         MnsSettings settings = Binder.get(environment).bindOrCreate(MnsSettings.PREFIX, MnsSettings.class);
         Map<QueueKey, DeclaredQueue> queues = new LinkedHashMap<>();
         Map<TopicKey, DeclaredTopic> topics = new LinkedHashMap<>();
@@ -71,14 +72,14 @@ public final class MnsSection implements DialectSection {
             RequestReader requests = new RequestReader(validator.get(), settings.strictRetention());
             Section section = new Section(part, KEY, List.of(QUEUES, TOPICS), problems);
             for (Value value : section.items(QUEUES)) {
-                DeclaredQueue queue = DeclaredQueue.read(value, settings, requests, problems);
+                DeclaredQueue queue = DeclaredQueue.read(value, settings, accounts, requests, problems);
                 if (queue != null) {
                     String what = "the queue " + queue.key.name() + " of this account and region";
                     problems.addUnique(queues, queue.key, queue, what);
                 }
             }
             for (Value value : section.items(TOPICS)) {
-                DeclaredTopic topic = DeclaredTopic.read(value, settings, requests, problems);
+                DeclaredTopic topic = DeclaredTopic.read(value, settings, accounts, requests, problems);
                 if (topic != null) {
                     String what = "the topic " + topic.key.name() + " of this account and region";
                     problems.addUnique(topics, topic.key, topic, what);
@@ -163,18 +164,18 @@ public final class MnsSection implements DialectSection {
                         SectionReader.OWN_KEYS.stream(), XmlBinder.elementNames(QueueAttributes.class).stream())
                 .toList();
 
-        /** Returns null if the declaration is invalid, and adds the reasons to the problems. */
+        /** Returns null if its account is left out, or it is invalid, and then adds the reasons to the problems. */
         static @Nullable DeclaredQueue read(
-                Value value, MnsSettings settings, RequestReader requests, Problems problems) {
+                Value value, MnsSettings settings, AccountMapping accounts, RequestReader requests, Problems problems) {
             Section section = new Section(value, "an MNS queue", KEYS, problems);
             SectionReader<QueueAttributes> reader =
                     new SectionReader<>(section, QueueAttributes.class, requests, problems);
             int before = problems.count();
             Map<String, UnaryOperator<QueueDefinition>> byKey = reader.readEach(Map.of(), only -> only::applyTo);
             String name = reader.name(Names::checkQueue);
-            String account = reader.account(settings);
+            String account = reader.account(settings, accounts);
             String region = reader.region(settings);
-            return name == null || problems.count() > before
+            return name == null || account == null || problems.count() > before
                     ? null
                     : new DeclaredQueue(
                             section.location(), new QueueKey(Dialect.MNS, account, region, name), reader.read(), byKey);
@@ -210,9 +211,9 @@ public final class MnsSection implements DialectSection {
                 .flatMap(List::stream)
                 .toList();
 
-        /** Returns null if the declaration is invalid, and adds the reasons to the problems. */
+        /** Returns null if its account is left out, or it is invalid, and then adds the reasons to the problems. */
         static @Nullable DeclaredTopic read(
-                Value value, MnsSettings settings, RequestReader requests, Problems problems) {
+                Value value, MnsSettings settings, AccountMapping accounts, RequestReader requests, Problems problems) {
             Section section = new Section(value, "an MNS topic", KEYS, problems);
             SectionReader<TopicAttributes> reader =
                     new SectionReader<>(section, TopicAttributes.class, requests, problems);
@@ -220,10 +221,11 @@ public final class MnsSection implements DialectSection {
             Map<String, UnaryOperator<TopicDefinition>> byKey = reader.readEach(Map.of(), only -> only::applyTo);
             List<Value> subscriptions = section.items(SUBSCRIPTIONS);
             String name = reader.name(Names::checkTopic);
+            String account = reader.account(settings, accounts);
             TopicKey key = new TopicKey(
-                    Dialect.MNS, reader.account(settings), reader.region(settings), name == null ? "" : name);
+                    Dialect.MNS, account == null ? "" : account, reader.region(settings), name == null ? "" : name);
             List<DeclaredSubscription> declared = DeclaredSubscription.readAll(subscriptions, key, requests, problems);
-            return problems.count() > before || name == null
+            return problems.count() > before || name == null || account == null
                     ? null
                     : new DeclaredTopic(section.location(), key, reader.read(), byKey, declared);
         }

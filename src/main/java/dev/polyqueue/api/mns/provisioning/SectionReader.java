@@ -6,6 +6,7 @@ import dev.polyqueue.api.mns.xml.RequestReader;
 import dev.polyqueue.api.mns.xml.XmlBinder;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
+import dev.polyqueue.provisioning.AccountMapping;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,9 +69,11 @@ record SectionReader<R>(Section section, Class<R> type, RequestReader requests, 
                 : problems.check(section.location(NAME), MnsException.class, () -> check.apply(given));
     }
 
-    /** The account; by default that of the settings. */
-    String account(MnsSettings settings) {
-        return section.text(ACCOUNT, settings.account(), MnsSettings::isAccount, "be 1 to 20 digits");
+    /** The account that the declared one is mapped to, which by default is that of the settings; null if it is left out. */
+    @Nullable
+    String account(MnsSettings settings, AccountMapping accounts) {
+        String declared = section.text(ACCOUNT, settings.account(), MnsSettings::isAccount, "be 1 to 20 digits");
+        return accounts.accountFor(declared, declared.equals(settings.account()));
     }
 
     /** The region; by default that of the settings. */

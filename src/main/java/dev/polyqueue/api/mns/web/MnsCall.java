@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
 
 /**
  * An MNS request. It is checked in the order of contract section 1.12: route and version here, then the credentials by
@@ -39,6 +40,9 @@ final class MnsCall extends ApiCall {
 
     private static final Pattern CLOUD_HOST =
             Pattern.compile("[^:]*://([0-9]{1,20})\\.mns\\.([a-z0-9-]{1,60}?)(-internal(-vpc)?)?([.:/].*)?");
+
+    /** The start of an {@code Authorization} header of either version. */
+    private static final Pattern ACCOUNT_KEY = Pattern.compile("\\S+\\s+(?:Credential=)?([0-9]{12})[:/]");
 
     private final MnsSettings settings;
     private final String requestId = Ids.newRequestId();
@@ -128,7 +132,7 @@ final class MnsCall extends ApiCall {
             Key<?> key = (Key<?>) principal();
             String address = CallerAddress.of(request(), settings.forwardedHeaders());
             caller = new MnsCaller(
-                    addressedAccount(address, key == null ? null : key.account()),
+                    addressedAccount(address, key),
                     key == null ? Rights.ALL : key.rights(),
                     Objects.requireNonNullElse(settings.publicBaseUrl(), address + path.prefix()),
                     this);
@@ -140,17 +144,26 @@ final class MnsCall extends ApiCall {
      * Takes account and region from a host name like those of Alibaba Cloud, and otherwise from the key and the settings
      * (contract section 1.2).
      *
-     * @param own the account of the key; null if it may use any
+     * @param key null if the API is open
      */
-    private Account addressedAccount(String address, @Nullable String own) {
+    private Account addressedAccount(String address, @Nullable Key<?> key) {
+        String own = key == null ? null : key.account();
         Matcher host = CLOUD_HOST.matcher(address);
         if (!host.matches()) {
-            return new Account(Dialect.MNS, own == null ? settings.account() : own, settings.region());
+            String named = key == null ? accountInAccessKey() : own;
+            return new Account(Dialect.MNS, named == null ? settings.account() : named, settings.region());
         }
         if (own != null && !own.equals(host.group(1))) {
             throw MnsErrors.accessDenied("use the account " + host.group(1));
         }
         return new Account(Dialect.MNS, host.group(1), host.group(2));
+    }
+
+    /** An access key of 12 digits selects an account, as in SQS. Only an open API may believe it. */
+    private @Nullable String accountInAccessKey() {
+        String header = request().header(HttpHeaders.AUTHORIZATION);
+        Matcher accessKey = ACCOUNT_KEY.matcher(header == null ? "" : header.strip());
+        return accessKey.lookingAt() ? accessKey.group(1) : null;
     }
 
     @Override

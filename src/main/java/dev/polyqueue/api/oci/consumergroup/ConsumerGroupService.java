@@ -23,7 +23,6 @@ import dev.polyqueue.api.oci.workrequest.Work;
 import dev.polyqueue.engine.database.DatabaseTimeouts;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.Revision;
-import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.engine.time.Clocks;
 import java.util.List;
 import java.util.Objects;
@@ -44,7 +43,7 @@ public class ConsumerGroupService {
     private final OciQueueDirectory directory;
     private final OciResourceService resources;
     private final OciWorkRequestService workRequests;
-    private final Clock clock;
+    private final Clocks clocks;
 
     ConsumerGroupService(
             QueueService queues,
@@ -56,27 +55,30 @@ public class ConsumerGroupService {
         this.directory = directory;
         this.resources = resources;
         this.workRequests = workRequests;
-        this.clock = clocks.of(Ocid.account());
+        this.clocks = clocks;
     }
 
     @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
     String create(CreateConsumerGroupDetails details, @Nullable String retryToken, OciCaller caller) {
         // A missing queue is reported later, because the error depends on whether the request is a retry.
-        directory.findQueue(details.queueId()).ifPresent(queue -> caller.checkMayUseQueue(queue.displayName()));
-        return create(details, RetryToken.of(retryToken, details, caller));
+        directory
+                .findQueue(caller.account(), details.queueId())
+                .ifPresent(queue -> caller.checkMayUseQueue(queue.displayName()));
+        return create(caller.account(), details, RetryToken.of(retryToken, details, caller));
     }
 
     @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
-    public String create(CreateConsumerGroupDetails details) {
-        return create(details, null);
+    public String create(String account, CreateConsumerGroupDetails details) {
+        return create(account, details, null);
     }
 
-    private String create(CreateConsumerGroupDetails details, @Nullable RetryToken token) {
+    private String create(String account, CreateConsumerGroupDetails details, @Nullable RetryToken token) {
         return workRequests.createOnce(
+                account,
                 OperationType.CREATE_CONSUMER_GROUP,
                 token,
                 () -> {
-                    OciQueue queue = relatedQueue(details.queueId());
+                    OciQueue queue = relatedQueue(account, details.queueId());
                     return new NewResource(Ocid.newConsumerGroup(queue.ocid()), queue.compartment());
                 },
                 (id, work) ->
@@ -85,7 +87,7 @@ public class ConsumerGroupService {
 
     private void addUnlessPresent(CreateConsumerGroupDetails details, Ocid ocid, Work work) {
         var revised = queues.revise(
-                relatedQueue(details.queueId()).key(),
+                relatedQueue(work.account(), details.queueId()).key(),
                 current -> Optional.of(withNewConsumerGroup(new OciQueue(current), details, ocid, work)));
         if (revised.isEmpty()) {
             throw noRelatedQueue(details.queueId());
@@ -116,8 +118,8 @@ public class ConsumerGroupService {
         return unchanged.withNewConsumerGroup(details.toDraft(ocid, work));
     }
 
-    private OciQueue relatedQueue(String queueId) {
-        return directory.findQueue(queueId).orElseThrow(() -> noRelatedQueue(queueId));
+    private OciQueue relatedQueue(String account, String queueId) {
+        return directory.findQueue(account, queueId).orElseThrow(() -> noRelatedQueue(queueId));
     }
 
     private static OciException noRelatedQueue(String queueId) {
@@ -127,8 +129,8 @@ public class ConsumerGroupService {
     /** Lists the consumer groups of the queues that the caller may use. */
     Page<ConsumerGroupSummary> list(
             @Nullable String queueId, ResourceFilter filter, Listing listing, OciCaller caller) {
-        long now = clock.now();
-        List<OciConsumerGroup> found = candidates(queueId, filter.id())
+        long now = clocks.now(caller.account());
+        List<OciConsumerGroup> found = candidates(caller.account(), queueId, filter.id())
                 .filter(candidate -> filter.matches(candidate, now))
                 .filter(candidate ->
                         caller.rights().allowsQueue(candidate.queue().displayName()))
@@ -136,18 +138,18 @@ public class ConsumerGroupService {
         return listing.page(found).map(consumerGroup -> ConsumerGroupSummary.of(consumerGroup, now));
     }
 
-    private Stream<OciConsumerGroup> candidates(@Nullable String queueId, @Nullable String id) {
+    private Stream<OciConsumerGroup> candidates(String account, @Nullable String queueId, @Nullable String id) {
         if (queueId != null) {
-            OciQueue queue = directory.findQueue(queueId).orElseThrow(() -> OciErrors.notFound("queue " + queueId));
+            OciQueue queue = directory.findQueue(account, queueId).orElseThrow(() -> OciErrors.notFound("queue " + queueId));
             return directory.consumerGroups(queue).stream();
         }
         return id != null
-                ? directory.findConsumerGroup(id).stream()
-                : directory.queues().stream().flatMap(queue -> directory.consumerGroups(queue).stream());
+                ? directory.findConsumerGroup(account, id).stream()
+                : directory.queues(account).stream().flatMap(queue -> directory.consumerGroups(queue).stream());
     }
 
     WithEtag<ConsumerGroup> get(String id, OciCaller caller) {
-        long now = clock.now();
+        long now = clocks.now(caller.account());
         OciConsumerGroup consumerGroup = directory.consumerGroup(id, caller);
         return new WithEtag<>(ConsumerGroup.of(consumerGroup, now), consumerGroup.etag(now));
     }
@@ -163,7 +165,7 @@ public class ConsumerGroupService {
         if (consumerGroup.isPrimary()) {
             checkFitsPrimary(details);
         }
-        Work work = workRequests.accept(OperationType.UPDATE_CONSUMER_GROUP);
+        Work work = workRequests.accept(consumerGroup.queue().account(), OperationType.UPDATE_CONSUMER_GROUP);
         resources.change(consumerGroup, work, precondition, before -> {
             checkNameIsFree(before.queue(), details.displayName(), before.id(), work.acceptedAt());
             return details.applyTo(before.definition());
@@ -181,7 +183,7 @@ public class ConsumerGroupService {
         if (consumerGroup.isPrimary()) {
             throw OciErrors.conflict("The primary consumer group cannot be deleted");
         }
-        Work work = workRequests.accept(OperationType.DELETE_CONSUMER_GROUP);
+        Work work = workRequests.accept(consumerGroup.queue().account(), OperationType.DELETE_CONSUMER_GROUP);
         // Once disabled, it receives no more messages while its deletion is in progress.
         resources.change(
                 consumerGroup, work, precondition, before -> before.definition().withEnabled(false));

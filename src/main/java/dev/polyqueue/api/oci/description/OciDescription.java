@@ -6,7 +6,7 @@ import dev.polyqueue.api.OutgoingMessage;
 import dev.polyqueue.api.OutgoingMessage.Field;
 import dev.polyqueue.api.oci.OciException;
 import dev.polyqueue.api.oci.OciSettings;
-import dev.polyqueue.api.oci.Ocid;
+import dev.polyqueue.api.oci.Tenancies;
 import dev.polyqueue.api.oci.consumergroup.ConsumerGroupService;
 import dev.polyqueue.api.oci.consumergroup.CreateConsumerGroupDetails;
 import dev.polyqueue.api.oci.consumergroup.UpdateConsumerGroupDetails;
@@ -84,7 +84,7 @@ final class OciDescription extends ApiDescription implements ConsumerGroupAction
             FilterLanguage filters,
             OciHandlerMapping mapping,
             Validator validator) {
-        super(new Account(Dialect.OCI, Ocid.account(), settings.region()), OciException.class);
+        super(new Account(Dialect.OCI, Tenancies.DEFAULT_ACCOUNT, settings.region()), OciException.class);
         this.queues = queues;
         this.consumerGroups = consumerGroups;
         this.filters = filters;
@@ -96,6 +96,11 @@ final class OciDescription extends ApiDescription implements ConsumerGroupAction
     @Override
     public String queueName(Queue queue) {
         return new OciQueue(queue).displayName();
+    }
+
+    @Override
+    public String queueId(Queue queue) {
+        return new OciQueue(queue).id();
     }
 
     @Override
@@ -121,7 +126,11 @@ final class OciDescription extends ApiDescription implements ConsumerGroupAction
 
     @Override
     public QueueKey create(Account owner, Map<String, ?> attributes) {
-        return answer(() -> queues.create(read(attributes, CreateQueueDetails.class)));
+        if (!Tenancies.accountOf(Tenancies.named(owner.id())).equals(owner.id())) {
+            throw new InvalidRequest(
+                    "An account has 12 digits or is " + Tenancies.DEFAULT_ACCOUNT + ", unlike " + owner.id());
+        }
+        return answer(() -> queues.create(owner.id(), read(attributes, CreateQueueDetails.class)));
     }
 
     @Override
@@ -140,7 +149,7 @@ final class OciDescription extends ApiDescription implements ConsumerGroupAction
         checkKnown(attributes, UpdateConsumerGroupDetails.class);
         Map<String, @Nullable Object> fields = new HashMap<>(attributes);
         fields.put("queueId", new OciQueue(queue).id());
-        answer(() -> consumerGroups.create(reader.read(fields, CreateConsumerGroupDetails.class)));
+        answer(() -> consumerGroups.create(queue.account(), reader.read(fields, CreateConsumerGroupDetails.class)));
     }
 
     @Override

@@ -18,7 +18,6 @@ import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.Settled.Outcome;
 import dev.polyqueue.engine.message.VisibilityChange;
-import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.engine.time.Clocks;
 import java.time.Instant;
 import java.util.List;
@@ -43,7 +42,7 @@ class OciMessageService {
     private final MessageService messages;
     private final ReceiptHandles receipts;
     private final OciMetrics metrics;
-    private final Clock clock;
+    private final Clocks clocks;
 
     OciMessageService(
             OciQueueDirectory directory,
@@ -55,7 +54,7 @@ class OciMessageService {
         this.messages = messages;
         this.receipts = receipts;
         this.metrics = metrics;
-        this.clock = clocks.of(Ocid.account());
+        this.clocks = clocks;
     }
 
     /** Stores all messages or none (D20). */
@@ -157,7 +156,7 @@ class OciMessageService {
         }
         // A message made visible at once returns to its old position, so its visibility time may lie in the past.
         long visibleAt = Math.min(
-                Math.max(receipt.visibleAt(), clock.now()), source.queue().expiry(receipt.sentAt()));
+                Math.max(receipt.visibleAt(), clocks.now(source.queue().account())), source.queue().expiry(receipt.sentAt()));
         return new UpdatedMessage(MessageIds.toApi(receipt.id()), Instant.ofEpochMilli(visibleAt));
     }
 

@@ -17,7 +17,6 @@ import dev.polyqueue.engine.database.Transactions;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.Revision;
-import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.provisioning.Report;
 import dev.polyqueue.provisioning.Report.Change;
@@ -35,7 +34,7 @@ class OciProvisioner {
     private final OciResourceService resources;
     private final OciWorkRequestService workRequests;
     private final Transactions transactions;
-    private final Clock clock;
+    private final Clocks clocks;
 
     OciProvisioner(
             QueueService queues,
@@ -49,14 +48,14 @@ class OciProvisioner {
         this.resources = resources;
         this.workRequests = workRequests;
         this.transactions = transactions;
-        this.clock = clocks.of(Ocid.account());
+        this.clocks = clocks;
     }
 
     /** @throws OciException if the queue exists and cannot be changed to match */
-    void check(DeclaredQueue declared) {
-        find(declared).ifPresent(existing -> {
+    void check(String account, DeclaredQueue declared) {
+        find(account, declared).ifPresent(existing -> {
             checkNotDeleting(existing);
-            declared.details().asUpdate().revise(existing, accept(OperationType.UPDATE_QUEUE));
+            declared.details().asUpdate().revise(existing, accept(existing.account(), OperationType.UPDATE_QUEUE));
         });
     }
 
@@ -65,11 +64,11 @@ class OciProvisioner {
      *
      * @throws OciException if the queue or one of its consumer groups cannot be created or changed
      */
-    void apply(DeclaredQueue declared, Report report) {
+    void apply(String account, DeclaredQueue declared, Report report) {
         OciQueue queue = report.provision(
                 declared,
-                () -> find(declared),
-                () -> transactions.call(() -> create(declared)),
+                () -> find(account, declared),
+                () -> transactions.call(() -> create(account, declared)),
                 existing -> change(declared, existing),
                 OciErrors::unavailable);
         reportUnchangeable(declared, queue, report);
@@ -85,16 +84,16 @@ class OciProvisioner {
         }
     }
 
-    /** Ignores the configured delay of work requests, because the server starts only when they are finished. */
-    private Work accept(OperationType operation) {
-        return workRequests.accept(operation).immediately();
+    /** Ignores the configured delay of work requests, because clients expect declared queues to be ready. */
+    private Work accept(String account, OperationType operation) {
+        return workRequests.accept(account, operation).immediately();
     }
 
     /** Finds a declared queue by its OCID, or else the oldest queue with its display name in its compartment. */
-    private Optional<OciQueue> find(DeclaredQueue declared) {
+    private Optional<OciQueue> find(String account, DeclaredQueue declared) {
         return directory
-                .findQueue(declared.ocid().toString())
-                .or(() -> directory.queues().stream()
+                .findQueue(account, declared.ocid().toString())
+                .or(() -> directory.queues(account).stream()
                         .filter(other -> other.displayName()
                                         .equals(declared.details().displayName())
                                 && other.compartment().equals(declared.details().compartmentId())
@@ -102,8 +101,8 @@ class OciProvisioner {
                         .min(Comparator.comparingLong(OciQueue::timeCreated)));
     }
 
-    private Optional<OciQueue> create(DeclaredQueue declared) {
-        Work work = accept(OperationType.CREATE_QUEUE);
+    private Optional<OciQueue> create(String account, DeclaredQueue declared) {
+        Work work = accept(account, OperationType.CREATE_QUEUE);
         Optional<OciQueue> created =
                 queues.create(declared.details().toDraft(declared.ocid(), work)).map(OciQueue::new);
         created.ifPresent(queue -> workRequests.record(work, queue.compartment(), queue.id()));
@@ -113,7 +112,7 @@ class OciProvisioner {
     private Change<OciQueue> change(DeclaredQueue declared, OciQueue existing) {
         checkNotDeleting(existing);
         return Change.of(existing.definition(), declared.byKey(), () -> {
-            Work work = accept(OperationType.UPDATE_QUEUE);
+            Work work = accept(existing.account(), OperationType.UPDATE_QUEUE);
             UpdateQueueDetails details = declared.details().asUpdate();
             return Optional.of(
                     resources.change(existing, work, Precondition.NONE, before -> details.revise(before, work)));
@@ -146,7 +145,7 @@ class OciProvisioner {
     }
 
     private boolean isDeleting(OciQueue queue) {
-        return queue.state(clock.now()) == LifecycleState.DELETING;
+        return queue.state(clocks.now(queue.account())) == LifecycleState.DELETING;
     }
 
     private static Optional<OciConsumerGroup> named(DeclaredConsumerGroup declared, List<OciConsumerGroup> candidates) {
@@ -157,7 +156,7 @@ class OciProvisioner {
 
     /** Returns empty if the queue has the consumer group already. */
     private Optional<OciConsumerGroup> create(DeclaredConsumerGroup declared, OciQueue queue) {
-        Work work = accept(OperationType.CREATE_CONSUMER_GROUP);
+        Work work = accept(queue.account(), OperationType.CREATE_CONSUMER_GROUP);
         Ocid ocid = Ocid.deriveConsumerGroup(queue.ocid(), declared.displayName());
         Optional<Queue> revised = queues.revise(queue.key(), current -> {
             boolean exists = current.consumerGroup(ocid.unique()).isPresent()
@@ -180,7 +179,7 @@ class OciProvisioner {
         return Change.of(existing.definition(), declared.byKey(), () -> {
             resources.change(
                     existing,
-                    accept(OperationType.UPDATE_CONSUMER_GROUP),
+                    accept(existing.queue().account(), OperationType.UPDATE_CONSUMER_GROUP),
                     Precondition.NONE,
                     before -> declared.details().asUpdate().applyTo(before.definition()));
             return Optional.of(existing);

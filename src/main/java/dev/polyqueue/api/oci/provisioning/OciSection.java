@@ -3,21 +3,25 @@ package dev.polyqueue.api.oci.provisioning;
 import dev.polyqueue.api.oci.OciException;
 import dev.polyqueue.api.oci.OciSettings;
 import dev.polyqueue.api.oci.Ocid;
+import dev.polyqueue.api.oci.Tenancies;
 import dev.polyqueue.api.oci.queue.CreateQueueDetails;
 import dev.polyqueue.api.oci.resource.ResourceAttributes;
 import dev.polyqueue.api.oci.validation.DetailsReader;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.DialectSection;
 import dev.polyqueue.provisioning.Report;
 import jakarta.validation.Validation;
-import jakarta.validation.ValidatorFactory;
+import jakarta.validation.Validator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
+import org.springframework.util.function.SingletonSupplier;
 
 /** The section {@code oci} of a file: queues with their consumer groups, in the terms of the API. */
 public final class OciSection implements DialectSection {
@@ -25,23 +29,25 @@ public final class OciSection implements DialectSection {
     private static final String KEY = "oci";
     private static final String QUEUES = "queues";
 
+    /** Files are read before Spring's validator exists. */
+    private final Supplier<Validator> validator =
+            SingletonSupplier.of(() -> Validation.buildDefaultValidatorFactory().getValidator());
+
     @Override
     public String key() {
         return KEY;
     }
 
     @Override
-    public Declarations read(List<Value> parts, Environment environment, Problems problems) {
-        if (parts.isEmpty()) {
-            return new OciDeclarations(List.of());
+    public Declarations read(List<Value> parts, Environment environment, AccountMapping accounts, Problems problems) {
+        String account = accounts.accountFor(Tenancies.DEFAULT_ACCOUNT, true);
+        if (account == null) {
+            return new OciDeclarations(Tenancies.DEFAULT_ACCOUNT, List.of());
         }
         String region = Binder.get(environment)
                 .bindOrCreate(OciSettings.PREFIX, OciSettings.class)
                 .region();
-        // Files are read before there are beans.
-        try (ValidatorFactory validation = Validation.buildDefaultValidatorFactory()) {
-            return new OciDeclarations(queues(parts, new DetailsReader(validation.getValidator()), region, problems));
-        }
+        return new OciDeclarations(account, queues(parts, new DetailsReader(validator.get()), region, problems));
     }
 
     private static List<DeclaredQueue> queues(
@@ -69,20 +75,20 @@ public final class OciSection implements DialectSection {
         return List.copyOf(queues.values());
     }
 
-    private record OciDeclarations(List<DeclaredQueue> queues) implements Declarations {
+    private record OciDeclarations(String account, List<DeclaredQueue> queues) implements Declarations {
 
         @Override
         public void check(EngineServices engine, Problems problems) {
             OciProvisioner provisioner = engine.beans().getBean(OciProvisioner.class);
             queues.forEach(
-                    queue -> problems.check(queue.location(), OciException.class, () -> provisioner.check(queue)));
+                    queue -> problems.check(queue.location(), OciException.class, () -> provisioner.check(account, queue)));
         }
 
         @Override
         public void apply(EngineServices engine, Report report, Problems problems) {
             OciProvisioner provisioner = engine.beans().getBean(OciProvisioner.class);
             queues.forEach(queue ->
-                    problems.check(queue.location(), OciException.class, () -> provisioner.apply(queue, report)));
+                    problems.check(queue.location(), OciException.class, () -> provisioner.apply(account, queue, report)));
         }
     }
 }

@@ -84,6 +84,6 @@ public record CreateQueueDetails(
         QueueSettings settings =
                 retentionInSeconds == null ? DEFAULTS : DEFAULTS.withRetention(Duration.ofSeconds(retentionInSeconds));
         QueueDefinition definition = asUpdate().applyTo(new QueueDefinition(settings, attributes, Map.of()));
-        return new QueueDraft(ocid.key(), QueueKind.STANDARD, definition, primary);
+        return new QueueDraft(ocid.key(work.account()), QueueKind.STANDARD, definition, primary);
     }
 }

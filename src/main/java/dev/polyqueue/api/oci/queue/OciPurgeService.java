@@ -60,7 +60,7 @@ class OciPurgeService {
         if (details.purgeType() != PurgeType.BOTH) {
             moveExhaustedToDeadLetters(target.engineQueue(), names);
         }
-        Work work = workRequests.accept(OperationType.PURGE_QUEUE);
+        Work work = workRequests.accept(target.account(), OperationType.PURGE_QUEUE);
         if (details.channelIds() == null) {
             transactions.call(() -> {
                 resources.markBusy(target, work, precondition);
@@ -92,7 +92,7 @@ class OciPurgeService {
             return ConsumerGroup.PRIMARY::equals;
         }
         String chosen = directory
-                .findConsumerGroup(id)
+                .findConsumerGroup(queue.account(), id)
                 .filter(found -> found.queue().id().equals(queue.id()))
                 .map(found -> found.engineConsumerGroup().name())
                 .orElseThrow(() -> OciErrors.relatedNotFound("consumer group " + id));

@@ -23,7 +23,6 @@ import dev.polyqueue.engine.database.DatabaseTimeouts;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.Revision;
-import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.engine.time.Clocks;
 import java.util.HashMap;
 import java.util.List;
@@ -44,7 +43,7 @@ public class OciQueueService {
     private final OciQueueDirectory directory;
     private final OciResourceService resources;
     private final OciWorkRequestService workRequests;
-    private final Clock clock;
+    private final Clocks clocks;
     private final String region;
 
     OciQueueService(
@@ -58,25 +57,27 @@ public class OciQueueService {
         this.directory = directory;
         this.resources = resources;
         this.workRequests = workRequests;
-        this.clock = clocks.of(Ocid.account());
+        this.clocks = clocks;
         this.region = settings.region();
     }
 
     @Transactional
     String create(CreateQueueDetails details, @Nullable String retryToken, OciCaller caller) {
         caller.checkMayUseQueue(details.displayName());
-        return create(details, Ocid.random(Ocid.QUEUE, region), RetryToken.of(retryToken, details, caller));
+        return create(
+                caller.account(), details, Ocid.random(Ocid.QUEUE, region), RetryToken.of(retryToken, details, caller));
     }
 
     @Transactional
-    public QueueKey create(CreateQueueDetails details) {
+    public QueueKey create(String account, CreateQueueDetails details) {
         Ocid ocid = Ocid.random(Ocid.QUEUE, region);
-        create(details, ocid, null);
-        return ocid.key();
+        create(account, details, ocid, null);
+        return ocid.key(account);
     }
 
-    private String create(CreateQueueDetails details, Ocid ocid, @Nullable RetryToken token) {
+    private String create(String account, CreateQueueDetails details, Ocid ocid, @Nullable RetryToken token) {
         return workRequests.createOnce(
+                account,
                 OperationType.CREATE_QUEUE,
                 token,
                 () -> new NewResource(ocid, details.compartmentId()),
@@ -84,7 +85,7 @@ public class OciQueueService {
     }
 
     private void createUnlessPresent(CreateQueueDetails details, Ocid ocid, Work work) {
-        Optional<OciQueue> existing = queues.find(ocid.key()).map(OciQueue::new);
+        Optional<OciQueue> existing = queues.find(ocid.key(work.account())).map(OciQueue::new);
         if (existing.isEmpty()) {
             queues.create(details.toDraft(ocid, work));
         } else if (existing.get().lifecycle().state() == LifecycleState.DELETING) {
@@ -94,10 +95,10 @@ public class OciQueueService {
 
     /** Lists the queues that the caller may use. */
     Page<QueueSummary> list(@Nullable String compartmentId, ResourceFilter filter, Listing listing, OciCaller caller) {
-        long now = clock.now();
+        long now = clocks.now(caller.account());
         List<OciQueue> candidates = filter.id() == null
-                ? directory.queues()
-                : directory.findQueue(filter.id()).stream().toList();
+                ? directory.queues(caller.account())
+                : directory.findQueue(caller.account(), filter.id()).stream().toList();
         List<OciQueue> found = candidates.stream()
                 .filter(queue -> compartmentId == null || compartmentId.equals(queue.compartment()))
                 .filter(queue -> filter.matches(queue, now))
@@ -108,7 +109,7 @@ public class OciQueueService {
     }
 
     WithEtag<Queue> get(String queueId, OciCaller caller) {
-        long now = clock.now();
+        long now = clocks.now(caller.account());
         OciQueue queue = directory.queue(queueId, caller);
         return new WithEtag<>(Queue.of(queue, caller.baseUrl(), now), queue.etag(now));
     }
@@ -124,14 +125,14 @@ public class OciQueueService {
 
     @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
     public String update(OciQueue queue, UpdateQueueDetails details, Precondition precondition) {
-        Work work = workRequests.accept(OperationType.UPDATE_QUEUE);
+        Work work = workRequests.accept(queue.account(), OperationType.UPDATE_QUEUE);
         resources.change(queue, work, precondition, before -> details.revise(before, work));
         return work.id();
     }
 
     @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
     String changeCompartment(String queueId, String compartmentId, Precondition precondition, OciCaller caller) {
-        Work work = workRequests.accept(OperationType.MOVE_QUEUE);
+        Work work = workRequests.accept(caller.account(), OperationType.MOVE_QUEUE);
         resources.change(directory.queue(queueId, caller), work, precondition, before -> {
             Map<String, String> attributes = new HashMap<>(before.attributes());
             attributes.put(ResourceAttributes.COMPARTMENT, compartmentId);
@@ -144,7 +145,7 @@ public class OciQueueService {
     /** If the deletion takes time, {@link OciQueueDirectory} removes the queue at the first lookup after that time. */
     @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
     String delete(String queueId, Precondition precondition, OciCaller caller) {
-        Work work = workRequests.accept(OperationType.DELETE_QUEUE);
+        Work work = workRequests.accept(caller.account(), OperationType.DELETE_QUEUE);
         OciQueue deleting = resources.markBusy(directory.queue(queueId, caller), work, precondition);
         if (work.isImmediate()) {
             resources.remove(deleting);

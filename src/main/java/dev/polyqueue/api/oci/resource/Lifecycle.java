@@ -25,7 +25,8 @@ public record Lifecycle(LifecycleState state, @Nullable String details, long unt
             case DELETE_QUEUE, DELETE_CONSUMER_GROUP -> LifecycleState.DELETING;
         };
         String details = work.operation() == OperationType.PURGE_QUEUE ? "The queue is being purged" : null;
-        return new Lifecycle(state, details, work.finishedAt());
+        // Work that takes no time is never in progress, even after a test has set the clock back.
+        return new Lifecycle(state, details, work.isImmediate() ? 0 : work.finishedAt());
     }
 
     /** Parses the result of {@link #text}; null stands for {@link #IDLE}. */
@@ -36,6 +37,11 @@ public record Lifecycle(LifecycleState state, @Nullable String details, long unt
         String[] parts = text.split(" ", 3);
         return new Lifecycle(
                 LifecycleState.valueOf(parts[0]), parts.length == 3 ? parts[2] : null, Long.parseLong(parts[1]));
+    }
+
+    /** The same operation after its end. */
+    Lifecycle finished() {
+        return new Lifecycle(state, details, 0);
     }
 
     String text() {

@@ -22,6 +22,10 @@ public record OciQueue(Queue engineQueue) implements OciResource {
         return engineQueue.key();
     }
 
+    public String account() {
+        return engineQueue.account();
+    }
+
     public QueueDefinition definition() {
         return engineQueue.definition();
     }

@@ -9,7 +9,6 @@ import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueListing;
 import dev.polyqueue.engine.queue.QueueService;
-import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.engine.time.Clocks;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,21 +30,21 @@ public class OciQueueDirectory {
 
     private final QueueService queues;
     private final OciResourceService resources;
-    private final Clock clock;
+    private final Clocks clocks;
     private final String region;
 
     OciQueueDirectory(QueueService queues, OciResourceService resources, Clocks clocks, OciSettings settings) {
         this.queues = queues;
         this.resources = resources;
-        this.clock = clocks.of(Ocid.account());
+        this.clocks = clocks;
         this.region = settings.region();
     }
 
     /** Finds a queue that accepts message operations: it is neither being created nor being deleted. */
     public OciQueue openQueue(String queueId, OciCaller caller) {
-        OciQueue queue = queues.find(Ocid.queue(queueId).key())
+        OciQueue queue = queues.find(Ocid.queue(queueId).key(caller.account()))
                 .map(OciQueue::new)
-                .filter(found -> found.lifecycle().acceptsMessages(clock.now()))
+                .filter(found -> found.lifecycle().acceptsMessages(now(found)))
                 .orElseThrow(() -> OciErrors.notFound("queue " + queueId));
         caller.checkMayUseQueue(queue.displayName());
         return queue;
@@ -58,9 +57,9 @@ public class OciQueueDirectory {
      */
     public OciConsumerGroup openConsumerGroup(String queueId, @Nullable String consumerGroupId, OciCaller caller) {
         OciQueue queue = openQueue(queueId, caller);
-        return queue.findConsumerGroup(consumerGroupId, clock.now())
+        return queue.findConsumerGroup(consumerGroupId, now(queue))
                 .or(() -> queues.findAgain(queue.engineQueue()) // another node may have just created it
-                        .flatMap(found -> new OciQueue(found).findConsumerGroup(consumerGroupId, clock.now())))
+                        .flatMap(found -> new OciQueue(found).findConsumerGroup(consumerGroupId, now(queue))))
                 .orElseThrow(() -> OciErrors.notFound("consumer group " + consumerGroupId));
     }
 
@@ -82,42 +81,44 @@ public class OciQueueDirectory {
 
     /** Finds a queue in any lifecycle state. */
     public OciQueue queue(String queueId, OciCaller caller) {
-        OciQueue queue = findQueue(queueId).orElseThrow(() -> OciErrors.notFound("queue " + queueId));
+        OciQueue queue = findQueue(caller.account(), queueId).orElseThrow(() -> OciErrors.notFound("queue " + queueId));
         caller.checkMayUseQueue(queue.displayName());
         return queue;
     }
 
     /** Finds a consumer group in any lifecycle state. */
     public OciConsumerGroup consumerGroup(String consumerGroupId, OciCaller caller) {
-        OciConsumerGroup consumerGroup = findConsumerGroup(consumerGroupId)
+        OciConsumerGroup consumerGroup = findConsumerGroup(caller.account(), consumerGroupId)
                 .orElseThrow(() -> OciErrors.notFound("consumer group " + consumerGroupId));
         caller.checkMayUseQueue(consumerGroup.queue().displayName());
         return consumerGroup;
     }
 
     /** Finds a queue by its OCID. */
-    public Optional<OciQueue> findQueue(String queueId) {
+    public Optional<OciQueue> findQueue(String account, String queueId) {
         Ocid queue = Ocid.parse(Ocid.QUEUE, queueId);
-        return queue == null ? Optional.empty() : queues.find(queue.key()).flatMap(this::removeIfDeleted);
+        return queue == null
+                ? Optional.empty()
+                : queues.find(queue.key(account)).flatMap(this::removeIfDeleted);
     }
 
     /** Finds a consumer group by its OCID. A primary one has the OCID of its queue. */
-    public Optional<OciConsumerGroup> findConsumerGroup(String consumerGroupId) {
-        return findQueue(consumerGroupId)
+    public Optional<OciConsumerGroup> findConsumerGroup(String account, String consumerGroupId) {
+        return findQueue(account, consumerGroupId)
                 .or(() -> Optional.ofNullable(Ocid.parse(Ocid.CONSUMER_GROUP, consumerGroupId))
-                        .flatMap(this::queueOf))
+                        .flatMap(ocid -> queueOf(account, ocid)))
                 .flatMap(queue -> consumerGroups(queue).stream()
                         .filter(candidate -> candidate.id().equals(consumerGroupId))
                         .findFirst());
     }
 
-    /** All queues of the server's region. */
-    public List<OciQueue> queues() {
+    /** All queues of an account in the server's region. */
+    public List<OciQueue> queues(String account) {
         List<OciQueue> found = new ArrayList<>();
         String after = null;
         List<Queue> page;
         do {
-            page = list("", after);
+            page = list(account, "", after);
             page.forEach(queue -> removeIfDeleted(queue).ifPresent(found::add));
             after = page.isEmpty() ? null : page.get(page.size() - 1).key().name();
         } while (page.size() == PAGE_SIZE);
@@ -127,16 +128,16 @@ public class OciQueueDirectory {
     /** The consumer groups of a queue. */
     public List<OciConsumerGroup> consumerGroups(OciQueue queue) {
         for (OciConsumerGroup consumerGroup : queue.allConsumerGroups()) {
-            if (consumerGroup.state(clock.now()) == LifecycleState.DELETED) {
+            if (consumerGroup.state(now(queue)) == LifecycleState.DELETED) {
                 resources.remove(consumerGroup);
             }
         }
-        return queue.consumerGroups(clock.now());
+        return queue.consumerGroups(now(queue));
     }
 
     private Optional<OciQueue> removeIfDeleted(Queue found) {
         OciQueue queue = new OciQueue(found);
-        if (queue.lifecycle().isDeleted(clock.now())) {
+        if (queue.lifecycle().isDeleted(now(queue))) {
             resources.remove(queue);
             return Optional.empty();
         }
@@ -144,15 +145,19 @@ public class OciQueueDirectory {
     }
 
     /** Finds the queue by the start of its name, which is part of the consumer group's OCID. */
-    private Optional<OciQueue> queueOf(Ocid consumerGroup) {
-        return list(consumerGroup.queuePrefix(), null).stream()
+    private Optional<OciQueue> queueOf(String account, Ocid consumerGroup) {
+        return list(account, consumerGroup.queuePrefix(), null).stream()
                 .filter(candidate ->
                         candidate.consumerGroup(consumerGroup.unique()).isPresent())
                 .findFirst()
                 .flatMap(this::removeIfDeleted);
     }
 
-    private List<Queue> list(String prefix, @Nullable String after) {
-        return queues.list(new QueueListing(Dialect.OCI, Ocid.account(), region, prefix, after, PAGE_SIZE));
+    private List<Queue> list(String account, String prefix, @Nullable String after) {
+        return queues.list(new QueueListing(Dialect.OCI, account, region, prefix, after, PAGE_SIZE));
+    }
+
+    private long now(OciQueue queue) {
+        return clocks.now(queue.account());
     }
 }

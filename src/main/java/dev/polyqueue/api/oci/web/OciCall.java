@@ -7,6 +7,7 @@ import dev.polyqueue.api.oci.OciHttp;
 import dev.polyqueue.api.oci.OciJson;
 import dev.polyqueue.api.oci.OciSettings;
 import dev.polyqueue.api.oci.Ocid;
+import dev.polyqueue.api.oci.Tenancies;
 import dev.polyqueue.api.oci.resource.OciQueue;
 import dev.polyqueue.api.oci.resource.OciQueueDirectory;
 import dev.polyqueue.engine.EngineException;
@@ -115,9 +116,10 @@ final class OciCall extends ApiCall implements OciCaller {
                 : id;
     }
 
+    /** Keys have no accounts, so the tenancy selects one only if the API is open. */
     @Override
     public String account() {
-        return Ocid.account();
+        return principal() == null ? Tenancies.accountOf(tenancy()) : Tenancies.DEFAULT_ACCOUNT;
     }
 
     /** The display name. The OCID of a primary consumer group is that of its queue. */
@@ -128,7 +130,7 @@ final class OciCall extends ApiCall implements OciCaller {
         }
         String id = pathVariables().getOrDefault("queueId", pathVariables().getOrDefault("consumerGroupId", ""));
         return directory
-                .findQueue(Ocid.withoutDeadLetters(id))
+                .findQueue(account(), Ocid.withoutDeadLetters(id))
                 .map(OciQueue::displayName)
                 .orElse(null);
     }

@@ -7,7 +7,6 @@ import dev.polyqueue.api.oci.Ocid;
 import dev.polyqueue.api.oci.paging.Page;
 import dev.polyqueue.api.oci.paging.PageToken;
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.workrequest.WorkRequest;
 import dev.polyqueue.engine.workrequest.WorkRequest.Retry;
@@ -35,20 +34,20 @@ public class OciWorkRequestService {
     private static final String LIST = "work requests";
 
     private final WorkRequestService store;
-    private final Clock clock;
+    private final Clocks clocks;
     private final OciSettings settings;
 
     OciWorkRequestService(WorkRequestService store, Clocks clocks, OciSettings settings) {
         this.store = store;
-        this.clock = clocks.of(Ocid.account());
+        this.clocks = clocks;
         this.settings = settings;
     }
 
     /** Accepts an operation now, without recording its work request. */
-    public Work accept(OperationType operation) {
-        long now = clock.now();
+    public Work accept(String account, OperationType operation) {
+        long now = clocks.now(account);
         String id = Ocid.random(Ocid.WORK_REQUEST, settings.region()).toString();
-        return new Work(id, operation, now, now + settings.workRequestDelay().toMillis());
+        return new Work(id, account, operation, now, now + settings.workRequestDelay().toMillis());
     }
 
     /** Records the work request of a change to the resource with an OCID. */
@@ -68,19 +67,20 @@ public class OciWorkRequestService {
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public String createOnce(
+            String account,
             OperationType operation,
             @Nullable RetryToken token,
             Supplier<NewResource> resource,
             BiConsumer<String, Work> create) {
         Retry retry = token == null ? null : token.forOperation(operation);
-        Optional<WorkRequest> first = retry == null ? Optional.empty() : findByToken(retry);
+        Optional<WorkRequest> first = retry == null ? Optional.empty() : findByToken(account, retry);
         if (retry != null && first.isPresent()) {
             return repeat(first.get(), retry, create);
         }
-        Work work = accept(operation);
+        Work work = accept(account, operation);
         NewResource planned = resource.get();
         if (!add(work, planned.compartment(), planned.ocid().toString(), retry)) {
-            return createOnce(operation, token, resource, create); // a concurrent request with the token was faster
+            return createOnce(account, operation, token, resource, create); // another request with the token was faster
         }
         create.accept(planned.ocid().toString(), work);
         return work.id();
@@ -105,40 +105,44 @@ public class OciWorkRequestService {
         store.spendToken(Dialect.OCI, workRequestId);
     }
 
-    WorkRequestProgress get(String workRequestId) {
-        return progress(require(workRequestId), clock.now());
+    WorkRequestProgress get(String account, String workRequestId) {
+        return progress(require(account, workRequestId), clocks.now(account));
     }
 
     /** Lists work requests, newest first. */
     Page<WorkRequestProgress> list(
-            @Nullable String compartmentId, @Nullable String workRequestId, int limit, @Nullable String page) {
+            String account,
+            @Nullable String compartmentId,
+            @Nullable String workRequestId,
+            int limit,
+            @Nullable String page) {
         Position after = position(PageToken.read(page, LIST));
         List<WorkRequest> found = workRequestId == null
-                ? store.list(new WorkRequestListing(Dialect.OCI, compartmentId, after, limit + 1))
-                : find(workRequestId).stream()
+                ? store.list(new WorkRequestListing(Dialect.OCI, account, compartmentId, after, limit + 1))
+                : find(account, workRequestId).stream()
                         .filter(request -> compartmentId == null || compartmentId.equals(request.owner()))
                         .toList();
-        long now = clock.now();
+        long now = clocks.now(account);
         return Page.of(found, limit, last -> new PageToken(LIST, last.id(), Long.toString(last.acceptedAt())).text())
                 .map(request -> progress(request, now));
     }
 
     /** Lists the errors of a work request: none, since invalid requests are refused at once (D15). */
-    Page<WorkRequestError> listErrors(String workRequestId, @Nullable String page) {
+    Page<WorkRequestError> listErrors(String account, String workRequestId, @Nullable String page) {
         if (page != null) {
             throw PageToken.invalidToken();
         }
-        require(workRequestId);
+        require(account, workRequestId);
         return new Page<>(List.of(), null);
     }
 
     /** Lists the events of a work request until now, in chronological order. */
-    Page<WorkRequestLogEntry> listLogs(String workRequestId, int limit, @Nullable String page) {
+    Page<WorkRequestLogEntry> listLogs(String account, String workRequestId, int limit, @Nullable String page) {
         String list = "logs " + workRequestId;
         PageToken after = PageToken.read(page, list);
         long begin = after == null ? 0 : Math.max(0, after.number() + 1);
         List<WorkRequestLogEntry> rest =
-                log(work(require(workRequestId))).stream().skip(begin).toList();
+                log(work(require(account, workRequestId))).stream().skip(begin).toList();
         return Page.of(
                 rest, limit, last -> new PageToken(list, workRequestId, Long.toString(begin + limit - 1)).text());
     }
@@ -147,7 +151,7 @@ public class OciWorkRequestService {
         var accepted = new WorkRequestLogEntry("accepted " + work.operation(), Instant.ofEpochMilli(work.acceptedAt()));
         var finished = new WorkRequestLogEntry(
                 "successfully " + work.operation().logText(), Instant.ofEpochMilli(work.finishedAt()));
-        return clock.now() < work.finishedAt() ? List.of(accepted) : List.of(accepted, finished);
+        return clocks.now(work.account()) < work.finishedAt() ? List.of(accepted) : List.of(accepted, finished);
     }
 
     private static @Nullable Position position(@Nullable PageToken token) {
@@ -160,20 +164,22 @@ public class OciWorkRequestService {
         return new Position(token.number(), token.id());
     }
 
-    private WorkRequest require(String id) {
-        return find(id).orElseThrow(() -> OciErrors.notFound("work request " + id));
+    private WorkRequest require(String account, String id) {
+        return find(account, id).orElseThrow(() -> OciErrors.notFound("work request " + id));
     }
 
-    private Optional<WorkRequest> find(String id) {
-        return Ocid.parse(Ocid.WORK_REQUEST, id) == null ? Optional.empty() : store.find(Dialect.OCI, id);
+    private Optional<WorkRequest> find(String account, String id) {
+        return Ocid.parse(Ocid.WORK_REQUEST, id) == null
+                ? Optional.empty()
+                : store.find(Dialect.OCI, id).filter(found -> found.account().equals(account));
     }
 
     /** Finds the work request that was created with a retry token, if the token is still valid. */
-    private Optional<WorkRequest> findByToken(Retry retry) {
+    private Optional<WorkRequest> findByToken(String account, Retry retry) {
         Optional<WorkRequest> found = store.findByToken(Dialect.OCI, retry.scope(), retry.token());
-        long oldestValid = clock.now() - WorkRequest.TOKEN_KEPT.toMillis();
+        long oldestValid = clocks.now(account) - WorkRequest.TOKEN_KEPT.toMillis();
         if (found.isPresent() && found.get().acceptedAt() < oldestValid) {
-            store.forget(oldestValid, clock.now() - WorkRequest.KEPT.toMillis());
+            store.removeToken(Dialect.OCI, found.get().id());
             return Optional.empty();
         }
         return found;
@@ -184,7 +190,7 @@ public class OciWorkRequestService {
         return store.add(new WorkRequest(
                 work.id(),
                 Dialect.OCI,
-                Ocid.account(),
+                work.account(),
                 work.operation().name(),
                 compartment,
                 Map.of(RESOURCE, resourceId),
@@ -199,7 +205,7 @@ public class OciWorkRequestService {
 
     private static Work work(WorkRequest request) {
         OperationType operation = OperationType.valueOf(request.operation());
-        return new Work(request.id(), operation, request.acceptedAt(), request.finishedAt());
+        return new Work(request.id(), request.account(), operation, request.acceptedAt(), request.finishedAt());
     }
 
     private static String resourceId(WorkRequest request) {

@@ -4,10 +4,11 @@ package dev.polyqueue.api.oci.workrequest;
  * An operation that has been accepted.
  *
  * @param id OCID of the work request
+ * @param account whose queue it is about, and whose clock it follows
  * @param acceptedAt epoch milliseconds
  * @param finishedAt epoch milliseconds; may be in the future
  */
-public record Work(String id, OperationType operation, long acceptedAt, long finishedAt) {
+public record Work(String id, String account, OperationType operation, long acceptedAt, long finishedAt) {
 
     /** Whether the work is finished as soon as it is accepted, so that clients never see it in progress. */
     public boolean isImmediate() {
@@ -16,6 +17,6 @@ public record Work(String id, OperationType operation, long acceptedAt, long fin
 
     /** The same work without the configured delay. */
     public Work immediately() {
-        return new Work(id, operation, acceptedAt, acceptedAt);
+        return new Work(id, account, operation, acceptedAt, acceptedAt);
     }
 }

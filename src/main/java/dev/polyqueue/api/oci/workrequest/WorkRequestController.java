@@ -1,5 +1,6 @@
 package dev.polyqueue.api.oci.workrequest;
 
+import dev.polyqueue.api.oci.OciCaller;
 import dev.polyqueue.api.oci.OciHttp;
 import dev.polyqueue.api.oci.paging.Page;
 import dev.polyqueue.api.oci.validation.Identifier;
@@ -32,17 +33,18 @@ class WorkRequestController {
             @RequestParam(required = false) @Identifier @Nullable String compartmentId,
             @RequestParam(required = false) @Identifier @Nullable String workRequestId,
             @RequestParam(defaultValue = Page.DEFAULT_LIMIT) @Range(min = 1, max = Page.MAX_LIMIT) int limit,
-            @RequestParam(required = false) @Nullable String page) {
+            @RequestParam(required = false) @Nullable String page,
+            OciCaller caller) {
         return workRequests
-                .list(compartmentId, workRequestId, limit, page)
+                .list(caller.account(), compartmentId, workRequestId, limit, page)
                 .map(WorkRequestProgress::workRequest)
                 .toResponse(WorkRequestSummaryCollection::new);
     }
 
     /** Gets a work request. The OCID of a new resource is in {@code resources}. */
     @GetMapping("/{workRequestId}") // contract section 2.6
-    ResponseEntity<WorkRequest> getWorkRequest(@PathVariable String workRequestId) {
-        return workRequests.get(workRequestId).toResponse();
+    ResponseEntity<WorkRequest> getWorkRequest(@PathVariable String workRequestId, OciCaller caller) {
+        return workRequests.get(caller.account(), workRequestId).toResponse();
     }
 
     /** Lists the errors of a work request. Always empty, because invalid requests are rejected immediately. */
@@ -50,8 +52,10 @@ class WorkRequestController {
     ResponseEntity<WorkRequestErrorCollection> listWorkRequestErrors(
             @PathVariable String workRequestId,
             @RequestParam(defaultValue = Page.DEFAULT_LIMIT) @Range(min = 1, max = Page.MAX_LIMIT) int limit,
-            @RequestParam(required = false) @Nullable String page) {
-        return workRequests.listErrors(workRequestId, page).toResponse(WorkRequestErrorCollection::new);
+            @RequestParam(required = false) @Nullable String page,
+            OciCaller caller) {
+        return workRequests
+                .listErrors(caller.account(), workRequestId, page).toResponse(WorkRequestErrorCollection::new);
     }
 
     /** Lists the log entries of a work request. */
@@ -59,7 +63,9 @@ class WorkRequestController {
     ResponseEntity<WorkRequestLogEntryCollection> listWorkRequestLogs(
             @PathVariable String workRequestId,
             @RequestParam(defaultValue = Page.DEFAULT_LIMIT) @Range(min = 1, max = Page.MAX_LIMIT) int limit,
-            @RequestParam(required = false) @Nullable String page) {
-        return workRequests.listLogs(workRequestId, limit, page).toResponse(WorkRequestLogEntryCollection::new);
+            @RequestParam(required = false) @Nullable String page,
+            OciCaller caller) {
+        return workRequests
+                .listLogs(caller.account(), workRequestId, limit, page).toResponse(WorkRequestLogEntryCollection::new);
     }
 }

@@ -28,12 +28,7 @@ public final class Clients {
     /** The matching public key, as a user would configure it on the server. */
     public static final String PUBLIC_KEY = pem("PUBLIC KEY", KEYS.getPublic());
 
-    private static final SimpleAuthenticationDetailsProvider CALLER = SimpleAuthenticationDetailsProvider.builder()
-            .tenantId("ocid1.tenancy.oc1..tests")
-            .userId("ocid1.user.oc1..tests")
-            .fingerprint("00:00")
-            .privateKeySupplier(new StringPrivateKeySupplier(KEY))
-            .build();
+    private static final SimpleAuthenticationDetailsProvider CALLER = caller("ocid1.tenancy.oc1..tests");
 
     private static final ClientConfiguration ONCE = ClientConfiguration.builder()
             .retryConfiguration(RetryConfiguration.NO_RETRY_CONFIGURATION)
@@ -47,6 +42,16 @@ public final class Clients {
         return CALLER;
     }
 
+    /** Credentials of a tenancy. The ID of their key is {@code <tenancy>/ocid1.user.oc1..tests/00:00}. */
+    public static SimpleAuthenticationDetailsProvider caller(String tenancy) {
+        return SimpleAuthenticationDetailsProvider.builder()
+                .tenantId(tenancy)
+                .userId("ocid1.user.oc1..tests")
+                .fingerprint("00:00")
+                .privateKeySupplier(new StringPrivateKeySupplier(KEY))
+                .build();
+    }
+
     /** A client of the control plane. */
     public static QueueAdminClient admin(String url) {
         return admin(url, CALLER);
@@ -54,7 +59,11 @@ public final class Clients {
 
     /** A client of the data plane. */
     public static QueueClient data(String url) {
-        return QueueClient.builder().configuration(ONCE).endpoint(url).build(CALLER);
+        return data(url, CALLER);
+    }
+
+    public static QueueClient data(String url, BasicAuthenticationDetailsProvider caller) {
+        return QueueClient.builder().configuration(ONCE).endpoint(url).build(caller);
     }
 
     public static QueueAdminClient admin(String url, BasicAuthenticationDetailsProvider caller) {

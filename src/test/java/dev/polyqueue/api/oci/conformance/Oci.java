@@ -18,7 +18,7 @@ import com.oracle.bmc.queue.requests.GetWorkRequestRequest;
 import com.oracle.bmc.queue.requests.UpdateQueueRequest;
 import com.oracle.bmc.waiter.FixedTimeDelayStrategy;
 import com.oracle.bmc.waiter.MaxAttemptsTerminationStrategy;
-import dev.polyqueue.api.oci.Ocid;
+import dev.polyqueue.api.oci.Tenancies;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
@@ -145,12 +145,12 @@ public final class Oci {
 
     /** Lets time pass on the server. */
     public void pass(Duration time) {
-        server.bean(Clocks.class).advance(Ocid.account(), time);
+        server.bean(Clocks.class).advance(Tenancies.DEFAULT_ACCOUNT, time);
     }
 
     /** The server's time in milliseconds. */
     public long now() {
-        return server.bean(Clocks.class).now(Ocid.account());
+        return server.bean(Clocks.class).now(Tenancies.DEFAULT_ACCOUNT);
     }
 
     /** Expects an error as the SDK shows it. */

@@ -3,6 +3,7 @@ package dev.polyqueue.api.oci.consumergroup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.oci.Ocid;
+import dev.polyqueue.api.oci.Tenancies;
 import dev.polyqueue.api.oci.conformance.Http;
 import dev.polyqueue.api.oci.conformance.Http.Answer;
 import dev.polyqueue.engine.queue.QueueService;
@@ -83,7 +84,7 @@ class SlowConsumerGroupsIT {
 
         assertThat(http.get("/consumerGroups?queueId=" + queue).items()).hasSize(1);
         assertThat(server.bean(QueueService.class)
-                        .find(Ocid.queue(queue).key())
+                        .find(Ocid.queue(queue).key(Tenancies.DEFAULT_ACCOUNT))
                         .orElseThrow()
                         .consumerGroups())
                 .hasSize(1);
@@ -95,12 +96,12 @@ class SlowConsumerGroupsIT {
         http.delete("/queues/" + queue).accepted();
         assertThat(http.get("/consumerGroups/" + queue).at("/lifecycleState").stringValue())
                 .isEqualTo("DELETING");
-        assertThat(server.bean(QueueService.class).find(Ocid.queue(queue).key()))
+        assertThat(server.bean(QueueService.class).find(Ocid.queue(queue).key(Tenancies.DEFAULT_ACCOUNT)))
                 .isPresent();
         finishWork();
 
         assertThat(http.get("/queues?limit=1000").texts("/items", "id")).doesNotContain(queue);
-        assertThat(server.bean(QueueService.class).find(Ocid.queue(queue).key()))
+        assertThat(server.bean(QueueService.class).find(Ocid.queue(queue).key(Tenancies.DEFAULT_ACCOUNT)))
                 .isEmpty();
         http.get("/consumerGroups/" + queue).refused(404, "NotAuthorizedOrNotFound");
     }
@@ -145,7 +146,7 @@ class SlowConsumerGroupsIT {
         String logs = "/workRequests/" + work + "/logs";
         assertThat(http.get(logs).items()).hasSize(1);
         assertThat(work(work).at("/percentComplete").doubleValue()).isZero();
-        server.bean(Clocks.class).advance(Ocid.account(), WORK.dividedBy(2));
+        server.bean(Clocks.class).advance(Tenancies.DEFAULT_ACCOUNT, WORK.dividedBy(2));
         assertThat(work(work).at("/percentComplete").doubleValue()).isBetween(50.0, 51.0);
         finishWork();
 
@@ -164,7 +165,7 @@ class SlowConsumerGroupsIT {
     }
 
     private static void finishWork() {
-        server.bean(Clocks.class).advance(Ocid.account(), WORK);
+        server.bean(Clocks.class).advance(Tenancies.DEFAULT_ACCOUNT, WORK);
     }
 
     private static JsonNode work(String id) {

@@ -3,6 +3,7 @@ package dev.polyqueue.api.oci.workrequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.oci.Ocid;
+import dev.polyqueue.api.oci.Tenancies;
 import dev.polyqueue.api.oci.conformance.Http;
 import dev.polyqueue.api.oci.conformance.Http.Answer;
 import dev.polyqueue.engine.queue.Dialect;
@@ -71,7 +72,7 @@ class CreationIT {
         String id = resource(createQueue("half").accepted());
         WorkRequest request =
                 works.find(Dialect.OCI, createQueue("half").accepted()).orElseThrow();
-        queues.delete(Ocid.queue(id).key()); // as if the server had stopped before creating it
+        queues.delete(Ocid.queue(id).key(Tenancies.DEFAULT_ACCOUNT)); // as if the server had stopped before creating it
         assertThat(http.get("/queues/" + id).status()).isEqualTo(404);
 
         assertThat(createQueue("half").accepted()).isEqualTo(request.id());

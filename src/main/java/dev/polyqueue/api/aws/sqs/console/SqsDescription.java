@@ -23,6 +23,7 @@ import dev.polyqueue.engine.message.SendRequest;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.platform.web.ApiRequest;
 import dev.polyqueue.platform.web.InvalidRequest;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -55,6 +56,7 @@ class SqsDescription extends ApiDescription {
                 });
     }
 
+    private final SqsSettings settings;
     private final SqsQueueService queues;
     private final SqsSendService sender;
     private final SqsValidator validator;
@@ -67,10 +69,16 @@ class SqsDescription extends ApiDescription {
             SqsValidator validator,
             AwsActionHandlerMapping sqsHandlerMapping) {
         super(new Account(Dialect.SQS, settings.account(), settings.region()), AwsException.class);
+        this.settings = settings;
         this.queues = queues;
         this.sender = sender;
         this.validator = validator;
         this.mapping = sqsHandlerMapping;
+    }
+
+    @Override
+    public String queueUrl(Queue queue, ApiRequest request) {
+        return queues.url(queue.key(), settings.urlOf(request));
     }
 
     @Override

@@ -18,6 +18,7 @@ import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.provisioning.AccountMapping;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -52,15 +53,20 @@ final class QueueReader {
     private final Problems problems;
     private final @Nullable String givenName;
     private final QueueKind kind;
+    private final String declaredAccount;
+    private final boolean wanted;
     private final QueueKey key;
 
-    private QueueReader(Value value, SqsSettings settings, Problems problems) {
+    private QueueReader(Value value, SqsSettings settings, AccountMapping accounts, Problems problems) {
         this.section = new Section(value, "an SQS queue", KEYS, problems);
         this.problems = problems;
         this.givenName = section.requiredText(NAME);
         String name = Objects.requireNonNullElse(givenName, ""); // to report other mistakes too
         this.kind = kind(section.value(FIFO_QUEUE), name);
-        String account = section.text(ACCOUNT, settings.account(), SqsSettings::isAccount, "be 12 digits");
+        this.declaredAccount = section.text(ACCOUNT, settings.account(), SqsSettings::isAccount, "be 12 digits");
+        String mapped = accounts.accountFor(declaredAccount, declaredAccount.equals(settings.account()));
+        this.wanted = mapped != null;
+        String account = Objects.requireNonNullElse(mapped, declaredAccount);
         String region = section.text(
                 REGION, settings.region(), SqsSettings::isRegion, "consist of letters, digits and hyphens");
         this.key = new QueueKey(Dialect.SQS, account, settings.oneRegion() ? settings.region() : region, name);
@@ -74,9 +80,9 @@ final class QueueReader {
         return isFifo ? QueueKind.FIFO : QueueKind.STANDARD;
     }
 
-    /** Returns null if the declaration has no valid queue name. */
-    static @Nullable DeclaredQueue read(Value value, SqsSettings settings, Problems problems) {
-        return new QueueReader(value, settings, problems).read();
+    /** Returns null if the declaration has no valid queue name, or its account is left out. */
+    static @Nullable DeclaredQueue read(Value value, SqsSettings settings, AccountMapping accounts, Problems problems) {
+        return new QueueReader(value, settings, accounts, problems).read();
     }
 
     private @Nullable DeclaredQueue read() {
@@ -92,7 +98,7 @@ final class QueueReader {
                     QueueAttributes.checkTogether(queue.attributes());
                     QueueAttributes.newQueue(kind, queue.attributes(), queue.tags());
                 });
-        return hasValidName ? queue : null;
+        return hasValidName && wanted ? queue : null;
     }
 
     private boolean isValidName(String name) {
@@ -143,11 +149,12 @@ final class QueueReader {
         return value instanceof Value.Scalar scalar && scalar.text().equalsIgnoreCase("false");
     }
 
-    /** An attribute that is JSON in the API can be a mapping in the file. */
+    /** An attribute that is JSON in the API can be a mapping in the file. ARNs of the queue's own account move with it. */
     private @Nullable String text(String name, Value value) {
-        return value instanceof Value.Entries && attribute(name).range().isEmpty()
+        String text = value instanceof Value.Entries && attribute(name).range().isEmpty()
                 ? Json.write(value.plain())
                 : section.text(name);
+        return text == null ? null : text.replace(":" + declaredAccount + ":", ":" + key.account() + ":");
     }
 
     private static QueueAttribute attribute(String name) {

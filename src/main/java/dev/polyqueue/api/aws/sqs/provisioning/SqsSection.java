@@ -15,6 +15,7 @@ import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.DialectSection;
 import dev.polyqueue.provisioning.Report;
 import dev.polyqueue.provisioning.Report.Change;
@@ -39,12 +40,12 @@ public final class SqsSection implements DialectSection {
     }
 
     @Override
-    public Declarations read(List<Value> parts, Environment environment, Problems problems) {
+    public Declarations read(List<Value> parts, Environment environment, AccountMapping accounts, Problems problems) {
         SqsSettings settings = Binder.get(environment).bindOrCreate(SqsSettings.PREFIX, SqsSettings.class);
         Map<QueueKey, DeclaredQueue> queues = new LinkedHashMap<>();
         for (Value part : parts) {
             for (Value value : new Section(part, KEY, List.of(QUEUES), problems).items(QUEUES)) {
-                DeclaredQueue queue = QueueReader.read(value, settings, problems);
+                DeclaredQueue queue = QueueReader.read(value, settings, accounts, problems);
                 if (queue != null) {
                     String what = "the queue " + queue.key().name() + " of this account and region";
                     problems.addUnique(queues, queue.key(), queue, what);

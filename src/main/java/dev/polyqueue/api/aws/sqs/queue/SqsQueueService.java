@@ -151,7 +151,12 @@ public class SqsQueueService {
     }
 
     private String url(QueueKey key, AwsCaller caller) {
-        return QueuePath.url(urlStyle, caller.endpoint(), key);
+        return url(key, caller.endpoint());
+    }
+
+    /** The URL of a queue for clients that reach this server at an endpoint. */
+    public String url(QueueKey key, String endpoint) {
+        return QueuePath.url(urlStyle, endpoint, key);
     }
 
     ListQueuesResult list(ListQueuesRequest request, AwsCaller caller) {

@@ -1,15 +1,15 @@
-package dev.polyqueue.provisioning;
+package dev.polyqueue.platform;
 
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.SmartLifecycle;
 
 /** Runs a task just before the server opens its port, so that the first client already finds its result. */
-final class BeforeWebServer implements SmartLifecycle {
+public final class BeforeWebServer implements SmartLifecycle {
 
     private final Runnable task;
     private volatile boolean running;
 
-    BeforeWebServer(Runnable task) {
+    public BeforeWebServer(Runnable task) {
         this.task = task;
     }
 

@@ -1,0 +1,63 @@
+package dev.polyqueue.api.oci.resource;
+
+import dev.polyqueue.engine.account.PendingWork;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.queue.Revision;
+import dev.polyqueue.engine.time.Clocks;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/** Ends the lifecycle states of work requests that take time, such as {@code CREATING}. */
+@Component
+class OciPendingWork implements PendingWork {
+
+    private final QueueService queues;
+    private final Clocks clocks;
+
+    OciPendingWork(QueueService queues, Clocks clocks) {
+        this.queues = queues;
+        this.clocks = clocks;
+    }
+
+    @Override
+    public void finish(String account) {
+        long now = clocks.now(account);
+        for (Queue queue : queues.ofAccount(account)) {
+            if (queue.key().dialect() == Dialect.OCI && isBusy(queue, now)) {
+                queues.revise(queue.key(), current -> Optional.of(finished(current)));
+            }
+        }
+    }
+
+    private static boolean isBusy(Queue engineQueue, long now) {
+        OciQueue queue = new OciQueue(engineQueue);
+        return Stream.concat(Stream.of(queue), queue.allConsumerGroups().stream())
+                .anyMatch(resource -> resource.lifecycle().isInProgress(now));
+    }
+
+    private static Revision finished(Queue queue) {
+        Revision revision = Revision.of(queue)
+                .withDefinition(queue.definition()
+                        .withAttributes(finished(queue.definition().attributes())));
+        for (ConsumerGroup consumerGroup : queue.consumerGroups()) {
+            var definition = consumerGroup.definition();
+            revision = revision.withConsumerGroup(
+                    consumerGroup.name(), definition.withAttributes(finished(definition.attributes())));
+        }
+        return revision;
+    }
+
+    private static Map<String, String> finished(Map<String, String> attributes) {
+        Map<String, String> changed = new HashMap<>(attributes);
+        changed.computeIfPresent(
+                ResourceAttributes.LIFECYCLE,
+                (name, text) -> Lifecycle.parse(text).finished().text());
+        return changed;
+    }
+}

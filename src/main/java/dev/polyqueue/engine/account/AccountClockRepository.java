@@ -1,0 +1,121 @@
+package dev.polyqueue.engine.account;
+
+import static dev.polyqueue.engine.database.SqlArrays.ints;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/** Saves the clocks of accounts, and moves the times of their messages back with them. In SQL, because messages are no entities. */
+@Repository
+class AccountClockRepository {
+
+    private static final String SAVE = """
+            INSERT INTO account_clock (account, lead_ms, frozen_at) VALUES (:account, :lead, :frozenAt)
+            ON CONFLICT (account) DO UPDATE SET lead_ms = EXCLUDED.lead_ms, frozen_at = EXCLUDED.frozen_at
+            """;
+
+    private static final String ALL = "SELECT account, lead_ms, frozen_at FROM account_clock";
+
+    private static final String REMOVE =
+            "DELETE FROM account_clock WHERE account = :account RETURNING account, lead_ms, frozen_at";
+
+    private static final String CONSUMER_GROUPS = """
+            SELECT consumer_group_id FROM consumer_group
+            WHERE queue_id IN (SELECT id FROM queue WHERE account = :account)
+            """;
+
+    // A deadline keeps the time that was left, and one that had passed stays passed. The time of a delivery is part of its
+    // key, so moved_delivery tells receipts where it is now. Message groups are locked in the same order as everywhere else.
+    private static final String MOVE_BACK = """
+            WITH moved AS (
+              UPDATE delivery
+              SET visible_at = greatest(visible_at - :lead, least(visible_at, :now)), sent_at = least(sent_at, :now),
+                  first_received_at = CASE WHEN first_received_at > :now THEN :now ELSE first_received_at END
+              WHERE consumer_group_id = ANY (:consumerGroups::int4[]) AND (visible_at > :now OR sent_at > :now)
+              RETURNING consumer_group_id, id, bucket, visible_at, receive_count)
+            INSERT INTO moved_delivery (consumer_group_id, id, bucket, visible_at)
+            SELECT consumer_group_id, id, bucket, visible_at FROM moved WHERE receive_count > 0
+            ON CONFLICT (consumer_group_id, id) DO UPDATE SET bucket = EXCLUDED.bucket, visible_at = EXCLUDED.visible_at;
+
+            WITH locked AS MATERIALIZED (
+              SELECT consumer_group_id, message_group FROM fifo_message_group
+              WHERE consumer_group_id = ANY (:consumerGroups::int4[]) AND ready_at < 9000000000000000000
+              ORDER BY consumer_group_id, message_group FOR UPDATE)
+            UPDATE fifo_message_group
+            SET version = version + 1, ready_at = greatest(ready_at - :lead, least(ready_at, :now))
+            WHERE (consumer_group_id, message_group) IN (TABLE locked) AND ready_at < 9000000000000000000;
+
+            UPDATE fifo_delivery
+            SET visible_at = greatest(visible_at - :lead, least(visible_at, :now)), sent_at = least(sent_at, :now),
+                first_received_at = CASE WHEN first_received_at > :now THEN :now ELSE first_received_at END
+            WHERE consumer_group_id = ANY (:consumerGroups::int4[]) AND (visible_at > :now OR sent_at > :now);
+
+            UPDATE fifo_deduplication SET expires_at = greatest(expires_at - :lead, :now)
+            WHERE consumer_group_id = ANY (:consumerGroups::int4[]) AND expires_at > :now;
+
+            DELETE FROM receive_attempt WHERE consumer_group_id = ANY (:consumerGroups::int4[]);
+
+            UPDATE push SET due_at = greatest(due_at - :lead, :now)
+            WHERE topic_id IN (SELECT id FROM topic WHERE account = :account) AND due_at > :now;
+
+            UPDATE publication SET published_at = least(published_at, :now), expires_at = greatest(expires_at - :lead, :now)
+            WHERE topic_id IN (SELECT id FROM topic WHERE account = :account) AND expires_at > :now;
+
+            UPDATE work_request
+            SET accepted_at = least(accepted_at, to_timestamp(:now / 1000.0)), finished_at = to_timestamp(:now / 1000.0)
+            WHERE account = :account AND finished_at > to_timestamp(:now / 1000.0)
+            """;
+
+    private final JdbcClient jdbc;
+
+    AccountClockRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    void save(SavedClock clock) {
+        jdbc.sql(SAVE)
+                .param("account", clock.account())
+                .param("lead", clock.leadMillis())
+                .param("frozenAt", clock.frozenAt(), Types.BIGINT)
+                .update();
+    }
+
+    List<SavedClock> all() {
+        return jdbc.sql(ALL).query((row, n) -> clock(row)).list();
+    }
+
+    Optional<SavedClock> remove(String account) {
+        return jdbc.sql(REMOVE)
+                .param("account", account)
+                .query((row, n) -> clock(row))
+                .optional();
+    }
+
+    /**
+     * Makes the times of an account fit a clock that has gone back.
+     *
+     * @param now the time that it shows now, in epoch milliseconds
+     * @param leadMillis how far it has gone back
+     */
+    void moveBack(String account, long now, long leadMillis) {
+        List<Integer> consumerGroups = jdbc.sql(CONSUMER_GROUPS)
+                .param("account", account)
+                .query((row, n) -> row.getInt(1))
+                .list();
+        jdbc.sql(MOVE_BACK)
+                .param("account", account)
+                .param("consumerGroups", ints(consumerGroups, id -> id))
+                .param("now", now)
+                .param("lead", leadMillis)
+                .update();
+    }
+
+    private static SavedClock clock(ResultSet row) throws SQLException {
+        return new SavedClock(row.getString(1), row.getLong(2), row.getObject(3, Long.class));
+    }
+}

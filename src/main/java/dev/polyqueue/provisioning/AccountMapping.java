@@ -1,0 +1,20 @@
+package dev.polyqueue.provisioning;
+
+import org.jspecify.annotations.Nullable;
+
+/** Decides in which account a declared queue or topic is created. */
+@FunctionalInterface
+public interface AccountMapping {
+
+    /** Everything is created where the file says. */
+    AccountMapping AS_DECLARED = (declared, isDefault) -> declared;
+
+    /**
+     * Returns the account, or null to leave the declaration out.
+     *
+     * @param declared the account in the file, or else the default account of the API
+     * @param isDefault whether that is the default account of the API
+     */
+    @Nullable
+    String accountFor(String declared, boolean isDefault);
+}

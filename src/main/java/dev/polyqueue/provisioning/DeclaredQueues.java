@@ -1,0 +1,121 @@
+package dev.polyqueue.provisioning;
+
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.topic.TopicService;
+import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.yaml.Location;
+import dev.polyqueue.platform.yaml.Problems;
+import dev.polyqueue.platform.yaml.Section;
+import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.platform.yaml.YamlFile;
+import dev.polyqueue.provisioning.DialectSection.Declarations;
+import dev.polyqueue.provisioning.DialectSection.EngineServices;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.core.env.Environment;
+
+/**
+ * Reads and applies queue files while the server runs: those that it was started with, and those that tests send. Mistakes
+ * are thrown as one {@link InvalidRequest}, with a line for each.
+ */
+public final class DeclaredQueues {
+
+    private static final Logger log = LoggerFactory.getLogger(DeclaredQueues.class);
+
+    /** What messages call a text that is no file. */
+    private static final String TEXT = "queues";
+
+    private final List<DialectSection> dialects;
+    private final List<Value> files;
+    private final Environment environment;
+    private final BeanFactory beans;
+
+    /** @param files the content of the server's queue files */
+    DeclaredQueues(List<DialectSection> dialects, List<Value> files, Environment environment, BeanFactory beans) {
+        this.dialects = dialects;
+        this.files = files;
+        this.environment = environment;
+        this.beans = beans;
+    }
+
+    /** What the server's queue files declare. */
+    public List<Declarations> ofServer(AccountMapping accounts) {
+        Problems problems = new Problems();
+        List<Declarations> declared = files.isEmpty() ? List.of() : read(files, accounts, problems);
+        throwIfAny(problems);
+        return declared;
+    }
+
+    /** What a text in YAML or JSON declares. */
+    public List<Declarations> of(String text, AccountMapping accounts) {
+        Problems problems = new Problems();
+        List<Declarations> declared = List.of();
+        try {
+            Value content = new YamlFile(TEXT, problems).read(text);
+            declared = content == null ? declared : read(List.of(content), accounts, problems);
+        } catch (StackOverflowError deep) {
+            problems.add(Location.of(TEXT), "the file is nested too deeply to be read");
+        }
+        throwIfAny(problems);
+        return declared;
+    }
+
+    /** Checks what can be checked without the database. Mistakes are added to the problems. */
+    List<Declarations> read(List<Value> contents, AccountMapping accounts, Problems problems) {
+        List<String> keys = dialects.stream().map(DialectSection::key).toList();
+        List<Section> sections = contents.stream()
+                .map(content -> new Section(content, "the file", keys, problems))
+                .toList();
+        List<Declarations> declared = new ArrayList<>();
+        for (DialectSection dialect : dialects) {
+            List<Value> parts = sections.stream()
+                    .map(section -> section.value(dialect.key()))
+                    .filter(Objects::nonNull)
+                    .toList();
+            if (!parts.isEmpty()) {
+                declared.add(dialect.read(parts, environment, accounts, problems));
+            }
+        }
+        return declared;
+    }
+
+    /** Checks declarations against what exists, and then creates what is missing and changes what differs. */
+    public void apply(List<Declarations> declared) {
+        EngineServices engine = engine();
+        Problems problems = new Problems();
+        declared.forEach(each -> each.check(engine, problems));
+        throwIfAny(problems);
+        apply(declared, new Report(log::debug, log::warn));
+    }
+
+    /** Creates what is missing, and leaves alone what exists. If something is declared twice, the later values win. */
+    public void createMissing(List<Declarations> declared) {
+        apply(declared, Report.creatingOnly(log::debug));
+    }
+
+    private void apply(List<Declarations> declared, Report report) {
+        EngineServices engine = engine();
+        Problems problems = new Problems();
+        declared.forEach(each -> each.apply(engine, report, problems));
+        throwIfAny(problems);
+    }
+
+    EngineServices engine() {
+        return new EngineServices(
+                beans.getBean(QueueService.class),
+                beans.getBean(TopicService.class),
+                beans.getBean(Clocks.class),
+                beans);
+    }
+
+    private static void throwIfAny(Problems problems) {
+        if (problems.count() > 0) {
+            throw new InvalidRequest("The declared queues cannot be created:\n" + String.join("\n", problems.lines()));
+        }
+    }
+}
