@@ -52,7 +52,7 @@ public final class MessageBodies {
     }
 
     /**
-     * The values at a path such as {@code customer.emails.0} in all {@link #layers} that have it, the innermost first.
+     * The different values at a path such as {@code customer.emails.0} in all {@link #layers} that have it, the innermost first.
      * Strings are without quotes, everything else is JSON. A path continues into JSON in a string, and finds the
      * keyword arguments of a Celery task by their names.
      */
@@ -64,7 +64,7 @@ public final class MessageBodies {
             if (value.isMissingNode() && isCeleryCall(root)) {
                 value = at(root.path(1), path);
             }
-            if (!value.isMissingNode()) {
+            if (!value.isMissingNode() && !values.contains(text(value))) {
                 values.add(0, text(value));
             }
         }

@@ -69,8 +69,11 @@ class EventOrderIT {
             String body = newBody();
 
             whileWaiting(queue::one, published ? () -> topic.publish(body) : () -> queue.put(body));
-
-            assertHistory(body, "sent", "received");
+            if (published) {
+                assertHistory(body + "&type=published,sent,received", "published", "sent", "received");
+            } else {
+                assertHistory(body, "sent", "received");
+            }
         }
     }
 
@@ -94,6 +97,7 @@ class EventOrderIT {
                     "received",
                     "released",
                     "deadLettered",
+                    "sent",
                     "received",
                     "released",
                     "redriven",

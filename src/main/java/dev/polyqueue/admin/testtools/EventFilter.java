@@ -1,19 +1,16 @@
 package dev.polyqueue.admin.testtools;
 
-import dev.polyqueue.admin.testtools.MessageEvent.Type;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.admin.MessageBodies;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.platform.web.InvalidRequest;
-import dev.polyqueue.platform.web.JsonBody;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /** Which events a request is about. An event must meet all criteria. */
 final class EventFilter {
@@ -22,121 +19,130 @@ final class EventFilter {
     private static final String ATTRIBUTE = "attribute.";
 
     /**
-     * One parameter of the request.
+     * A parameter of the request that is about the message.
      *
-     * @param actual finds the value in an event, null if it has none
-     * @param test whether a value is as expected
+     * @param actual finds the values in an event, of which one must be as expected; the most telling one first
      */
-    private record Criterion(
-            String name, String expected, Function<MessageEvent, @Nullable String> actual, Predicate<String> test) {
-
-        /** Expects exactly one value. */
-        Criterion(String name, String expected, Function<MessageEvent, @Nullable String> actual) {
-            this(name, expected, actual, expected::equals);
-        }
+    private record Criterion(String name, String expected, Function<MessageEvent, List<String>> actual) {
 
         boolean isMetBy(MessageEvent event) {
-            String value = actual.apply(event);
-            return value != null && test.test(value);
+            return actual.apply(event).stream()
+                    .anyMatch(value -> name.equals("bodyContains") ? value.contains(expected) : value.equals(expected));
         }
 
         String difference(MessageEvent event) {
-            String value = actual.apply(event);
-            return value == null ? "it has no " + name : name + " is " + shorten(value);
+            if (name.equals("body") || name.equals("bodyContains")) {
+                return "another body";
+            }
+            List<String> values = actual.apply(event);
+            return values.isEmpty() ? "no " + name : name + "=" + Words.excerpt(values.get(0));
         }
     }
 
-    private final List<Criterion> criteria;
-
-    private EventFilter(List<Criterion> criteria) {
-        this.criteria = criteria;
-    }
+    private final SourceNames names;
+    private final SourceFilter sources;
+    private final Set<EventType> types = EnumSet.noneOf(EventType.class);
+    private final List<Criterion> criteria = new ArrayList<>();
 
     /**
      * Reads the criteria among the parameters of a request.
      *
      * @param others names of parameters that are no criteria
+     * @throws InvalidRequest if one is unknown, or no event could meet them
      */
-    static EventFilter of(Map<String, String> parameters, Set<String> others, ApiNames apis) {
-        return new EventFilter(parameters.entrySet().stream()
-                .filter(parameter -> !others.contains(parameter.getKey()))
-                .map(parameter -> criterion(parameter.getKey(), parameter.getValue(), apis))
-                .toList());
+    EventFilter(Map<String, String> parameters, Set<String> others, SourceNames names) {
+        this.names = names;
+        this.sources = SourceFilter.of(parameters);
+        parameters.forEach((name, value) -> {
+            if (name.equals("type")) {
+                Stream.of(value.split(",", -1)).map(this::type).forEach(types::add);
+            } else if (!others.contains(name) && !SourceFilter.PARAMETERS.contains(name)) {
+                criteria.add(new Criterion(name, value, values(name)));
+            }
+        });
     }
 
-    private static Criterion criterion(String name, String value, ApiNames apis) {
+    private EventType type(String label) {
+        List<EventType> possible = Stream.of(EventType.values())
+                .filter(type -> type.isOfTopic() ? !sources.isAboutQueues() : !sources.isAboutTopics())
+                .toList();
+        String whose = sources.isAboutQueues() ? "Queues have" : sources.isAboutTopics() ? "Topics have" : "There are";
+        return possible.stream()
+                .filter(type -> type.label().equals(label))
+                .findFirst()
+                .orElseThrow(() -> new InvalidRequest(whose + " no events of type " + label + ". The types are "
+                        + Words.list(possible.stream().map(EventType::label).toList())));
+    }
+
+    private Function<MessageEvent, List<String>> values(String name) {
+        if (name.startsWith(FIELD)) {
+            return event -> inBody(event, body -> MessageBodies.fields(body, name.substring(FIELD.length())));
+        }
+        if (name.startsWith(ATTRIBUTE)) {
+            return event -> Stream.ofNullable(event.message().attributes().find(name.substring(ATTRIBUTE.length())))
+                    .map(Attribute::textOrBase64)
+                    .toList();
+        }
         return switch (name) {
-            case "type" -> {
-                List<String> types = List.of(value.split(","));
-                types.forEach(EventFilter::checkType);
-                yield new Criterion(name, value, event -> event.type().label(), types::contains);
-            }
-            case "queue" -> new Criterion(name, value, event -> apis.queueName(event.queue()));
-            case "messageId" ->
-                new Criterion(
-                        name,
-                        value,
-                        event -> apis.messageId(event.queue(), event.message().id()));
+            case "messageId" -> event -> Stream.ofNullable(names.messageId(event)).toList();
             case "messageGroup" ->
-                new Criterion(name, value, event -> event.message().messageGroup());
-            case "body" -> new Criterion(name, value, EventFilter::body);
-            case "bodyContains" -> new Criterion(name, value, EventFilter::body, body -> body.contains(value));
-            default -> {
-                if (name.startsWith(FIELD)) {
-                    yield new Criterion(name, value, event -> field(event, name.substring(FIELD.length())));
-                }
-                if (name.startsWith(ATTRIBUTE)) {
-                    yield new Criterion(name, value, event -> attribute(event, name.substring(ATTRIBUTE.length())));
-                }
-                throw new InvalidRequest("There is no parameter " + name + ". Events are selected by queue, type, "
-                        + "messageId, messageGroup, body, bodyContains, body.<field> and attribute.<name>");
-            }
+                event -> Stream.ofNullable(event.message().messageGroup()).toList();
+            case "body", "bodyContains" -> event -> inBody(event, MessageBodies::layers);
+            default ->
+                throw new InvalidRequest("There is no parameter " + name + ". Events are selected by queue,"
+                        + " consumerGroup, topic, subscription, region, type, messageId, messageGroup, body,"
+                        + " bodyContains, body.<field> and attribute.<name>, and counted by atLeast or exactly");
         };
     }
 
-    private static void checkType(String label) {
-        if (Arrays.stream(Type.values()).noneMatch(type -> type.label().equals(label))) {
-            throw new InvalidRequest("There are no events of type " + label + ". The types are "
-                    + Arrays.stream(Type.values()).map(Type::label).collect(Collectors.joining(", ")));
-        }
+    private static List<String> inBody(MessageEvent event, Function<byte[], List<String>> values) {
+        byte[] body = event.message().body();
+        return body == null ? List.of() : values.apply(body);
+    }
+
+    SourceFilter sources() {
+        return sources;
     }
 
     boolean selects(MessageEvent event) {
+        return selectsType(event) && selectsSource(event.source()) && selectsMessage(event);
+    }
+
+    boolean selectsSource(EventSource source) {
+        return sources.selects(source, names);
+    }
+
+    boolean selectsType(MessageEvent event) {
+        return types.isEmpty() || types.contains(event.type());
+    }
+
+    boolean selectsOnly(EventType type) {
+        return types.equals(Set.of(type));
+    }
+
+    boolean selectsMessage(MessageEvent event) {
         return criteria.stream().allMatch(criterion -> criterion.isMetBy(event));
     }
 
-    /** What an event would need for this filter to select it. */
+    /** What the message of an event has instead of what is expected, such as "body.id=41" or "no attribute.color". */
     List<String> differences(MessageEvent event) {
         return criteria.stream()
                 .filter(criterion -> !criterion.isMetBy(event))
                 .map(criterion -> criterion.difference(event))
+                .distinct()
                 .toList();
     }
 
-    /** Such as {@code queue=orders type=deleted}. */
-    @Override
-    public String toString() {
-        return criteria.stream()
-                .map(criterion -> criterion.name + "=" + criterion.expected)
-                .collect(Collectors.joining(" "));
+    /** Such as "event" or "sent event". */
+    String noun() {
+        return (types.stream().map(EventType::label).collect(Collectors.joining(" or ")) + " event").strip();
     }
 
-    private static @Nullable String body(MessageEvent event) {
-        byte[] body = event.message().body();
-        return body == null ? null : new String(body, StandardCharsets.UTF_8);
-    }
-
-    private static @Nullable String attribute(MessageEvent event, String name) {
-        Attribute attribute = event.message().attributes().find(name);
-        return attribute == null ? null : attribute.textOrBase64();
-    }
-
-    private static @Nullable String field(MessageEvent event, String path) {
-        byte[] body = event.message().body();
-        return body == null ? null : JsonBody.field(body, path);
-    }
-
-    private static String shorten(String value) {
-        return value.length() <= 100 ? value : value.substring(0, 100) + "...";
+    /** Such as " in orders with body.id=42"; empty if it selects by type only. */
+    String criteria() {
+        List<String> expected = criteria.stream()
+                .map(criterion -> criterion.name + "=" + Words.excerpt(criterion.expected))
+                .toList();
+        return sources + (expected.isEmpty() ? "" : " with " + Words.list(expected));
     }
 }

@@ -1,44 +1,44 @@
 package dev.polyqueue.admin.testtools;
 
-import dev.polyqueue.admin.testtools.MessageEvent.TracedMessage;
-import dev.polyqueue.admin.testtools.MessageEvent.Type;
-import dev.polyqueue.engine.queue.Queue;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 
 /**
  * The events of an account as bytes. As objects, they would take several times the memory, and the garbage collector would copy
- * them again and again. One thread at a time may write, while others read.
+ * them again and again. One thread at a time may write, while others read chunks.
  */
 final class EventLog {
 
     private static final int MIN_BYTES = 4 << 10;
+
+    /** An estimate for the definition of a queue, which its events keep in memory even after its deletion. */
+    private static final int SOURCE_BYTES = 1 << 10;
 
     /** A part of the log, which never changes once it is written. */
     static final class Chunk {
 
         private final EventLog log;
         private final long firstNumber;
+        private final boolean followsReset;
         private final byte[] data;
         private final ByteBuffer writer;
-        private final Map<Long, Queue> queues = new ConcurrentHashMap<>();
-        private @Nullable Queue lastQueue;
+        private final List<EventSource> sources = Collections.synchronizedList(new ArrayList<>());
+        private final Map<EventSource, Integer> sourceIndexes = new HashMap<>();
         private long lastNumber;
         private volatile int length;
 
-        private Chunk(EventLog log, long firstNumber, int capacity) {
+        private Chunk(EventLog log, long firstNumber, boolean followsReset, int capacity) {
             this.log = log;
             this.firstNumber = firstNumber;
+            this.followsReset = followsReset;
             this.data = new byte[capacity];
             this.writer = ByteBuffer.wrap(data);
         }
@@ -52,46 +52,78 @@ final class EventLog {
             return firstNumber;
         }
 
-        int capacity() {
-            return data.length;
+        /** Whether the messages of all earlier chunks were gone when it began. */
+        boolean followsReset() {
+            return followsReset;
         }
 
-        /** Starts at the given position and ends after the last complete event. */
-        ByteBuffer reader(int position) {
-            return ByteBuffer.wrap(data, position, length - position);
+        /** How much memory it takes. */
+        int bytes() {
+            return data.length + SOURCE_BYTES * sourceIndexes.size();
         }
 
-        Queue queue(long id) {
-            return Objects.requireNonNull(queues.get(id));
-        }
-
-        private void write(Queue queue, LoggedEvent event) {
-            if (queue != lastQueue) {
-                queues.put(queue.id(), queue);
-                lastQueue = queue;
+        /** Passes on the events from a position on, with their numbers. Returns the position after the last one. */
+        int read(int position, ObjLongConsumer<LoggedEvent> consumer) {
+            ByteBuffer reader = ByteBuffer.wrap(data, position, length - position);
+            while (reader.hasRemaining()) {
+                long number = reader.getLong();
+                consumer.accept(LoggedEvent.read(reader, sources), number);
             }
-            event.write(writer);
-            lastNumber = event.number();
+            return reader.position();
+        }
+
+        private void write(long number, LoggedEvent event) {
+            int source = sourceIndexes.computeIfAbsent(event.source(), added -> {
+                sources.add(added);
+                return sources.size() - 1;
+            });
+            event.write(writer.putLong(number), source);
+            lastNumber = number;
             length = writer.position();
         }
     }
 
     private final ArrayDeque<Chunk> chunks = new ArrayDeque<>();
+    private final int maxChunk;
+    private final Consumer<Chunk> created;
+    private long resetAt;
     private long droppedUntil;
 
-    /** Writes an event. Returns the new chunk if it needed one. */
-    @Nullable
-    Chunk add(Queue queue, LoggedEvent event, int maxChunk) {
+    /**
+     * @param maxChunk the size of chunks in bytes, unless a single event is larger
+     * @param created is told of each new chunk
+     */
+    EventLog(int maxChunk, Consumer<Chunk> created) {
+        this.maxChunk = maxChunk;
+        this.created = created;
+    }
+
+    /** Writes an event. Returns how many more bytes the log takes. */
+    int add(long number, LoggedEvent event) {
         Chunk last = chunks.peekLast();
-        int needed = event.maxBytes();
-        Chunk added = null;
-        if (last == null || last.writer.remaining() < needed) {
-            int next = last == null ? MIN_BYTES : Math.min(2 * last.capacity(), maxChunk);
-            last = added = new Chunk(this, event.number(), Math.max(next, needed));
+        int needed = Long.BYTES + event.maxBytes();
+        boolean followsReset = lastNumber() <= resetAt;
+        int before = 0;
+        if (last == null || followsReset || last.writer.remaining() < needed) {
+            int next = last == null || followsReset ? MIN_BYTES : Math.min(2 * last.data.length, maxChunk);
+            last = new Chunk(this, number, followsReset, Math.max(next, needed));
             chunks.add(last);
+            created.accept(last);
+        } else {
+            before = last.bytes();
         }
-        last.write(queue, event);
-        return added;
+        last.write(number, event);
+        return last.bytes() - before;
+    }
+
+    /** Notes that all messages were removed after the event with the given number. */
+    void reset(long number) {
+        resetAt = number;
+    }
+
+    /** The number that was given to {@link #reset} last; 0 if none was. */
+    long resetAt() {
+        return resetAt;
     }
 
     /** The parts in their order. */
@@ -99,10 +131,23 @@ final class EventLog {
         return List.copyOf(chunks);
     }
 
-    /** The number of the oldest event; 0 if there is none. */
-    long firstNumber() {
-        Chunk first = chunks.peekFirst();
-        return first == null ? 0 : first.firstNumber;
+    /** The parts that are needed to understand the events after a number: those since the reset before these events. */
+    List<Chunk> chunksFor(long after) {
+        ArrayDeque<Chunk> needed = new ArrayDeque<>();
+        for (Iterator<Chunk> latestFirst = chunks.descendingIterator(); latestFirst.hasNext(); ) {
+            Chunk chunk = latestFirst.next();
+            if (chunk.lastNumber <= after && (needed.isEmpty() || needed.element().followsReset)) {
+                break;
+            }
+            needed.addFirst(chunk);
+        }
+        return List.copyOf(needed);
+    }
+
+    /** The number of the latest event; 0 if there is none. */
+    long lastNumber() {
+        Chunk last = chunks.peekLast();
+        return last == null ? 0 : last.lastNumber;
     }
 
     /** Drops the oldest part. */
@@ -116,133 +161,20 @@ final class EventLog {
     }
 
     /** The events up to the given number, as a new log. */
-    EventLog until(long number, int maxChunk, List<Chunk> added) {
-        EventLog copy = new EventLog();
-        copy.droppedUntil = droppedUntil;
+    EventLog until(long until) {
+        EventLog copy = new EventLog(maxChunk, created);
         for (Chunk chunk : chunks) {
-            ByteBuffer reader = chunk.reader(0);
-            while (reader.hasRemaining()) {
-                LoggedEvent event = LoggedEvent.read(reader);
-                if (event.number() <= number) {
-                    Chunk fresh = copy.add(chunk.queue(event.queueId()), event, maxChunk);
-                    if (fresh != null) {
-                        added.add(fresh);
-                    }
-                }
+            if (chunk.followsReset) {
+                copy.reset(chunk.firstNumber - 1);
             }
+            chunk.read(0, (event, number) -> {
+                if (number <= until) {
+                    copy.add(number, event);
+                }
+            });
         }
+        copy.droppedUntil = droppedUntil;
+        copy.resetAt = resetAt;
         return copy;
-    }
-
-    /** Reads a log, each time what is new since the last time. */
-    static final class Reader {
-
-        /** What receipts of FIFO queues call a message. */
-        private record FifoName(@Nullable String messageGroup, long sequence) {}
-
-        private final ArrayDeque<MessageEvent> events = new ArrayDeque<>();
-        /** By id and, on FIFO queues, by {@link FifoName}. */
-        private final Map<Object, TracedMessage> messages = new HashMap<>();
-
-        private @Nullable Chunk current;
-        private int position;
-
-        /** The events that are still in the log and have higher numbers than the given one. */
-        synchronized List<MessageEvent> read(List<Chunk> chunks, long after) {
-            boolean isNew = current == null || !chunks.contains(current);
-            for (Chunk chunk : chunks) {
-                if (chunk == current) {
-                    isNew = true;
-                } else if (isNew) {
-                    current = chunk;
-                    position = 0;
-                }
-                if (isNew) {
-                    read(chunk);
-                }
-            }
-            while (!events.isEmpty()
-                    && (chunks.isEmpty()
-                            || events.element().number() < chunks.get(0).firstNumber())) {
-                forget(events.remove().message());
-            }
-            List<MessageEvent> found = new ArrayList<>();
-            Iterator<MessageEvent> latestFirst = events.descendingIterator();
-            while (latestFirst.hasNext()) {
-                MessageEvent event = latestFirst.next();
-                if (event.number() <= after) {
-                    break;
-                }
-                found.add(event);
-            }
-            Collections.reverse(found);
-            return found;
-        }
-
-        private void read(Chunk chunk) {
-            ByteBuffer reader = chunk.reader(position);
-            while (reader.hasRemaining()) {
-                add(LoggedEvent.read(reader), chunk);
-            }
-            position = reader.position();
-        }
-
-        private void add(LoggedEvent logged, Chunk chunk) {
-            Queue queue = chunk.queue(logged.queueId());
-            if (logged.type() == Type.PURGED) { // logged once for all messages of the queue
-                messages.values().stream()
-                        .distinct()
-                        .filter(message -> message.isIn(queue))
-                        .sorted(Comparator.comparingLong(TracedMessage::id))
-                        .toList()
-                        .forEach(message -> add(logged, queue, message));
-            } else {
-                add(logged, queue, message(logged));
-            }
-        }
-
-        private void add(LoggedEvent logged, Queue queue, TracedMessage message) {
-            MessageEvent event = new MessageEvent(
-                    logged.number(),
-                    logged.type(),
-                    logged.time(),
-                    queue,
-                    message,
-                    logged.visibleAt(),
-                    logged.receiveCount(),
-                    logged.client().isEmpty() ? null : logged.client());
-            message.add(event);
-            events.add(event);
-        }
-
-        private TracedMessage message(LoggedEvent event) {
-            String messageGroup = event.messageGroup().isEmpty() ? null : event.messageGroup();
-            FifoName name = new FifoName(messageGroup, event.sequence());
-            TracedMessage known = messages.get(event.id() == 0 ? name : event.id());
-            if (known != null && (known.body() != null || event.body() == null)) {
-                if (known.sequence() == 0 && event.sequence() != 0) {
-                    known.sequence(event.sequence());
-                    messages.put(name, known);
-                }
-                return known;
-            }
-            TracedMessage origin = event.origin() == 0 ? null : messages.get(event.origin());
-            TracedMessage message = origin == null
-                    ? new TracedMessage(event.id(), event.sequence(), messageGroup, event.body(), event.content())
-                    : new TracedMessage(
-                            event.id(), event.sequence(), origin.messageGroup(), origin.body(), origin.attributes());
-            messages.put(event.id(), message);
-            if (event.sequence() != 0) {
-                messages.put(name, message);
-            }
-            return message;
-        }
-
-        private void forget(TracedMessage message) {
-            if (message.forget()) {
-                messages.remove(message.id(), message);
-                messages.remove(new FifoName(message.messageGroup(), message.sequence()), message);
-            }
-        }
     }
 }

@@ -12,6 +12,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The events of some accounts as server-sent events, the past ones first. Reads the history only as fast as the client does. */
@@ -23,8 +24,7 @@ final class EventStream implements Supplier<CompletableFuture<Optional<byte[]>>>
     private static final byte[] COMMENT = ":\n\n".getBytes(StandardCharsets.US_ASCII);
     private static final int PART_BYTES = 32 * 1024;
 
-    private final History history;
-    private final Set<String> accounts;
+    private final EventCursor cursor;
     private final EventFilter filter;
     private final Function<MessageEvent, EventView> view;
     private final Executor executor;
@@ -34,20 +34,15 @@ final class EventStream implements Supplier<CompletableFuture<Optional<byte[]>>>
     /** Completed by new events. At first it is complete, so that the response begins at once. */
     private volatile CompletableFuture<Boolean> news = CompletableFuture.completedFuture(false);
 
-    /** The number of the last event that was read. */
-    private long position;
-
-    /** @param after the number of the last event that the client does not need */
+    /** @param after the number of the last event that the client does not need; null to begin at the last reset */
     EventStream(
             History history,
             Set<String> accounts,
-            long after,
+            @Nullable Long after,
             EventFilter filter,
             Function<MessageEvent, EventView> view,
             Executor executor) {
-        this.history = history;
-        this.accounts = accounts;
-        this.position = after;
+        this.cursor = new EventCursor(history, accounts, after);
         this.filter = filter;
         this.view = view;
         this.executor = executor;
@@ -66,8 +61,7 @@ final class EventStream implements Supplier<CompletableFuture<Optional<byte[]>>>
     private byte[] nextPart() {
         if (unsent.isEmpty()) {
             news = new CompletableFuture<>(); // before reading, so that no event is missed
-            for (MessageEvent event : history.after(position, accounts)) {
-                position = event.number();
+            for (MessageEvent event : cursor.next()) {
                 if (filter.selects(event)) {
                     unsent.add(event);
                 }

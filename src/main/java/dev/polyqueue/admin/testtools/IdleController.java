@@ -1,24 +1,21 @@
 package dev.polyqueue.admin.testtools;
 
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.admin.testtools.EventSource.InQueue;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageService;
-import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.queue.QueueService;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.web.Problem;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -34,34 +31,32 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping(TestToolsConfiguration.PATH + "/queues")
 class IdleController {
 
-    /** How long to wait before the next count if there is no event: another server may have deleted the last message. */
-    private static final int RECOUNT_MILLIS = 250;
-
-    private static final int MAX_EXPLAINED = 5;
-
-    private final QueueService queues;
     private final MessageService messages;
     private final History history;
-    private final ApiNames apis;
-    private final MessageLocator locator;
-    private final Executor executor;
+    private final SourceFinder finder;
+    private final Waits waits;
+    private final WrongAccount wrongAccount;
+    private final MessageTexts texts;
+    private final Reports reports;
 
     IdleController(
-            QueueService queues,
             MessageService messages,
             History history,
-            ApiNames apis,
-            MessageLocator locator,
-            Executor testToolsExecutor) {
-        this.queues = queues;
+            SourceFinder finder,
+            Waits waits,
+            WrongAccount wrongAccount,
+            MessageTexts texts,
+            Reports reports) {
         this.messages = messages;
         this.history = history;
-        this.apis = apis;
-        this.locator = locator;
-        this.executor = testToolsExecutor;
+        this.finder = finder;
+        this.waits = waits;
+        this.wrongAccount = wrongAccount;
+        this.texts = texts;
+        this.reports = reports;
     }
 
-    /** How many messages are left, in all consumer groups of the queue. Dead letters do not count. */
+    /** How many messages are left, in all selected consumer groups. Dead letters do not count. */
     record Left(long visible, long inFlight, long delayed) {
 
         Left plus(MessageCounts more) {
@@ -80,7 +75,8 @@ class IdleController {
      * Waits until the consumers of a queue are done. Responds when no message of the queue is visible, delayed or in
      * flight. Dead letters do not count.
      *
-     * @param name name of the queue, or the last part of its OCID
+     * @param name name of the queue, as for events
+     * @param consumerGroup the only consumer group that counts
      * @param region region of the queue, if there are several with that name
      * @param wait the longest time to wait, such as {@code 5s} or {@code 200ms}, up to 10 minutes
      */
@@ -93,104 +89,58 @@ class IdleController {
             responseCode = "408",
             description = "Messages are left, and the text says where they are",
             content = @Content(schema = @Schema(implementation = NotIdle.class)))
+    @ApiResponse(
+            responseCode = "409",
+            description = "There is no such queue, or the application uses another account",
+            content = @Content(schema = @Schema(implementation = Problem.class)))
     CompletableFuture<ResponseEntity<?>> awaitIdle(
             TestAccounts accounts,
             @PathVariable("queue") String name,
+            @RequestParam(required = false) @Nullable String consumerGroup,
             @RequestParam(required = false) @Nullable String region,
-            @RequestParam(defaultValue = "0s") String wait) {
-        Queue queue = find(accounts, region, name);
-        return new Check(queue, Durations.wait(wait)).begin();
+            @RequestParam(defaultValue = "0s") String wait,
+            HttpServletRequest request) {
+        Set<String> owners = accounts.names();
+        SourceFilter filter = SourceFilter.ofQueue(name, consumerGroup, region);
+        Duration maxWait = Durations.wait(wait);
+        String server = Reports.serverUrl(request);
+        AtomicReference<Left> left = new AtomicReference<>();
+        return finder.require(owners, filter, 409).thenCompose(sources -> waits.untilQueried(
+                        owners, maxWait, () -> count(sources).thenApply(counted -> {
+                            left.set(counted);
+                            return counted.isNone();
+                        }))
+                .thenApply(isIdle -> {
+                    Left counted = Objects.requireNonNull(left.get());
+                    if (isIdle) {
+                        wrongAccount.refuse(owners, name + " is idle");
+                        return ResponseEntity.ok(counted);
+                    }
+                    String text = "Expected no message to be left" + filter + Words.within(maxWait)
+                            + explanation(owners, sources, counted);
+                    return ResponseEntity.status(408)
+                            .body(new NotIdle("Timeout", reports.complete(text, owners, server), 408, counted));
+                }));
     }
 
-    private Queue find(TestAccounts accounts, @Nullable String region, String name) {
-        List<Queue> all = accounts.names().stream()
-                .flatMap(account -> queues.ofAccount(account).stream())
-                .toList();
-        List<Queue> named = all.stream()
-                .filter(queue -> name.equals(apis.queueName(queue))
-                        || name.equals(queue.key().name()))
-                .filter(queue -> region == null || region.equals(queue.key().region()))
-                .toList();
-        if (named.size() == 1) {
-            return named.get(0);
+    private CompletableFuture<Left> count(List<EventSource> sources) {
+        CompletableFuture<Left> left = finder.moveDueDeadLetters(sources).thenApply(moved -> new Left(0, 0, 0));
+        for (EventSource source : sources) {
+            InQueue in = (InQueue) source;
+            left = left.thenCompose(before ->
+                    messages.counts(in.queue(), in.consumerGroups().get(0)).thenApply(before::plus));
         }
-        String known =
-                all.stream().map(apis::queueName).distinct().sorted().limit(20).collect(Collectors.joining(", "));
-        throw new InvalidRequest(
-                named.isEmpty()
-                        ? "There is no queue " + name + " in account " + String.join(", ", accounts.names())
-                                + (known.isEmpty() ? ", which has no queues" : ". The queues are " + known)
-                        : "There are several queues " + name + ". Add account or region: "
-                                + named.stream()
-                                        .map(queue -> "account=" + queue.account() + "&region="
-                                                + queue.key().region())
-                                        .sorted()
-                                        .collect(Collectors.joining(", ")));
+        return left;
     }
 
-    /** A request that waits. */
-    private final class Check {
-
-        private final Queue queue;
-        private final Duration wait;
-        private final CompletableFuture<ResponseEntity<?>> response = new CompletableFuture<>();
-        private final EventFeed feed;
-        /** How often a count was asked for since the running one began. */
-        private final AtomicInteger requested = new AtomicInteger();
-
-        private final AtomicBoolean recountPlanned = new AtomicBoolean();
-
-        Check(Queue queue, Duration wait) {
-            this.queue = queue;
-            this.wait = wait;
-            this.feed = new EventFeed(
-                    history, Set.of(queue.account()), history.lastNumber(), executor, events -> requestCount());
-        }
-
-        CompletableFuture<ResponseEntity<?>> begin() {
-            return feed.startUntil(response, wait);
-        }
-
-        private void requestCount() {
-            if (requested.getAndIncrement() == 0) {
-                count();
-            }
-        }
-
-        private void count() {
-            int served = requested.get();
-            boolean last = feed.isOver();
-            CompletableFuture<Left> left = CompletableFuture.completedFuture(new Left(0, 0, 0));
-            for (var group : queue.consumerGroups()) {
-                left = left.thenCombine(messages.counts(queue, group), Left::plus);
-            }
-            left.whenComplete((counted, failure) -> {
-                if (failure != null) {
-                    response.completeExceptionally(failure);
-                } else if (counted.isNone()) {
-                    response.complete(ResponseEntity.ok(counted));
-                } else if (last) {
-                    response.complete(ResponseEntity.status(408)
-                            .body(new NotIdle("Timeout", explanation(counted), 408, counted)));
-                } else if (requested.addAndGet(-served) > 0) {
-                    count();
-                } else if (recountPlanned.compareAndSet(false, true)) {
-                    CompletableFuture.delayedExecutor(RECOUNT_MILLIS, TimeUnit.MILLISECONDS, executor)
-                            .execute(() -> {
-                                recountPlanned.set(false);
-                                feed.wake();
-                            });
-                }
-            });
-        }
-
-        private String explanation(Left left) {
-            String counts = "%s has %d visible messages, %d in flight and %d delayed after %d ms."
-                    .formatted(apis.queueName(queue), left.visible(), left.inFlight(), left.delayed(), wait.toMillis());
-            return history.messagesIn(queue).stream()
-                    .limit(MAX_EXPLAINED)
-                    .map(message -> "\n- " + locator.describe(message) + ".")
-                    .collect(Collectors.joining("", counts, ""));
-        }
+    private String explanation(Set<String> accounts, List<EventSource> sources, Left left) {
+        List<String> counts = Stream.of(
+                        left.visible + " visible", left.inFlight + " in flight", left.delayed + " delayed")
+                .filter(count -> !count.startsWith("0"))
+                .toList();
+        String states = texts.states(MessageCopy.in(sources, history.sinceReset(accounts)).stream()
+                .filter(MessageCopy::isPending)
+                .toList());
+        return ", but found " + Words.list(counts) + (states.isEmpty() ? "." : ":" + states);
     }
 }

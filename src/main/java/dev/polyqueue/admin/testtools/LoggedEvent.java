@@ -1,76 +1,112 @@
 package dev.polyqueue.admin.testtools;
 
-import dev.polyqueue.admin.testtools.MessageEvent.Type;
-import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An event as it is written to an {@link EventLog}. The content of a message is written with its first event only.
  *
- * @param id of the message; 0 if only its sequence number is known
- * @param sequence 0 if unknown
- * @param origin id of the message that this one is a copy of, or 0
- * @param messageGroup empty if there is none
- * @param client empty if there is none
- * @param body null if it was written before, or is unknown
+ * @param detail empty if there is none
+ * @see MessageEvent
  */
 record LoggedEvent(
-        long number,
-        Type type,
+        EventType type,
         long time,
-        long queueId,
-        long id,
-        long sequence,
-        long origin,
+        EventSource source,
+        LoggedMessage message,
         long visibleAt,
-        int receiveCount,
-        String client,
-        String messageGroup,
-        byte @Nullable [] body,
-        List<Attribute> attributes) {
+        int attempts,
+        String detail) {
 
-    private static final Type[] TYPES = Type.values();
+    private static final EventType[] TYPES = EventType.values();
 
     /** The size of all numbers and lengths. */
-    private static final int FIXED_BYTES = 80;
+    private static final int FIXED_BYTES = 68;
+
+    /**
+     * What an event says about its message.
+     *
+     * @param id 0 if only its sequence number is known
+     * @param sequence 0 if unknown
+     * @param origin id of the message that this one is a copy of, or 0
+     * @param messageGroup empty if there is none
+     * @param body null if it was written before, or is unknown
+     */
+    record LoggedMessage(
+            long id,
+            long sequence,
+            long origin,
+            String messageGroup,
+            byte @Nullable [] body,
+            List<Attribute> attributes) {
+
+        /** A message of which nothing else is known. */
+        LoggedMessage(long id) {
+            this(id, 0, 0, "", null, List.of());
+        }
+    }
+
+    /** An event that has no details. */
+    LoggedEvent(EventType type, long time, EventSource source, LoggedMessage message) {
+        this(type, time, source, message, 0, 0, "");
+    }
+
+    LoggedEvent withoutContent() {
+        LoggedMessage known =
+                new LoggedMessage(message.id, message.sequence, message.origin, message.messageGroup, null, List.of());
+        return new LoggedEvent(type, time, source, known, visibleAt, attempts, detail);
+    }
 
     /** The number of bytes that {@link #write} needs at most. */
     int maxBytes() {
-        int bytes = FIXED_BYTES + maxBytes(client) + maxBytes(messageGroup) + (body == null ? 0 : body.length);
-        for (Attribute attribute : attributes) {
+        int bytes = FIXED_BYTES + maxBytes(detail) + maxBytes(message.messageGroup);
+        for (Attribute attribute : message.attributes) {
             bytes += 13 + maxBytes(attribute.name()) + maxBytes(attribute.type()) + attribute.value().length;
         }
-        return bytes;
+        return bytes + (message.body == null ? 0 : message.body.length);
     }
 
-    private static int maxBytes(String text) {
-        return 3 * text.length();
-    }
-
-    void write(ByteBuffer to) {
-        to.putLong(number).put((byte) type.ordinal()).putLong(time).putLong(queueId);
-        to.putLong(id).putLong(sequence).putLong(origin).putLong(visibleAt).putInt(receiveCount);
-        write(client, to);
-        write(messageGroup, to);
-        if (body == null) {
+    /** @param sourceIndex stands for its source */
+    void write(ByteBuffer to, int sourceIndex) {
+        to.put((byte) type.ordinal()).putLong(time).putInt(sourceIndex);
+        to.putLong(message.id).putLong(message.sequence).putLong(message.origin);
+        write(message.messageGroup, to);
+        if (message.body == null) {
             to.putInt(-1);
         } else {
-            write(body, to);
+            write(message.body, to);
         }
-        to.putInt(attributes.size());
-        for (Attribute attribute : attributes) {
+        to.putInt(message.attributes.size());
+        for (Attribute attribute : message.attributes) {
             write(attribute.name(), to);
             write(attribute.type(), to);
             write(attribute.value(), to);
             to.put((byte) (attribute.binary() ? 1 : 0));
         }
+        to.putLong(visibleAt).putInt(attempts);
+        write(detail, to);
+    }
+
+    /** Reads everything in the order in which it was written. */
+    static LoggedEvent read(ByteBuffer from, List<EventSource> sources) {
+        return new LoggedEvent(
+                TYPES[from.get()],
+                from.getLong(),
+                sources.get(from.getInt()),
+                new LoggedMessage(
+                        from.getLong(), from.getLong(), from.getLong(), text(from), bytes(from), attributes(from)),
+                from.getLong(),
+                from.getInt(),
+                text(from));
+    }
+
+    private static int maxBytes(String text) {
+        return 3 * text.length();
     }
 
     private static void write(String text, ByteBuffer to) {
@@ -79,24 +115,6 @@ record LoggedEvent(
 
     private static void write(byte[] bytes, ByteBuffer to) {
         to.putInt(bytes.length).put(bytes);
-    }
-
-    /** Reads everything in the order in which it was written. */
-    static LoggedEvent read(ByteBuffer from) {
-        return new LoggedEvent(
-                from.getLong(),
-                TYPES[from.get()],
-                from.getLong(),
-                from.getLong(),
-                from.getLong(),
-                from.getLong(),
-                from.getLong(),
-                from.getLong(),
-                from.getInt(),
-                text(from),
-                text(from),
-                bytes(from),
-                attributes(from));
     }
 
     private static List<Attribute> attributes(ByteBuffer from) {
@@ -120,9 +138,5 @@ record LoggedEvent(
         byte[] bytes = new byte[length];
         from.get(bytes);
         return bytes;
-    }
-
-    Attributes content() {
-        return new Attributes(attributes, Map.of());
     }
 }

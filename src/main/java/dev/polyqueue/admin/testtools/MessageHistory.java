@@ -1,23 +1,24 @@
 package dev.polyqueue.admin.testtools;
 
-import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.engine.queue.Queue;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** What happened to single messages, as far as this node knows. */
+/** What happened to messages, as far as this node knows. */
 @Component
 @ConditionalOnTestTools
 public final class MessageHistory {
 
     private final History history;
-    private final ApiNames apis;
+    private final SourceNames names;
 
-    MessageHistory(History history, ApiNames apis) {
+    MessageHistory(History history, SourceNames names) {
         this.history = history;
-        this.apis = apis;
+        this.names = names;
     }
 
     /**
@@ -26,13 +27,38 @@ public final class MessageHistory {
      * @param queue the queue that it is or was in
      */
     public List<EventView> of(Queue queue, long messageId) {
-        return history.of(queue.account(), messageId).stream()
-                .map(event -> EventView.of(event, apis))
+        List<MessageEvent> events = history.of(queue.account(), messageId);
+        Set<Long> arrivals = events.stream() // each says the same as the event before it
+                .filter(event -> event.type() == EventType.DEAD_LETTERED)
+                .map(event -> event.number() + 1)
+                .collect(Collectors.toSet());
+        return events.stream()
+                .filter(event -> !arrivals.contains(event.number()))
+                .map(event -> EventView.of(event, names))
                 .toList();
     }
 
     /** The addresses of the clients that were the last to receive messages of a queue, by the id of the message, as far as known. */
     public Map<Long, String> lastClients(Queue queue, Set<Long> messageIds) {
         return history.lastClients(queue.account(), messageIds);
+    }
+
+    /** The latest number that an event or a request has got; 0 if there was none. */
+    public long lastNumber() {
+        return history.lastNumber();
+    }
+
+    /**
+     * The latest events with higher numbers than the given one, the oldest first, whether before or after a reset.
+     *
+     * @param accounts null for all
+     */
+    public List<EventView> after(long number, @Nullable Set<String> accounts, int limit) {
+        List<MessageEvent> events =
+                history.after(number, accounts == null ? history.accountsWithEventsAfter(number) : accounts);
+        return events.stream()
+                .skip(Math.max(0, events.size() - limit))
+                .map(event -> EventView.of(event, names))
+                .toList();
     }
 }

@@ -1,13 +1,15 @@
 package dev.polyqueue.admin.testtools;
 
+import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageObserver;
-import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.Receive;
+import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
+import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import java.util.List;
 
@@ -15,7 +17,7 @@ import java.util.List;
 record MessageObservers(MessageObserver first, MessageObserver second) implements MessageObserver {
 
     @Override
-    public void sent(Queue queue, List<NewMessage> messages, List<SentMessage> results) {
+    public void sent(Queue queue, List<RoutedMessage> messages, List<SentMessage> results) {
         first.sent(queue, messages, results);
         second.sent(queue, messages, results);
     }
@@ -45,9 +47,9 @@ record MessageObservers(MessageObserver first, MessageObserver second) implement
     }
 
     @Override
-    public void deadLettered(long queueId, List<Long> ids) {
-        first.deadLettered(queueId, ids);
-        second.deadLettered(queueId, ids);
+    public void deadLettered(Queue queue, ConsumerGroup from, DeadLetterTarget target, List<Long> ids) {
+        first.deadLettered(queue, from, target, ids);
+        second.deadLettered(queue, from, target, ids);
     }
 
     @Override

@@ -22,8 +22,13 @@ class TestToolsConfiguration {
     static final String PATH = "/_polyqueue";
 
     @Bean
-    History history(Clocks clocks, PolyqueueSettings settings) {
-        return new History(clocks, settings.historyBytes());
+    History history(PolyqueueSettings settings) {
+        return new History(settings.historyBytes());
+    }
+
+    @Bean
+    EventRecorder eventRecorder(History history, Clocks clocks) {
+        return new EventRecorder(history, clocks);
     }
 
     @Bean
@@ -54,7 +59,7 @@ class TestToolsConfiguration {
     /** What the engine reports to. */
     @Bean
     @Primary
-    MessageObserver messageObserver(@Qualifier("eventCounts") MessageObserver eventCounts, History history) {
-        return new MessageObservers(eventCounts, history);
+    MessageObserver messageObserver(@Qualifier("eventCounts") MessageObserver eventCounts, EventRecorder recorder) {
+        return new MessageObservers(eventCounts, recorder);
     }
 }

@@ -91,7 +91,7 @@ class BulkActions {
                 selected.returnToConsumerGroup(
                         selection.consumerGroup().id(), target.get().id(), messages, now));
         List<Moved> moved = step.done().stream()
-                .map(message -> new Moved(message.id(), message.id(), queue))
+                .map(message -> new Moved(message.id(), message.id(), queue, target.get()))
                 .toList();
         return new BulkStep(step.done(), moved, step.result());
     }

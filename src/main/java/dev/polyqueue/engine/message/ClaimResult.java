@@ -2,6 +2,7 @@ package dev.polyqueue.engine.message;
 
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a claim has done.
@@ -9,9 +10,15 @@ import java.util.List;
  * @param shares the deliveries of each receiver, see {@link Claim#claimed}
  * @param bytes the size of their bodies and attributes
  * @param expired the IDs of the messages that it has deleted because their retention period was over
- * @param deadLettered the IDs of the messages that it has moved to the request's dead-letter target
+ * @param deadLettered the IDs of the messages that it has moved to the target
+ * @param target where it moves dead letters; null if nowhere
  */
-public record ClaimResult(List<List<Delivery>> shares, long bytes, List<Long> expired, List<Long> deadLettered) {
+public record ClaimResult(
+        List<List<Delivery>> shares,
+        long bytes,
+        List<Long> expired,
+        List<Long> deadLettered,
+        @Nullable DeadLetterTarget target) {
 
     /** How many expired messages and dead letters a claim clears out of its way. The next claim goes on. */
     public static final int MAX_REMOVALS = 1_000;
@@ -21,7 +28,7 @@ public record ClaimResult(List<List<Delivery>> shares, long bytes, List<Long> ex
 
     /** No message is visible. */
     public static ClaimResult empty(int receivers) {
-        return new ClaimResult(Collections.nCopies(receivers, List.of()), 0, List.of(), List.of());
+        return new ClaimResult(Collections.nCopies(receivers, List.of()), 0, List.of(), List.of(), null);
     }
 
     /** Whether it could do nothing, because the next message is larger than the memory that it was given. */

@@ -9,12 +9,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where to move messages that were received too often.
  *
+ * @param queue the queue that they are moved to, or stay in
  * @param consumerGroupId the consumer group that they are moved to
  * @param maxReceiveCount deliveries allowed
  * @param source name of the queue that they come from, or null if the target is the consumer group's own dead-letter group
  */
 public record DeadLetterTarget(
-        int consumerGroupId, int maxReceiveCount, @Nullable String source) {
+        Queue queue, int consumerGroupId, int maxReceiveCount, @Nullable String source) {
 
     /** Null if a consumer group keeps its messages. Blocks for a database round trip if the dead-letter queue is not cached. */
     static @Nullable DeadLetterTarget of(Queue queue, ConsumerGroup consumerGroup, QueueCache queues) {
@@ -23,12 +24,13 @@ public record DeadLetterTarget(
             int max = queue.maxReceiveCount(consumerGroup);
             return queue.deadLetterGroup(consumerGroup)
                     .filter(target -> max > 0)
-                    .map(target -> new DeadLetterTarget(target.id(), max, null))
+                    .map(target -> new DeadLetterTarget(queue, target.id(), max, null))
                     .orElse(null);
         }
         return queues.find(queue.key().sibling(redrive.deadLetterQueue()))
                 .filter(target -> target.kind() == queue.kind() && target.id() != queue.id())
                 .map(target -> new DeadLetterTarget(
+                        target,
                         target.primary().id(),
                         redrive.maxReceiveCount(),
                         queue.key().name()))

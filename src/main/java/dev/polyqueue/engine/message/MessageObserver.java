@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message;
 
+import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import java.util.List;
 
@@ -10,7 +11,7 @@ import java.util.List;
 public interface MessageObserver {
 
     /** Messages were accepted, or discarded as duplicates. */
-    default void sent(Queue queue, List<NewMessage> messages, List<SentMessage> results) {}
+    default void sent(Queue queue, List<RoutedMessage> messages, List<SentMessage> results) {}
 
     /** Messages were delivered to a receiver, which gets them after this call. */
     default void received(Receive request, List<Delivery> deliveries) {}
@@ -24,17 +25,24 @@ public interface MessageObserver {
     /** Messages were removed because their retention period was over. */
     default void expired(long queueId, List<Long> ids) {}
 
-    /** Messages were moved out of a queue because they were received too often. They keep their ids. */
-    default void deadLettered(long queueId, List<Long> ids) {}
+    /** Messages were moved out of a consumer group because they were received too often. They keep their ids. */
+    default void deadLettered(Queue queue, ConsumerGroup from, DeadLetterTarget target, List<Long> ids) {}
 
     /** A move task has moved messages out of a queue. */
     default void moved(Queue source, List<Moved> messages) {}
 
     /**
-     * A message that was moved to another queue, where it is a new one.
+     * A message that was moved to another queue, where it is a new one, or back from a dead-letter group.
      *
      * @param id the id that it had
      * @param newId the id that it has now
+     * @param consumerGroup the consumer group of the destination that has it now
      */
-    record Moved(long id, long newId, Queue destination) {}
+    record Moved(long id, long newId, Queue destination, ConsumerGroup consumerGroup) {
+
+        /** A message that is now in the primary consumer group. */
+        public Moved(long id, long newId, Queue destination) {
+            this(id, newId, destination, destination.primary());
+        }
+    }
 }

@@ -97,7 +97,7 @@ public class MessageService {
                 routed.add(new RoutedMessage(request.queue(), message, recipients.of(request.queue(), message)));
             }
         }
-        return store.send(targets, routed, sent -> reportSent(requests, sent)).whenComplete((sent, failure) -> {
+        return store.send(targets, routed, sent -> reportSent(requests, routed, sent)).whenComplete((sent, failure) -> {
             if (sent != null) {
                 for (int i = 0; i < routed.size(); i++) {
                     wakeReceivers(routed.get(i), sent.get(i));
@@ -108,11 +108,11 @@ public class MessageService {
         });
     }
 
-    private void reportSent(List<SendRequest> requests, List<SentMessage> sent) {
+    private void reportSent(List<SendRequest> requests, List<RoutedMessage> routed, List<SentMessage> sent) {
         int from = 0;
         for (SendRequest request : requests) {
             int to = from + request.messages().size();
-            observer.sent(request.queue(), request.messages(), sent.subList(from, to));
+            observer.sent(request.queue(), routed.subList(from, to), sent.subList(from, to));
             from = to;
         }
     }

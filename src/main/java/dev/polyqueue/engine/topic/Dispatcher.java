@@ -91,8 +91,12 @@ public final class Dispatcher implements AutoCloseable {
         return inFlight.count(account);
     }
 
-    /** Stores a message with its pushes. Completes when its pushes to queues have been attempted. */
+    /** Stores a message with its pushes, if it has any. Completes when its pushes to queues have been attempted. */
     CompletableFuture<?> send(Topic topic, Publication publication, List<Subscription> subscriptions) {
+        if (subscriptions.isEmpty()) {
+            deliveries.reportPublished(topic, publication, subscriptions);
+            return CompletableFuture.completedFuture(null);
+        }
         long now = clocks.now(topic.account());
         List<InFlightPush> prepared = subscriptions.stream() // may throw, so it comes before any reservation
                 .map(subscription -> deliveries.prepare(
@@ -116,6 +120,7 @@ public final class Dispatcher implements AutoCloseable {
                     }
                 })
                 .thenCompose(added -> {
+                    deliveries.reportPublished(topic, publication, subscriptions);
                     if (starting.size() < leases.size()) {
                         wake();
                     }

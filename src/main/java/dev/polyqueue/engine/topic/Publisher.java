@@ -32,8 +32,6 @@ public final class Publisher {
         List<Subscription> wanted = topic.subscriptions().stream()
                 .filter(subscription -> subscription.wants(draft.tag()))
                 .toList();
-        return wanted.isEmpty()
-                ? CompletableFuture.completedFuture(publication)
-                : dispatcher.send(topic, publication, wanted).thenApply(sent -> publication);
+        return dispatcher.send(topic, publication, wanted).thenApply(sent -> publication);
     }
 }

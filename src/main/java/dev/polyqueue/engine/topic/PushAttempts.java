@@ -28,7 +28,7 @@ final class PushAttempts {
     private final QueueService queues;
     private final MessageService messages;
     private final Map<Dialect, PushSender> pushSenders;
-    private final PushObserver observer;
+    private final List<PushObserver> observers;
     private final Clocks clocks;
     private final Random random = new Random();
 
@@ -38,14 +38,14 @@ final class PushAttempts {
             QueueService queues,
             MessageService messages,
             List<PushSender> pushSenders,
-            PushObserver observer,
+            List<PushObserver> observers,
             Clocks clocks) {
         this.store = store;
         this.queues = queues;
         this.messages = messages;
         this.pushSenders = pushSenders.stream()
                 .collect(Collectors.toUnmodifiableMap(PushSender::dialect, pushSender -> pushSender));
-        this.observer = observer;
+        this.observers = List.copyOf(observers);
         this.clocks = clocks;
     }
 
@@ -135,8 +135,19 @@ final class PushAttempts {
 
     /** Reports the outcome of an attempt. */
     void report(Push push, Push.Outcome outcome) {
-        observer.ended(push, outcome);
-        pushSender(push).ended(push, outcome);
+        PushSender sender = pushSender(push);
+        sender.ended(push, outcome);
+        String reason = outcome == Push.Outcome.DELIVERED
+                ? null
+                : sender.latestFailure(push.subscription())
+                        .map(PushSender.Failure::reason)
+                        .orElse(null);
+        observers.forEach(observer -> observer.ended(push, outcome, reason));
+    }
+
+    /** Reports a message that was accepted, before its first push. */
+    void reportPublished(Topic topic, Publication publication, List<Subscription> subscriptions) {
+        observers.forEach(observer -> observer.published(topic, publication, subscriptions));
     }
 
     private PushSender pushSender(Push push) {

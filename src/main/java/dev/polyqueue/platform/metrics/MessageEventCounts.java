@@ -1,12 +1,14 @@
 package dev.polyqueue.platform.metrics;
 
+import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageObserver;
-import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.Receive;
+import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
+import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +46,7 @@ public final class MessageEventCounts implements MessageObserver {
     private final Map<Long, LongAdder[]> byQueue = new ConcurrentHashMap<>();
 
     @Override
-    public void sent(Queue queue, List<NewMessage> messages, List<SentMessage> results) {
+    public void sent(Queue queue, List<RoutedMessage> messages, List<SentMessage> results) {
         int accepted = 0;
         int dropped = 0;
         for (SentMessage message : results) {
@@ -75,8 +77,8 @@ public final class MessageEventCounts implements MessageObserver {
     }
 
     @Override
-    public void deadLettered(long queueId, List<Long> ids) {
-        add(Event.DEAD_LETTERED, queueId, ids.size());
+    public void deadLettered(Queue queue, ConsumerGroup from, DeadLetterTarget target, List<Long> ids) {
+        add(Event.DEAD_LETTERED, queue.id(), ids.size());
     }
 
     @Override

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +47,7 @@ final class PushMetrics implements PushObserver, MultiCollector {
     }
 
     @Override
-    public void ended(Push push, Outcome outcome) {
+    public void ended(Push push, Outcome outcome, @Nullable String reason) {
         Series series = ownSeries.get(push.topic().id());
         LongAdder[] counts = series != null ? series.counts : countsOf(push.topic());
         counts[outcome.ordinal()].increment();

@@ -42,7 +42,7 @@ class ClockIT {
         assertThat(advance("13d")).isEqualTo(List.of(1, 0));
         assertThat(advance("1d")).isEqualTo(List.of(0, 2));
 
-        assertThat(account.get("events?type=expired&count=2").status()).isEqualTo(200);
+        assertThat(account.get("events?type=expired&atLeast=2").status()).isEqualTo(200);
         assertThat(account.receive(queue)).isEmpty();
     }
 
@@ -75,7 +75,7 @@ class ClockIT {
 
         alone.post("clock/advance", "{\"by\":\"15m\"}");
 
-        assertThat(alone.get("events?type=received&count=1").status()).isEqualTo(200);
+        assertThat(alone.get("events?type=received&atLeast=1").status()).isEqualTo(200);
         assertThat(polls.stream().flatMap(poll -> poll.join().stream()))
                 .extracting(Message::body)
                 .containsExactly("a");

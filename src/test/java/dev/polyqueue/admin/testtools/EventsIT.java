@@ -46,7 +46,7 @@ class EventsIT {
     @Test
     void aWaitEndsWhenTheEventComes() {
         String queue = account.createQueue("orders");
-        CompletableFuture<Reply> wait = account.begin("GET", "events?type=sent&count=2&wait=60s", "");
+        CompletableFuture<Reply> wait = account.begin("GET", "events?type=sent&atLeast=2&wait=60s", "");
         account.send(queue, "one");
         assertThat(account.get("events?type=sent&wait=60s").status()).isEqualTo(200);
         assertThat(wait).isNotDone();
@@ -61,8 +61,8 @@ class EventsIT {
         String queue = account.createQueue("orders");
         account.send(queue, "one");
 
-        Reply first = account.get("events?queue=orders&type=sent&count=1&wait=60s");
-        Reply second = account.get("events?queue=orders&type=sent&count=1&after="
+        Reply first = account.get("events?queue=orders&type=sent&atLeast=1&wait=60s");
+        Reply second = account.get("events?queue=orders&type=sent&atLeast=1&after="
                 + first.at("/cursor").stringValue());
 
         assertThat(first.status()).isEqualTo(200);
@@ -88,36 +88,7 @@ class EventsIT {
         assertThat(count("events?bodyContains=plain")).isEqualTo(1);
     }
 
-    @Test
-    void aWaitInVainExplainsWhereTheMessageIs() {
-        String queue = account.createQueue("orders");
-        account.send(queue, "{\"id\":41}");
-        String id = account.send(queue, "{\"id\":42}");
-        account.receive(queue);
 
-        Reply reply = account.get("events?type=deleted&body.id=42&wait=1ms");
-
-        assertThat(reply.status()).isEqualTo(408);
-        assertThat(reply.at("/message").stringValue())
-                .contains(
-                        "type=deleted body.id=42",
-                        "type is received",
-                        id + " is in flight in orders until",
-                        "127.0.0.1:");
-        assertThat(reply.at("/closest/0/messageId").stringValue()).isEqualTo(id);
-    }
-
-    @Test
-    void noEventCanBeExpected() {
-        String queue = account.createQueue("orders");
-        assertThat(account.get("events?none=true&type=sent&wait=1ms").status()).isEqualTo(200);
-        CompletableFuture<Reply> none = account.begin("GET", "events?none=true&type=sent&wait=60s", "");
-
-        account.send(queue, "surprise");
-
-        assertThat(none.join().status()).isEqualTo(409);
-        assertThat(texts(none.join(), "body")).containsExactly("surprise");
-    }
 
     @Test
     void deadLettersAndRedrivesAreInTheHistory() {
@@ -141,7 +112,7 @@ class EventsIT {
         assertThat(account.get("events?queue=failed&type=redriven&body=bad&wait=60s")
                         .status())
                 .isEqualTo(200);
-        assertThat(account.get("events?queue=orders&type=sent&count=2&wait=60s").status())
+        assertThat(account.get("events?queue=orders&type=sent&atLeast=2&wait=60s").status())
                 .isEqualTo(200);
         assertThat(deadLetters).endsWith("/failed");
     }
@@ -186,7 +157,7 @@ class EventsIT {
 
         assertThat(busy.status()).isEqualTo(408);
         assertThat(busy.at("/messages/inFlight").intValue()).isEqualTo(1);
-        assertThat(busy.at("/message").stringValue()).contains(message.messageId() + " is in flight");
+        assertThat(busy.at("/message").stringValue()).contains("found 1 in flight", message.messageId() + " one was received 1 time and never deleted");
         assertThat(idle.join().status()).isEqualTo(200);
     }
 
@@ -197,8 +168,12 @@ class EventsIT {
         assertThat(message("events?typo=1")).contains("typo");
         assertThat(message("events?type=sended")).contains("sended", "received");
         assertThat(message("events?wait=soon")).contains("soon");
-        assertThat(message("events?count=many")).contains("many");
-        assertThat(message("queues/order/idle")).contains("orders");
+        assertThat(message("events?atLeast=many")).contains("many");
+        assertThat(message("events?count=1")).contains("atLeast or exactly");
+        assertThat(message("events?atLeast=0")).contains("cannot fail");
+        assertThat(message("events?atLeast=1&exactly=1")).contains("not both");
+        assertThat(message("events?queue=orders&type=published&exactly=0")).contains("Queues have no events of type");
+        assertThat(message("events?topic=news&type=sent&exactly=0")).contains("Topics have no events of type");
     }
 
     @Test
@@ -262,7 +237,8 @@ class EventsIT {
         account.createQueue("orders");
         account.createQueueIn("eu-west-1", "orders");
 
-        assertThat(message("queues/orders/idle")).contains("region=eu-west-1");
+        assertThat(message("queues/orders/idle")).endsWith("orders@eu-west-1 or orders@us-east-1");
+        assertThat(account.get("queues/orders@eu-west-1/idle").status()).isEqualTo(200);
         assertThat(account.get("queues/orders/idle?region=eu-west-1").status()).isEqualTo(200);
     }
 

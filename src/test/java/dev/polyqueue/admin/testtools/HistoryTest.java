@@ -2,8 +2,6 @@ package dev.polyqueue.admin.testtools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.admin.testtools.MessageEvent.TracedMessage;
-import dev.polyqueue.admin.testtools.MessageEvent.Type;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.Message;
@@ -11,6 +9,7 @@ import dev.polyqueue.engine.message.MessageObserver.Moved;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.Receive;
+import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.queue.Queue;
@@ -27,7 +26,8 @@ class HistoryTest {
 
     private static final int MAX_BYTES = 1 << 20;
 
-    private final History history = new History(new Clocks(new SteadyClock()), MAX_BYTES);
+    private final History history = new History(MAX_BYTES);
+    private final EventRecorder recorder = new EventRecorder(history, new Clocks(new SteadyClock()));
     private final Queue queue = PlainQueue.of(1, "orders");
     private final Set<String> account = Set.of(queue.account());
 
@@ -46,14 +46,14 @@ class HistoryTest {
     @Test
     void aHistoryIsIncompleteAfterEventsWereDropped() {
         send(1, 1_000);
-        assertThat(history.isIncomplete(0, account)).isFalse();
+        assertThat(history.isIncomplete(queue.account(), 0)).isFalse();
 
         for (int id = 2; id <= 2_000; id++) {
             send(id, 1_000);
         }
 
-        assertThat(history.isIncomplete(0, account)).isTrue();
-        assertThat(history.isIncomplete(history.lastNumber(), account)).isFalse();
+        assertThat(history.isIncomplete(queue.account(), 0)).isTrue();
+        assertThat(history.isIncomplete(queue.account(), history.lastNumber())).isFalse();
     }
 
     @Test
@@ -65,22 +65,43 @@ class HistoryTest {
         }
 
         MessageEvent deletion = history.after(0, account).get(1);
-        assertThat(deletion.type()).isEqualTo(Type.DELETED);
+        assertThat(deletion.type()).isEqualTo(EventType.DELETED);
         assertThat(deletion.message().body()).hasSize(MAX_BYTES / 2);
     }
 
     @Test
-    void aClearedAccountHasNoEventsAndItsMemoryIsUsedAgain() {
-        for (int round = 0; round < 10; round++) {
-            for (int id = 1; id <= 500; id++) {
-                send(id, 1_000);
-            }
-            history.reset(account);
-            assertThat(history.after(0, account)).isEmpty();
+    void aResetHidesEventsWithoutErasingThemOrTheirGaps() {
+        for (int id = 1; id <= 2_000; id++) {
+            send(id, 1_000);
         }
-        send(1, 1_000);
+        history.reset(account);
+        assertThat(history.sinceReset(account)).isEmpty();
+        send(2_001, 1);
+        recorder.deleted(queue);
 
-        assertThat(history.after(0, account)).hasSize(1);
+        assertThat(history.sinceReset(account))
+                .extracting(event -> event.type() + " " + event.message().id())
+                .containsExactly("SENT 2001", "PURGED 2001");
+        assertThat(history.after(0, account))
+                .hasSizeGreaterThan(100)
+                .filteredOn(event -> event.type() == EventType.PURGED)
+                .hasSize(1);
+        assertThat(new EventCursor(history, account, null).isIncomplete()).isFalse();
+        assertThat(new EventCursor(history, account, 0L).isIncomplete()).isTrue();
+    }
+
+    @Test
+    void theAccountThatWasNotUsedForTheLongestTimeIsForgotten() {
+        send(1, 1);
+        history.reset(Set.of("still in use"));
+
+        for (int i = 0; i < History.MAX_ACCOUNTS; i++) {
+            history.reset(Set.of("still in use", "finished " + i));
+        }
+
+        assertThat(history.after(0, account)).isEmpty();
+        assertThat(history.resetAt("finished 0")).isZero();
+        assertThat(history.resetAt("still in use")).isEqualTo(1);
     }
 
     @Test
@@ -90,18 +111,18 @@ class HistoryTest {
         Message message = new Message(8, body, Attributes.NONE, 1, 0, null, "customer-1", 5, null);
         Receipt receipt = new Receipt(2, 1, 0, 1, 5, 1, 1, 1, "customer-1");
         NewMessage original = NewMessage.standard(body, Attributes.NONE, 0);
-        history.sent(queue, List.of(original), List.of(new SentMessage(7, 0, false, false, 1)));
+        recorder.sent(queue, routed(queue, original), List.of(new SentMessage(7, 0, false, false, 1)));
 
-        history.moved(queue, List.of(new Moved(7, 8, fifo)));
-        history.received(
+        recorder.moved(queue, List.of(new Moved(7, 8, fifo)));
+        recorder.received(
                 new Receive(fifo, fifo.primary(), 1, 1, 0, () -> true, null),
                 List.of(new Delivery(message, receipt, 1)));
-        history.deleted(fifo, List.of(receipt), List.of(Settled.DONE));
+        recorder.deleted(fifo, List.of(receipt), List.of(Settled.DONE));
 
         assertThat(history.of(queue.account(), 8))
                 .allSatisfy(event -> assertThat(event.message().body()).isEqualTo(body))
                 .extracting(MessageEvent::type)
-                .containsExactly(Type.SENT, Type.RECEIVED, Type.DELETED);
+                .containsExactly(EventType.SENT, EventType.RECEIVED, EventType.DELETED);
     }
 
     @Test
@@ -116,8 +137,8 @@ class HistoryTest {
         history.returnTo(number - 1, queue.account());
 
         List<MessageEvent> events = history.after(0, account);
-        assertThat(events).extracting(MessageEvent::type).containsExactly(Type.SENT);
-        assertThat(history.messagesIn(queue)).extracting(TracedMessage::id).containsExactly(1L);
+        assertThat(events).extracting(MessageEvent::type).containsExactly(EventType.SENT);
+        assertThat(MessageCopy.of(events)).singleElement().matches(MessageCopy::isPending);
     }
 
     @Test
@@ -145,11 +166,15 @@ class HistoryTest {
 
     private void send(long id, int size) {
         NewMessage message = NewMessage.standard(new byte[size], Attributes.NONE, 0);
-        history.sent(queue, List.of(message), List.of(new SentMessage(id, 0, false, false, 1)));
+        recorder.sent(queue, routed(queue, message), List.of(new SentMessage(id, 0, false, false, 1)));
     }
 
     private void delete(long id) {
         Receipt receipt = new Receipt(queue.id(), queue.primary().id(), 0, 1, id, 1, 1, 1, null);
-        history.deleted(queue, List.of(receipt), List.of(Settled.DONE));
+        recorder.deleted(queue, List.of(receipt), List.of(Settled.DONE));
+    }
+
+    private static List<RoutedMessage> routed(Queue queue, NewMessage message) {
+        return List.of(new RoutedMessage(queue, message, queue.consumerGroups()));
     }
 }

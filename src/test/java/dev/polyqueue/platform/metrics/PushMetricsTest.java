@@ -31,12 +31,12 @@ class PushMetricsTest {
     @Test
     void pushesAreCountedByTopicUpToTheLimitAndThenSummed() {
         Push a = push(1, "a");
-        pushes.ended(a, Outcome.DELIVERED);
-        pushes.ended(a, Outcome.DELIVERED);
-        pushes.ended(a, Outcome.FAILED);
-        pushes.ended(push(2, "b"), Outcome.DROPPED);
-        pushes.ended(push(3, "c"), Outcome.DELIVERED);
-        pushes.ended(push(4, "d"), Outcome.DELIVERED);
+        pushes.ended(a, Outcome.DELIVERED, null);
+        pushes.ended(a, Outcome.DELIVERED, null);
+        pushes.ended(a, Outcome.FAILED, null);
+        pushes.ended(push(2, "b"), Outcome.DROPPED, null);
+        pushes.ended(push(3, "c"), Outcome.DELIVERED, null);
+        pushes.ended(push(4, "d"), Outcome.DELIVERED, null);
 
         Map<Labels, Double> series = series();
 
@@ -50,20 +50,20 @@ class PushMetricsTest {
     @Test
     void deletedTopicsMakeRoomForTheMetricsOfOthers() {
         Push a = push(1, "a");
-        pushes.ended(a, Outcome.DELIVERED);
-        pushes.ended(push(2, "b"), Outcome.DELIVERED);
+        pushes.ended(a, Outcome.DELIVERED, null);
+        pushes.ended(push(2, "b"), Outcome.DELIVERED, null);
         there.remove(a.topic().key());
         assertThat(series()).hasSize(6);
 
         Push again = push(5, "a");
-        pushes.ended(again, Outcome.DELIVERED);
+        pushes.ended(again, Outcome.DELIVERED, null);
 
         assertThat(series().get(labels("mns", "1", "r", "a", "delivered"))).isEqualTo(1);
     }
 
     @Test
     void aRecreatedTopicDoesNotKeepTheMetricsOfTheOldOne() {
-        pushes.ended(push(1, "a"), Outcome.DELIVERED);
+        pushes.ended(push(1, "a"), Outcome.DELIVERED, null);
         push(6, "a");
         assertThat(series()).hasSize(3);
     }
@@ -73,7 +73,7 @@ class PushMetricsTest {
         PushMetrics cut = new PushMetrics(2, key -> {
             throw new IllegalStateException("no connection");
         });
-        cut.ended(push(1, "a"), Outcome.DELIVERED);
+        cut.ended(push(1, "a"), Outcome.DELIVERED, null);
         assertThat(series(cut)).hasSize(6);
     }
 

@@ -3,6 +3,7 @@ package dev.polyqueue.engine.message.batch;
 import dev.polyqueue.engine.message.Claim;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
+import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.MessageObserver;
 import org.jspecify.annotations.Nullable;
 
@@ -58,8 +59,9 @@ final class ClaimJob extends MessageJob<ClaimResult> {
         if (!result.expired().isEmpty()) {
             observer.expired(queueId, result.expired());
         }
-        if (!result.deadLettered().isEmpty()) {
-            observer.deadLettered(queueId, result.deadLettered());
+        DeadLetterTarget target = result.target();
+        if (request != null && target != null && !result.deadLettered().isEmpty()) {
+            observer.deadLettered(request.queue(), request.consumerGroup(), target, result.deadLettered());
         }
         if (!result.shares().isEmpty()) {
             claim.committed(result.shares());

@@ -9,6 +9,7 @@ import dev.polyqueue.engine.message.Browse;
 import dev.polyqueue.engine.message.Browse.Browsed;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.Claim;
+import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageObserver;
@@ -160,7 +161,8 @@ class DatabaseMessageStore implements MessageStore {
                     clocks.now(queue.account()),
                     MAX_DEAD_LETTERS_PER_STEP);
             if (!moved.isEmpty()) {
-                commitOrder.afterCommit(() -> observer.deadLettered(queue.id(), moved));
+                DeadLetterTarget target = new DeadLetterTarget(queue, deadLetterGroup.id(), maxReceiveCount, null);
+                commitOrder.afterCommit(() -> observer.deadLettered(queue, consumerGroup, target, moved));
             }
             return moved.size();
         });

@@ -79,7 +79,7 @@ final class FifoClaim {
         while (!plan.stopped() && shares.size() < request.limits().length) {
             shares.add(List.of());
         }
-        return new ClaimResult(shares, plan.bytes, ids(plan.expired), ids(plan.exhausted));
+        return new ClaimResult(shares, plan.bytes, ids(plan.expired), ids(plan.exhausted), target);
     }
 
     private void lockTarget(List<Head> heads) {

@@ -70,7 +70,7 @@ final class StandardClaim {
         while (!stopped && unserved() > 0) {
             shares.add(List.of());
         }
-        return new ClaimResult(shares, bytes, expired, deadLettered);
+        return new ClaimResult(shares, bytes, expired, deadLettered, target);
     }
 
     private int unserved() {

@@ -1,0 +1,35 @@
+package dev.polyqueue.admin.testtools;
+
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.IntSupplier;
+import org.springframework.stereotype.Component;
+
+/** Waits until it makes sense to count the events or the requests that a check is about. */
+@Component
+@ConditionalOnTestTools
+final class CountedWait {
+
+    private final Waits waits;
+    private final QuietAccounts quiet;
+    private final Executor executor;
+
+    CountedWait(Waits waits, QuietAccounts quiet, Executor testToolsExecutor) {
+        this.waits = waits;
+        this.quiet = quiet;
+        this.executor = testToolsExecutor;
+    }
+
+    /**
+     * Completes when there are as many as expected, or the wait is over. If they must not be more and are not yet, it then waits
+     * until the accounts are quiet, so that a check does not pass just because the application is slow.
+     */
+    CompletableFuture<Void> await(Set<String> accounts, ExpectedCount expected, IntSupplier count) {
+        return waits.until(accounts, expected.maxWait(), () -> count.getAsInt() >= expected.count())
+                .thenCompose(enough -> expected.isExact() && count.getAsInt() == expected.count()
+                        ? quiet.awaitQuiet(accounts, expected.maxSettle())
+                        : CompletableFuture.completedFuture(false))
+                .thenRunAsync(() -> {}, executor); // what follows may block, which threads of the store must not
+    }
+}

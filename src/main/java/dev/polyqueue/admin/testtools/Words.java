@@ -1,0 +1,82 @@
+package dev.polyqueue.admin.testtools;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.apache.commons.text.similarity.LevenshteinDistance;
+
+/** Parts of the texts of failed checks. */
+final class Words {
+
+    private static final int MAX_EXCERPT = 100;
+    private static final int MAX_TYPOS = 2;
+    private static final int MAX_NAMES = 20;
+
+    private Words() {}
+
+    /** Such as "1 event" or "2 events". */
+    static String count(long number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+
+    /** Such as "300 ms", "1.5 s" or "15 min", rounded. */
+    static String duration(Duration duration) {
+        long millis = duration.toMillis();
+        if (millis < 1_000) {
+            return millis + " ms";
+        }
+        if (millis < 120_000) {
+            return BigDecimal.valueOf(Math.round(millis / 100.0), 1)
+                            .stripTrailingZeros()
+                            .toPlainString()
+                    + " s";
+        }
+        return duration.toHours() < 2 ? Math.round(millis / 60e3) + " min" : Math.round(millis / 3600e3) + " h";
+    }
+
+    /** Such as " within 10 s"; empty if there was no wait. */
+    static String within(Duration wait) {
+        return wait.isZero() ? "" : " within " + duration(wait);
+    }
+
+    /** The beginning of a text, on one line. */
+    static String excerpt(String text) {
+        int[] start = text.codePoints().limit(MAX_EXCERPT).toArray();
+        String line = new String(start, 0, start.length);
+        return line.replaceAll("[\\s\\p{Cc}\\p{Cf}]+", " ") + (line.length() < text.length() ? "..." : "");
+    }
+
+    /** A sentence with the name that was probably meant, or else with all names, of which there must be one. */
+    static String suggestion(String name, Collection<String> known) {
+        List<String> sorted = known.stream().distinct().sorted().toList();
+        return sorted.stream()
+                .min(Comparator.comparingInt(each -> distance(each, name)))
+                .filter(closest -> distance(closest, name) <= MAX_TYPOS)
+                .map(closest -> "Did you mean " + closest + "?")
+                .orElseGet(() -> "It has " + list(sorted) + ".");
+    }
+
+    /** Such as "a, b and c". Leaves out the end of a long list. */
+    static String list(List<String> names) {
+        if (names.size() <= 1) {
+            return String.join("", names);
+        }
+        int first = Math.min(names.size() - 1, MAX_NAMES);
+        return String.join(", ", names.subList(0, first)) + " and "
+                + (first == names.size() - 1 ? names.get(first) : names.size() - first + " more");
+    }
+
+    /** Such as "account 111122223333", or "the default account" for those of all APIs, which alone come together. */
+    static String accounts(Set<String> accounts) {
+        return accounts.size() == 1 ? "account " + accounts.iterator().next() : "the default account";
+    }
+
+    private static int distance(String one, String other) {
+        return LevenshteinDistance.getDefaultInstance()
+                .apply(one.toLowerCase(Locale.ROOT), other.toLowerCase(Locale.ROOT));
+    }
+}

@@ -1,0 +1,222 @@
+package dev.polyqueue.admin.testtools;
+
+import static dev.polyqueue.admin.testtools.Replies.failure;
+import static dev.polyqueue.admin.testtools.Replies.values;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.aliyun.mns.client.CloudTopic;
+import com.aliyun.mns.model.Base64TopicMessage;
+import com.aliyun.mns.model.SubscriptionMeta;
+import dev.polyqueue.admin.testtools.TestAccount.Reply;
+import dev.polyqueue.testing.TestServer;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.services.sqs.model.Message;
+import software.amazon.awssdk.services.sqs.model.SqsException;
+
+/** Checks fail when they should, and say why. */
+class ChecksIT {
+
+    private final TestAccount account = TestAccount.shared();
+
+    @Test
+    void anExactCountFailsWithMoreAndWithFewer() {
+        String invoices = account.createQueue("invoices");
+        account.send(invoices, "{\"order\":42}");
+        account.send(invoices, "{\"order\":42}");
+        account.send(invoices, "{\"order\":41}");
+        String sent = "events?queue=invoices&type=sent&body.order=";
+
+        assertThat(values(account.get(sent + "42&atLeast=1"), "account")).containsExactly(account.number, account.number);
+        assertThat(values(account.get(sent + "42&exactly=2"), "queue")).hasSize(2);
+        assertThat(values(account.get(sent + "40&exactly=0"), "queue")).isEmpty();
+        assertThat(failure(account.get(sent + "42&exactly=1"), 409, "UnexpectedEvent"))
+                .startsWith("Expected exactly 1 sent event in invoices with body.order=42, but found 2:\n");
+        assertThat(failure(account.get(sent + "41&exactly=0"), 409, "UnexpectedEvent"))
+                .startsWith("Expected no sent event in invoices with body.order=41, but found 1:\n");
+        assertThat(failure(account.get(sent + "41&exactly=2&wait=0.05"), 408, "Timeout"))
+                .startsWith("Expected exactly 2 sent events in invoices with body.order=41 within 50 ms, but found 1.")
+                .contains("has body.order=42");
+    }
+
+    @Test
+    void aCheckForNoneWaitsForTheConsumer() {
+        String orders = account.createQueue("orders");
+        String invoices = account.createQueue("invoices");
+        account.send(orders, "order");
+        Message order = account.receive(orders).get(0);
+
+        CompletableFuture<Reply> none = account.begin("GET", "events?queue=invoices&exactly=0&settle=60s", "");
+        failure(account.get("events?queue=invoices&wait=500ms"), 408, "Timeout"); // longer than the quiet period
+        account.send(invoices, "invoice");
+        account.delete(orders, order);
+
+        assertThat(failure(none.join(), 409, "UnexpectedEvent")).contains("sent in invoices", "invoice\n");
+    }
+
+    @Test
+    void aFailureNamesTheMessageThatIsStuckAndTheRequestThatWasRefused() {
+        String orders = account.createQueue("orders");
+        account.createQueue("invoices");
+        String id = account.send(orders, "{\"id\":42}");
+        account.receive(orders);
+        for (int i = 0; i < 3; i++) {
+            account.send(orders, "later " + i);
+        }
+        assertThatThrownBy(() -> account.send(orders + "-typo", "invoice")).isInstanceOf(SqsException.class);
+
+        String text = failure(account.get("events?queue=invoices&type=sent&atLeast=1"), 408, "Timeout");
+        Reply report = account.get("report");
+
+        String stuck = id + " {\"id\":42} was received 1 time and never deleted; it is in flight in orders";
+        String link = TestServer.shared().url() + "/console/#/tail?account=" + account.number + "&after=0";
+        assertThat(text)
+                .startsWith("Expected at least 1 sent event in invoices, but found none.\n")
+                .contains(stuck, "(likewise 2 others)", "orders-typo")
+                .containsOnlyOnce("nobody has received it")
+                .endsWith(link);
+        System.out.println("TEXT>> " + report.at("/message").stringValue() + "<<TEXT");
+        assertThat(report.at("/message").stringValue())
+                .contains("received in orders: " + id, stuck, "orders-typo")
+                .endsWith(link);
+    }
+
+    @Test
+    void whatCameBeforeAResetCountsOnlyOnRequest() {
+        String orders = account.createQueue("orders");
+        account.send(orders, "earlier");
+        account.post("reset", "");
+        account.send(orders, "later");
+
+        assertThat(values(account.get("events?queue=orders&exactly=1"), "body")).containsExactly("later");
+        assertThat(values(account.get("events?type=sent&after=0"), "body")).containsExactly("earlier", "later");
+        assertThat(failure(account.get("queues/orders/idle"), 408, "Timeout"))
+                .contains("found 1 visible", "later")
+                .doesNotContain("earlier", "after=0");
+    }
+
+    @Test
+    void anUnknownQueueFailsEveryCheckAndList() {
+        String name = "only-" + account.number;
+        account.createQueue("orders");
+        TestAccount other = TestAccount.shared();
+        other.createQueue(name);
+
+        for (String path : List.of("events?queue=order", "events?queue=order&exactly=0", "queues/order/idle")) {
+            assertThat(failure(account.get(path), 409, "UnknownQueue"))
+                    .startsWith("There is no queue order in account " + account.number + ". Did you mean orders?");
+        }
+        assertThat(failure(account.get("events?queue=" + name + "&wait=1ms"), 408, "UnknownQueue"))
+                .contains("It has orders. That name exists in account " + other.number + ".");
+        failure(account.get("events?topic=orders&exactly=0"), 409, "UnknownTopic");
+        failure(account.get("events?queue=orders&consumerGroup=billing&exactly=0"), 409, "UnknownConsumerGroup");
+    }
+
+    @Test
+    void aQueueMayBeCreatedLateAndDeletedEarly() {
+        CompletableFuture<Reply> check = account.begin("GET", "events?queue=late&type=sent&wait=60s", "");
+        failure(account.get("events?queue=late&wait=100ms"), 408, "UnknownQueue");
+        String late = account.createQueue("late");
+        account.send(late, "one");
+        account.sqs.deleteQueue(delete -> delete.queueUrl(late));
+
+        assertThat(values(check.join(), "body")).containsExactly("one");
+        assertThat(values(account.get("events?queue=late&type=sent&exactly=1"), "body")).containsExactly("one");
+    }
+
+    @Test
+    void nothingCanBeProvedInAnAccountThatTheApplicationDoesNotUse() {
+        String name = "orders-" + account.number;
+        try (CreatedAccount test = CreatedAccount.with("sqs: {queues: [{name: %s}]}".formatted(name))) {
+            String none = "events?queue=" + name + "&type=deleted&exactly=0";
+            for (String path : List.of(none, "queues/" + name + "/idle")) {
+                assertThat(failure(test.tools.get(path), 409, "WrongAccount"))
+                        .contains("No client has ever used account " + test.tools.number);
+            }
+            test.tools.send(test.url(name), "order");
+            assertThat(values(test.tools.get(none), "type")).isEmpty();
+
+            TestAccount application = TestAccount.on(TestServer.shared(), "credentials-of-its-own");
+            String queue = application.createQueue(name);
+            application.receive(queue);
+
+            String cause = "The application seems to use the default account 000000000000";
+            assertThat(failure(test.tools.get(none), 409, "WrongAccount")).containsOnlyOnce(cause);
+            assertThat(failure(test.tools.get("events?type=deleted&atLeast=1"), 408, "Timeout")).contains(cause);
+            test.tools.receive(test.url(name));
+            assertThat(values(test.tools.get(none + "&settle=0"), "type")).isEmpty();
+            application.sqs.deleteQueue(delete -> delete.queueUrl(queue));
+        }
+    }
+
+    @Test
+    void aTopicHasEventsAndItsQueuesHaveTheDecodedMessage() {
+        String file = """
+                mns:
+                  queues: [{name: mails}]
+                  topics: [{name: news}, {name: unread}]
+                """;
+        try (CreatedAccount test = CreatedAccount.with(file)) {
+            CloudTopic news = test.mns.getTopicRef("news");
+            for (String queue : List.of("mails", "missing")) {
+                SubscriptionMeta subscription = new SubscriptionMeta();
+                subscription.setSubscriptionName("to-" + queue);
+                subscription.setEndpoint("acs:mns:cn-local:" + test.tools.number + ":queues/" + queue);
+                subscription.setNotifyContentFormat(SubscriptionMeta.NotifyContentFormat.XML);
+                news.subscribe(subscription);
+            }
+            Base64TopicMessage message = new Base64TopicMessage();
+            message.setMessageBody("{\"id\":42}");
+            String id = news.publishMessage(message).getMessageId();
+            test.mns.getTopicRef("unread").publishMessage(message);
+            test.sendToMns("mails", "{\"id\":43}");
+            TestAccount tools = test.tools;
+
+            assertThat(values(tools.get("events?topic=news&type=published&body.id=42&exactly=1"), "messageId"))
+                    .containsExactly(id);
+            assertThat(values(tools.get("events?topic=news&type=pushed&exactly=1&wait=60s"), "subscription"))
+                    .containsExactly("to-mails");
+            assertThat(values(tools.get("events?queue=mails&type=sent&bodyContains=id&exactly=2"), "decodedBody"))
+                    .containsExactly("{\"id\":42}", "{\"id\":43}");
+            assertThat(failure(tools.get("events?subscription=to-missing&type=pushed&atLeast=1"), 408, "Timeout"))
+                    .contains("could not be pushed by topic news (subscription to-missing)", "does not exist");
+            assertThat(failure(tools.get("events?topic=unread&type=pushed&atLeast=1"), 408, "Timeout"))
+                    .contains("no subscription selects it");
+            assertThat(failure(tools.get("events?topic=new"), 409, "UnknownTopic")).contains("Did you mean news?");
+            failure(tools.get("events?topic=news&subscription=to-mail"), 409, "UnknownSubscription");
+
+            tools.post("clock/advance", "{\"by\":\"10m\"}");
+
+            Reply retries = tools.get("events?topic=news&subscription=to-missing");
+            assertThat(values(retries, "type"))
+                    .containsExactly("published", "pushFailed", "pushFailed", "pushFailed", "pushFailed", "pushAbandoned");
+            assertThat(values(retries, "attempt")).containsExactly("", "1", "2", "3", "4", "4");
+        }
+    }
+
+    @Test
+    void queuesOfOneNameInTwoCompartmentsCanBeToldApart() {
+        String file = """
+                oci:
+                  queues:
+                    - {displayName: jobs, compartmentId: shop}
+                    - {displayName: jobs, compartmentId: office}
+                """;
+        try (CreatedAccount test = CreatedAccount.with(file)) {
+            String ocid = test.ocid("jobs");
+            test.put(ocid, "job");
+
+            for (String path : List.of("events?queue=jobs&exactly=1", "queues/jobs/idle")) {
+                assertThat(failure(test.tools.get(path), 400, "InvalidRequest"))
+                        .isEqualTo("There are 2 queues named jobs. Choose one: jobs@office or jobs@shop");
+            }
+            assertThat(values(test.tools.get("events?queue=" + ocid), "body")).containsExactly("job");
+            assertThat(Stream.of("shop", "office")
+                            .map(compartment -> test.tools.get("queues/jobs@" + compartment + "/idle").status()))
+                    .containsExactlyInAnyOrder(200, 408);
+        }
+    }
+}
