@@ -13,13 +13,13 @@ tags:
   - {name: Events, description: Wait for what happens to messages}
   - {name: Faults, description: Make requests fail}
   - {name: Clock, description: Let time pass}
-  - {name: Accounts, description: Start again from a known state}
+  - {name: Accounts, description: Get an account of your own and start again from a known state}
 
 everyOperation:
   parameters:
     account:
       in: query
-      description: The account that the request is about
+      description: The account that the request is about, 12 digits or `default`
       schema: {type: string}
       example: '000000000000'
 
@@ -77,6 +77,22 @@ operations:
     parameters: {account: {example: '100000000001'}}
   resumeClock:
     parameters: {account: {example: '100000000001'}}
+  createAccount:
+    parameters: {account: null}
+    examples:
+      withQueues: {value: {queues: 'sqs: {queues: [{name: orders, VisibilityTimeout: 60}]}'}}
+      refusedWithTypo: {value: {queues: 'sqs: {queues: [{nane: orders}]}'}}
+    responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
+  declareQueues:
+    parameters: {account: {example: '100000000002'}}
+    examples: {withQueues: {value: {queues: 'mns: {queues: [{name: mails}]}'}}}
+    responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
+  getAccount:
+    parameters: {account: {example: '100000000002'}}
+    responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
+  deleteAccount:
+    parameters: {account: {example: '100000000002'}}
+    responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
   resetAccount:
     parameters: {account: {example: '100000000001'}}
   listSnapshots:

@@ -1,6 +1,6 @@
 package dev.polyqueue.provisioning;
 
-import dev.polyqueue.platform.BeforeWebServer;
+import dev.polyqueue.platform.web.BeforeWebServer;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.DialectSection.Declarations;

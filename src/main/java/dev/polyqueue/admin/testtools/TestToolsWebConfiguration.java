@@ -4,12 +4,11 @@ import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.engine.account.AccountClockService;
 import dev.polyqueue.engine.account.AccountService;
 import dev.polyqueue.engine.account.AccountTime;
-import dev.polyqueue.engine.account.TestAccountService;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.Dispatcher;
-import dev.polyqueue.platform.BeforeWebServer;
 import dev.polyqueue.platform.openapi.ApiDocument;
+import dev.polyqueue.platform.web.BeforeWebServer;
 import dev.polyqueue.platform.web.PoolThreadFactory;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -74,16 +73,12 @@ class TestToolsWebConfiguration {
     @Bean
     UnusedAccounts unusedAccounts(
             AccountService accounts,
-            TestAccountService testAccounts,
             ClockController clocks,
             SnapshotsController snapshots,
             ExecutorService accountExecutor) {
         return new UnusedAccounts(
                 System::nanoTime,
-                used -> {
-                    accounts.used(used);
-                    testAccounts.used(used);
-                },
+                accounts::used,
                 List.of(unused -> unused.forEach(clocks::returnToRealTime), snapshots),
                 CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES, accountExecutor));
     }

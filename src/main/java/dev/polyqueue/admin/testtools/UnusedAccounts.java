@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.testtools;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -48,6 +49,12 @@ final class UnusedAccounts {
         accounts.forEach(account -> lastUse.put(account, nanoTime.getAsLong()));
         usedLately.addAll(accounts);
         schedule();
+    }
+
+    /** Whether there was a request for an account within some time of at most an hour. */
+    boolean wasUsedWithin(String account, Duration time) {
+        Long last = lastUse.get(account);
+        return last != null && nanoTime.getAsLong() - last < time.toNanos();
     }
 
     private void schedule() {

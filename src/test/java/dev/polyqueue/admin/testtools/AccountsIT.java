@@ -18,7 +18,9 @@ import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.oci.conformance.Clients;
 import dev.polyqueue.testing.TestServer;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.sqs.model.Message;
@@ -170,6 +172,30 @@ class AccountsIT {
                       UNION ALL SELECT account FROM test_account) AS owned
                     WHERE account = ?
                     """, tools.number)).isEmpty();
+        }
+    }
+
+    @Test
+    void anAccountIsDeletedAfterAnHourInWhichNeitherAnApiNorTheTestToolsWereUsed() {
+        try (CreatedAccount abandoned = CreatedAccount.with(QUEUES);
+                CreatedAccount young = CreatedAccount.with(QUEUES);
+                CreatedAccount polled = CreatedAccount.with(QUEUES);
+                CreatedAccount checked = CreatedAccount.with(QUEUES)) {
+            polled.get(polled.ocid("billing"));
+            checked.tools.get("clock");
+            Map.of(abandoned, 61, young, 30, polled, 61, checked, 61)
+                    .forEach((account, minutes) -> server.database()
+                            .jdbc()
+                            .update(
+                                    "UPDATE test_account SET used_at = used_at - ? WHERE account = ?",
+                                    Duration.ofMinutes(minutes).toMillis(),
+                                    account.tools.number));
+
+            server.bean(TemporaryAccounts.class).deleteUnused();
+
+            assertThat(abandoned.queues()).isEmpty();
+            assertThat(List.of(young, polled, checked))
+                    .allSatisfy(account -> assertThat(account.queues()).hasSize(4));
         }
     }
 

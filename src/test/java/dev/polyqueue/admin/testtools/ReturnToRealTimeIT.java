@@ -2,6 +2,9 @@ package dev.polyqueue.admin.testtools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.aliyun.mns.client.CloudTopic;
+import com.aliyun.mns.model.Base64TopicMessage;
+import com.aliyun.mns.model.TopicMessage;
 import dev.polyqueue.testing.TestServer;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -47,6 +50,30 @@ class ReturnToRealTimeIT {
         assertThat(account.receive(queue))
                 .extracting(Message::body)
                 .containsExactlyInAnyOrder("failed", "visible", "deleted");
+    }
+
+    @Test
+    void aPushIsRetriedAfterThePauseThatItHadLeft() {
+        try (CreatedAccount account = CreatedAccount.with("""
+                mns:
+                  topics: [{name: news, subscriptions: [{name: nobody, Endpoint: "http://localhost:1/news"}]}]
+                """)) {
+            CloudTopic news = account.mns.getTopicRef("news");
+            TopicMessage message = new Base64TopicMessage();
+            message.setMessageBody("news");
+            account.tools.post("clock/advance", TOMORROW);
+            account.tools.post("clock/freeze", "");
+            news.publishMessage(message);
+            account.tools.post("clock/advance", "{\"by\":0}"); // returns after the first attempt
+
+            account.tools.request("DELETE", "clock", "");
+
+            assertThat(news.getAttribute().getMessageCount()).isOne();
+            account.tools.post("clock/advance", "{\"by\":\"10m\"}");
+            assertThat(news.getAttribute().getMessageCount())
+                    .as("after the last of three retries")
+                    .isZero();
+        }
     }
 
     @Test

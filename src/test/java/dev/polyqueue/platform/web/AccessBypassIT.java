@@ -125,7 +125,7 @@ class AccessBypassIT {
     }
 
     @Test
-    void noSpellingChangesAnythingThroughAReadOnlyConsoleOrItsTestTools() throws Exception {
+    void noSpellingChangesAnythingThroughAReadOnlyConsole() throws Exception {
         try (TestServer server = start("polyqueue.console=read-only");
                 Client client = new Client(server)) {
             client.assertServed(Map.of(), List.of(READS));

@@ -1,4 +1,4 @@
-package dev.polyqueue.platform;
+package dev.polyqueue.platform.web;
 
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.SmartLifecycle;
