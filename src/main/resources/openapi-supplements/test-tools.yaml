@@ -11,6 +11,7 @@ info:
 
 tags:
   - {name: Events, description: Wait for what happens to messages}
+  - {name: Requests, description: Wait for what clients do}
   - {name: Faults, description: Make requests fail}
   - {name: Clock, description: Let time pass}
   - {name: Accounts, description: Get an account of your own and start again from a known state}
@@ -50,10 +51,30 @@ operations:
     responses: {'200': {content: {text/event-stream: {schema: {type: string}}}}}
   awaitIdle:
     parameters: {queue: {example: empty}}
+  findRequests:
+    parameters:
+      action:
+        in: query
+        description: Name of the action. Also selects its batch form
+        schema: {type: string}
+        example: SendMessage
+      queue: {in: query, description: Name of the queue, schema: {type: string}}
+      topic: {in: query, description: Name of the topic, schema: {type: string}}
+      outcome:
+        in: query
+        description: How the request has ended
+        schema: {type: string, enum: [succeeded, failed, dropped]}
+      error: {in: query, description: Code of the error, schema: {type: string}}
+      fault:
+        in: query
+        description: ID of the fault that has hit the request, `true` for any, or `false` for none
+        schema: {type: string, pattern: '^(true|false|[0-9]+)$'}
+      after: {example: 0}
   addFault:
     examples:
       error:
         value: {action: SendMessage, queue: payments, error: RequestThrottled, times: 2}
+      oneEntryOfABatch: {value: {action: DeleteMessage, queue: payments, error: true, entries: 1}}
       lostResponse: {value: {action: SendMessage, queue: payments, drop: after-commit}}
       slowness:
         value: {queue: payments, delay: 500ms, probability: 0.1, seed: 42, expiresIn: 5m}
@@ -62,6 +83,10 @@ operations:
       refusedWithTypo: {value: {action: SendMesage, error: RequestThrottled}}
     responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
   listFaults: {}
+  getFault:
+    parameters: {id: {example: '4711'}}
+  verifyFaults:
+    parameters: {account: {example: '100000000001'}}
   removeFaults: {}
   removeFault:
     parameters: {id: {example: '1'}}

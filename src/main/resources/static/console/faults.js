@@ -8,7 +8,7 @@ const { button, code, datalist, h2, input, label, option, p, section, select, ta
 
 /** What can happen to a request: what the form says, what the list says, and the field that needs a value. */
 const EFFECTS = {
-  error: { choice: 'fails with', text: ({ error }) => ['Fails with ', code(error)], value: 'RequestThrottled' },
+  error: { choice: 'fails with', text: failureText, value: 'any error' },
   delay: { choice: 'takes longer by', text: ({ delay }) => `Takes ${delay} longer`, value: '2s' },
   before: { choice: 'gets no response', text: () => 'Gets no response and does nothing' },
   'after-commit': { choice: 'loses its response', text: () => 'Is done, but gets no response' },
@@ -27,9 +27,10 @@ export class FaultsSection extends Component {
   /** @type {FaultsState} */
   state = { effect: 'error' };
 
-  add = async ({ action, queue, value, times }) => {
+  add = async ({ action, queue, value, entries, times }) => {
     const { effect } = this.state;
-    const happens = effect === 'error' || effect === 'delay' ? { [effect]: value }
+    const happens = effect === 'error' ? { error: value || true, ...entries && { entries: Number(entries) } }
+      : effect === 'delay' ? { delay: value }
       : effect === 'duplicate' || effect === 'reorder' ? { [effect]: true } : { drop: effect };
     await this.props.change('POST', '/faults', {
       ...action && { action }, ...queue && { queue }, ...happens, times: Number(times), expiresIn: '1h',
@@ -62,9 +63,11 @@ export class FaultsSection extends Component {
       label('on ', input({ name: 'queue', placeholder: 'any queue', 'aria-label': 'Queue', autocomplete: 'off' })),
       select({ 'aria-label': 'What happens', value: effect, onChange: event => this.setState({ effect: event.target.value }) },
         Object.entries(EFFECTS).map(([key, { choice }]) => option({ value: key }, choice))),
-      value && input({ name: 'value', class: 'long', key: effect, required: true, placeholder: value, 'aria-label': effect === 'error' ? 'Error' : 'Delay',
+      value && input({ name: 'value', class: 'long', key: effect, required: effect === 'delay', placeholder: value, 'aria-label': effect === 'error' ? 'Error' : 'Delay',
         autocomplete: 'off', ...effect === 'error' && { list: 'errors' } }),
       datalist({ id: 'errors' }, errors.map(name => option({ value: name }))),
+      effect === 'error' && label('in ', input({ name: 'entries', type: 'number', min: 1, placeholder: 'all', 'aria-label': 'Entries', class: 'few' }),
+        ' entries of a batch,'),
       label(input({ name: 'times', type: 'number', min: 1, required: true, defaultValue: 1, 'aria-label': 'Times', class: 'few' }), ' times'));
   }
 }
@@ -72,4 +75,10 @@ export class FaultsSection extends Component {
 /** @param {ToolSchemas['FaultView']} fault */
 function effectOf({ error, drop, duplicate, reorder }) {
   return error ? 'error' : drop ?? (duplicate ? 'duplicate' : reorder ? 'reorder' : 'delay');
+}
+
+/** @param {ToolSchemas['FaultView']} fault */
+function failureText({ error, entries }) {
+  const subject = entries === undefined ? 'Fails' : entries === 1 ? 'The first entry fails' : `The first ${entries} entries fail`;
+  return [`${subject} with `, typeof error === 'string' ? code(error) : 'an error that is not retried'];
 }

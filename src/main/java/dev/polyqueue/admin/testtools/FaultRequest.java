@@ -10,17 +10,11 @@ import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.platform.web.InvalidRequest;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.apache.commons.text.similarity.LevenshteinDistance;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,8 +56,6 @@ record FaultRequest(
     /** Only names of FIFO queues can have it. */
     private static final String FIFO_SUFFIX = ".fifo";
 
-    /** A name that is further from what was written is not suggested. */
-    private static final int MAX_TYPOS = 3;
 
     /** Shows what applies by default as if the test had written it. */
     FaultRequest {
@@ -177,12 +169,12 @@ record FaultRequest(
             String otherwise = effect.isForMessages()
                     ? "No action that receives messages is called "
                     : entries != null ? "No action whose entries can fail one by one is called " : "There is no action ";
-            found = having(action, otherwise + action, api -> actions(api, effect, entries != null), found);
+            found = KnownNames.apisWith(action, otherwise + action, api -> actions(api, effect, entries != null), found);
         }
         String code = errorCode();
         if (code != null) {
             String what = (action == null ? "There is" : action + " has") + " no error " + code;
-            found = having(code, what, ApiDescription::errors, found);
+            found = KnownNames.apisWith(code, what, ApiDescription::errors, found);
         }
         return found.stream().collect(Collectors.toUnmodifiableMap(ApiDescription::dialect, api -> api));
     }
@@ -198,34 +190,6 @@ record FaultRequest(
                 .collect(Collectors.toSet());
     }
 
-    /**
-     * The APIs that have a name among some of theirs.
-     *
-     * @throws InvalidRequest with a text and a suggestion if none has
-     */
-    static List<ApiDescription> having(
-            String name, String otherwise, Function<ApiDescription, Set<String>> names, List<ApiDescription> apis) {
-        List<ApiDescription> having =
-                apis.stream().filter(api -> names.apply(api).contains(name)).toList();
-        if (having.isEmpty()) {
-            Set<String> known = new TreeSet<>();
-            apis.forEach(api -> known.addAll(names.apply(api)));
-            throw new InvalidRequest(otherwise + ". " + suggestion(name, known));
-        }
-        return having;
-    }
 
-    private static String suggestion(String name, Collection<String> known) {
-        String closest = known.stream()
-                .min(Comparator.comparingInt(each -> distance(each, name)))
-                .orElse("");
-        return distance(closest, name) <= MAX_TYPOS
-                ? "Did you mean " + closest + "?"
-                : "Choose from " + String.join(", ", known);
-    }
 
-    private static int distance(String one, String other) {
-        return LevenshteinDistance.getDefaultInstance()
-                .apply(one.toLowerCase(Locale.ROOT), other.toLowerCase(Locale.ROOT));
-    }
 }

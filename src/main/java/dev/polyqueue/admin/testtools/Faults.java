@@ -77,6 +77,13 @@ final class Faults implements FaultInjector, AccountState {
         return all.stream().filter(fault -> fault.isOf(accounts)).toList();
     }
 
+    /** One of {@link #sinceReset}. */
+    Optional<Fault> find(Set<String> accounts, String id) {
+        return sinceReset(accounts).stream()
+                .filter(fault -> fault.id().equals(id))
+                .findFirst();
+    }
+
     /** The faults that have hit a call or its messages. */
     List<Fault> of(ApiCall call) {
         List<Fault> faults = all;

@@ -1,10 +1,16 @@
 package dev.polyqueue.admin.testtools;
 
+import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
+import dev.polyqueue.platform.web.Problem;
+import org.springframework.web.bind.annotation.RequestParam;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
 import dev.polyqueue.platform.web.InvalidRequestAdvice;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;
@@ -24,7 +30,7 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.exc.UnrecognizedPropertyException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Adds, lists and removes faults. */
+/** Adds, awaits, lists and removes faults. */
 @Tag(name = "Faults")
 @RestController
 @ConditionalOnTestTools
@@ -39,8 +45,10 @@ class FaultsController {
     private final Faults faults;
     private final ApiNames apis;
     private final History history;
+    private final FaultChecks checks;
 
-    FaultsController(Faults faults, ApiNames apis, History history) {
+    FaultsController(Faults faults, ApiNames apis, History history, FaultChecks checks) {
+        this.checks = checks;
         this.history = history;
         this.faults = faults;
         this.apis = apis;
@@ -68,7 +76,8 @@ class FaultsController {
 
     /**
      * Makes requests fail. Applies to the next requests of the account, to any of the three APIs that have the action
-     * and the error. If several faults match a request, the one that was added first applies.
+     * and the error. If several faults match a request, the one that was added first applies. A fault for
+     * receives also hits those that already wait for messages.
      *
      * <p>Exactly one of {@code error}, {@code drop}, {@code duplicate} and {@code reorder} says what happens, or only
      * {@code delay}.
@@ -99,6 +108,55 @@ class FaultsController {
     FaultList listFaults(TestAccounts accounts) {
         return new FaultList(
                 faults.of(accounts.names()).stream().map(FaultView::of).toList());
+    }
+
+    /**
+     * Shows a fault, or waits for it to hit. With {@code hits} or {@code wait} it responds as soon as the fault has hit so
+     * many requests, past ones included, and these have been answered. A failed check says which requests came instead.
+     *
+     * @param id ID from {@code addFault}
+     * @param hits how many requests it is expected to hit; 1 if only {@code wait} is given
+     * @param wait the longest time to wait, such as {@code 5s} or {@code 200ms}, up to 10 minutes
+     */
+    @GetMapping("/{id}")
+    @ApiResponse(
+            responseCode = "200",
+            description = "The fault",
+            content = @Content(schema = @Schema(implementation = FaultView.class)))
+    @ApiResponse(
+            responseCode = "404",
+            description = "There is no such fault",
+            content = @Content(schema = @Schema(implementation = Problem.class)))
+    @ApiResponse(
+            responseCode = "408",
+            description = "Fewer hits than expected",
+            content = @Content(schema = @Schema(implementation = Problem.class)))
+    CompletableFuture<FaultView> getFault(
+            TestAccounts accounts,
+            @PathVariable("id") String id,
+            @RequestParam(required = false) @Nullable Integer hits,
+            @RequestParam(defaultValue = "0s") String wait) {
+        if (hits != null && hits < 1) {
+            throw new InvalidRequest("hits must be 1 or more, or the check cannot fail");
+        }
+        Duration maxWait = Durations.wait(wait);
+        int expected = hits != null ? hits : maxWait.isZero() ? 0 : 1;
+        return checks.awaitHits(accounts.names(), id, expected, maxWait).thenApply(FaultView::of);
+    }
+
+    /**
+     * Checks that every fault has hit. Fails if one with {@code times} has hit no request since the last reset, even if it
+     * has expired since: its test has not tested what it was written for. Faults that were removed do not count.
+     */
+    @PostMapping("/verify")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    @ApiResponse(responseCode = "204", description = "Every fault has hit", content = @Content)
+    @ApiResponse(
+            responseCode = "409",
+            description = "A fault has hit nothing",
+            content = @Content(schema = @Schema(implementation = Problem.class)))
+    CompletableFuture<Void> verifyFaults(TestAccounts accounts) {
+        return checks.verify(accounts.names());
     }
 
     /** Ends all faults. */

@@ -22,14 +22,19 @@ final class Redaction {
     private static final Pattern QUOTATION = Pattern.compile("[:\"<]|(?<![a-z])'");
 
     /** Receipt handles in quotation marks, whatever is as long as a receipt handle or a signature, and URLs. */
-    private static final Pattern SECRET = Pattern.compile("\".*\"|\".*|[\\w+/=%-]{32,}|(?<=://)\\S+");
+    private static final Pattern SECRET = Pattern.compile("\".*\"(?= is not)|\".*|[\\w+/=%-]{32,}|(?<=://)\\S+");
+
+    /** The end of a queue URL, which is taken for the name, may be a query with a signature. */
+    private static final Pattern QUERY = Pattern.compile("\\?[\\w.-]+=.*");
 
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
     private Redaction() {}
 
     static @Nullable String name(@Nullable String name) {
-        return name == null ? null : printable(name, MAX_NAME_LENGTH);
+        return name == null
+                ? null
+                : QUERY.matcher(printable(name, MAX_NAME_LENGTH)).replaceFirst("?...");
     }
 
     /** Further lines are left out, because they quote the request as it was signed. */

@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import java.util.Objects;
@@ -105,7 +104,7 @@ public final class RequestJournal implements CallListener, AccountState {
                     number,
                     time,
                     account,
-                    call.dialect().name().toLowerCase(Locale.ROOT),
+                    call.dialect().name(),
                     Objects.requireNonNullElse(call.action(), UNKNOWN_ACTION),
                     queue,
                     topic,
@@ -213,12 +212,12 @@ public final class RequestJournal implements CallListener, AccountState {
         return others;
     }
 
-    /** The queues of some accounts from which a receive has begun and not been answered yet. */
-    synchronized SortedSet<String> polledQueues(Set<String> accounts) {
+    /** The queue of each receive in some accounts that has begun and not been answered yet. */
+    synchronized List<String> polledQueues(Set<String> accounts) {
         return polls.values().stream()
                 .filter(poll -> accounts.contains(poll.account) || accounts.contains(poll.owner))
                 .flatMap(poll -> Stream.ofNullable(Redaction.name(poll.queue)))
-                .collect(Collectors.toCollection(TreeSet::new));
+                .toList();
     }
 
     /**
@@ -227,9 +226,9 @@ public final class RequestJournal implements CallListener, AccountState {
      */
     String summary(Set<String> accounts) {
         List<RequestView> requests = select(accounts, null).requests;
-        SortedSet<String> polled = polledQueues(accounts);
+        List<String> polled = polledQueues(accounts).stream().distinct().sorted().toList();
         if (requests.isEmpty() && polled.isEmpty()) {
-            return isUsed(accounts) ? "There were no requests since the last reset." : "There were no requests.";
+            return mark(accounts) > 0 ? "There were no requests since the last reset." : "There were no requests.";
         }
         Map<Boolean, List<RequestView>> byUnusual = requests.stream()
                 .collect(Collectors.partitioningBy(
@@ -238,8 +237,7 @@ public final class RequestJournal implements CallListener, AccountState {
         String heading = lines.isEmpty() ? "Latest requests:" : "Latest requests, those that went wrong first:";
         lines.addAll(lines(byUnusual.getOrDefault(false, List.of()), MAX_LINES - lines.size()));
         if (!polled.isEmpty()) {
-            lines.add("Still waiting for messages from "
-                    + polled.stream().limit(MAX_LINES).collect(Collectors.joining(", ")));
+            lines.add("A client is waiting for messages from " + Words.list(polled));
         }
         return heading + "\n- " + String.join("\n- ", lines);
     }

@@ -14,7 +14,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
  * @param firstNumber the number of the first of several empty receives that this entry stands for; else {@code number}
  * @param time when it was answered, by the clock of its account
  * @param account that of the caller
- * @param api {@code sqs}, {@code oci} or {@code mns}
+ * @param api {@code SQS}, {@code OCI} or {@code MNS}
  * @param action {@code unknown} if the API has no such action, or refused the request before it had read it
  * @param queue as the request names it, whether or not it exists. For OCI, the display name if it was found, else the OCID
  * @param caller the client's IP address and port
@@ -65,7 +65,7 @@ public record RequestView(
     }
 
     Dialect dialect() {
-        return Dialect.valueOf(api.toUpperCase(Locale.ROOT));
+        return Dialect.valueOf(api);
     }
 
     /** This request as the latest of several. */
@@ -93,7 +93,7 @@ public record RequestView(
 
     /** Such as {@code DeleteMessage on orders}. */
     String subject() {
-        return (action.equals(RequestJournal.UNKNOWN_ACTION) ? "A request to " + dialect() : action)
+        return (action.equals(RequestJournal.UNKNOWN_ACTION) ? "Unknown " + api + " action" : action)
                 + (queue != null ? " on " + queue : topic != null ? " on the topic " + topic : "");
     }
 
@@ -110,7 +110,7 @@ public record RequestView(
         if (outcome == Outcome.FAILED) {
             String which = failedEntries == null || entries == null
                     ? ""
-                    : failedEntries + " of " + entries + (entries == 1 ? " entry " : " entries ");
+                    : failedEntries + " of " + entries(entries) + " ";
             boolean explains = fault == null && errorMessage != null && !errorMessage.isEmpty();
             return which + "failed with " + error + (explains ? " (" + errorMessage + ")" : "");
         }
@@ -118,8 +118,12 @@ public record RequestView(
             return "succeeded";
         }
         if (failedEntries != null) {
-            return entries + (entries == 1 ? " entry" : " entries") + " succeeded";
+            return entries(entries) + " succeeded";
         }
-        return "returned " + (entries == 0 ? "no message" : entries == 1 ? "1 message" : entries + " messages");
+        return "returned " + (entries == 0 ? "no message" : Words.count(entries, "message"));
+    }
+
+    private static String entries(int number) {
+        return number + (number == 1 ? " entry" : " entries");
     }
 }

@@ -79,6 +79,12 @@ class TestScreenBrowserIT {
         pages.press("Remove");
         pages.seeText("All requests are served as usual");
         client.send(queue, "accepted");
+
+        pages.fill("Error", "");
+        pages.fill("Entries", "2");
+        pages.press("Add");
+        pages.seeText("The first 2 entries fail with an error that is not retried");
+        assertThatThrownBy(() -> client.send(queue, "refused")).hasMessageContaining("requested by a test");
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import org.assertj.core.api.Assertions;
 import org.awaitility.Awaitility;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
@@ -144,5 +145,23 @@ final class TestAccount {
                 .until(() -> server.bean(QueueService.class).ofAccount(number).stream()
                         .anyMatch(queue ->
                                 !server.bean(Receivers.class).waiting(queue).isEmpty()));
+    }
+
+    /**
+     * Adds a fault, and returns its ID.
+     *
+     * @param json with single quotes
+     */
+    String inject(String json) {
+        Reply reply = post("faults", json.replace('\'', '"'));
+        Assertions.assertThat(reply.status()).as("%s", reply).isEqualTo(201);
+        return reply.at("/id").stringValue();
+    }
+
+    /** The requests that a query selects, which must be as many as it expects. */
+    List<JsonNode> requests(String query) {
+        Reply reply = get("requests?" + query);
+        Assertions.assertThat(reply.status()).as("%s", reply).isEqualTo(200);
+        return reply.at("/requests").valueStream().toList();
     }
 }

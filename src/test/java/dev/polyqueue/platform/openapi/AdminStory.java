@@ -64,6 +64,9 @@ final class AdminStory extends Story {
                 }
             });
         }
+        if (operation.id().equals("addFault")) {
+            know("faults/4711", "faults/" + answer.json().at("/id").stringValue());
+        }
         if (operation.id().equals("createTask") && answer.json().has("perSecond")) { // the one that waits for its start
             know("3b0c1c3e-0000-4000-8000-000000000000", answer.json().at("/id").stringValue());
         }

@@ -1,0 +1,52 @@
+package dev.polyqueue.admin.testtools;
+
+import dev.polyqueue.api.ApiDescription;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.function.Function;
+import dev.polyqueue.platform.web.InvalidRequest;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import org.apache.commons.text.similarity.LevenshteinDistance;
+
+/** Checks the names of actions and errors that tests write. */
+final class KnownNames {
+
+    /** A name that is further from what was written is not suggested. */
+    private static final int MAX_TYPOS = 3;
+
+    private KnownNames() {}
+
+    /**
+     * The APIs that have a name among some of theirs.
+     *
+     * @throws InvalidRequest with a text and a suggestion if none has
+     */
+    static List<ApiDescription> apisWith(
+            String name, String otherwise, Function<ApiDescription, Set<String>> names, List<ApiDescription> apis) {
+        List<ApiDescription> having =
+                apis.stream().filter(api -> names.apply(api).contains(name)).toList();
+        if (having.isEmpty()) {
+            Set<String> known = new TreeSet<>();
+            apis.forEach(api -> known.addAll(names.apply(api)));
+            throw new InvalidRequest(otherwise + ". " + suggestion(name, known));
+        }
+        return having;
+    }
+
+    private static String suggestion(String name, Collection<String> known) {
+        String closest = known.stream()
+                .min(Comparator.comparingInt(each -> distance(each, name)))
+                .orElse("");
+        return distance(closest, name) <= MAX_TYPOS
+                ? "Did you mean " + closest + "?"
+                : "Choose from " + String.join(", ", known);
+    }
+
+    private static int distance(String one, String other) {
+        return LevenshteinDistance.getDefaultInstance()
+                .apply(one.toLowerCase(Locale.ROOT), other.toLowerCase(Locale.ROOT));
+    }
+}

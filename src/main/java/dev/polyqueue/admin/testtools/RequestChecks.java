@@ -1,0 +1,129 @@
+package dev.polyqueue.admin.testtools;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import dev.polyqueue.engine.EngineException;
+import java.util.concurrent.Executor;
+import dev.polyqueue.platform.web.InvalidRequest;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+import java.util.Set;
+import dev.polyqueue.admin.testtools.RequestJournal.Selection;
+
+/** Lists requests, and checks how many there are. */
+@Service
+@ConditionalOnTestTools
+class RequestChecks {
+
+    private static final int MAX_LINES = 5;
+
+    private static final String INCOMPLETE =
+            "Some requests were dropped for lack of memory. To keep more, raise POLYQUEUE_HISTORY_SIZE.";
+
+    private final RequestJournal journal;
+    private final Faults faults;
+    private final CountedWait countedWait;
+    private final SourceFinder finder;
+    private final SourceNames names;
+    private final WrongAccount wrongAccount;
+    private final Executor executor;
+
+    RequestChecks(
+            RequestJournal journal,
+            Faults faults,
+            CountedWait countedWait,
+            SourceFinder finder,
+            SourceNames names,
+            WrongAccount wrongAccount,
+            Executor testToolsExecutor) {
+        this.journal = journal;
+        this.faults = faults;
+        this.countedWait = countedWait;
+        this.finder = finder;
+        this.names = names;
+        this.wrongAccount = wrongAccount;
+        this.executor = testToolsExecutor;
+    }
+
+    /**
+     * Completes with the selected requests once they are as many as expected. Fails with {@link CheckFailed} if they are not,
+     * or if the check could not have failed.
+     *
+     * @param after the number of the last request that does not count; null for the last reset
+     */
+    CompletableFuture<Selection> check(
+            Set<String> accounts, @Nullable Long after, RequestFilter filter, ExpectedCount expected) {
+        checkFault(accounts, filter);
+        return countedWait
+                .await(accounts, expected, () -> count(selected(journal.select(accounts, after), filter)))
+                .thenCompose(waited -> checkSource(accounts, filter, expected))
+                .thenApplyAsync(known -> verdict(accounts, journal.select(accounts, after), filter, expected), executor);
+    }
+
+    private static List<RequestView> selected(Selection all, RequestFilter filter) {
+        return all.requests().stream().filter(filter::selects).toList();
+    }
+
+    private static int count(List<RequestView> requests) {
+        return (int) Math.min(
+                Integer.MAX_VALUE,
+                requests.stream().mapToLong(RequestView::count).sum());
+    }
+
+    private void checkFault(Set<String> accounts, RequestFilter filter) {
+        String id = filter.faultId();
+        if (id != null
+                && journal.after(0, accounts).stream().noneMatch(request -> id.equals(request.fault()))
+                && faults.find(accounts, id).isEmpty()) {
+            throw FaultChecks.unknown(accounts, id);
+        }
+    }
+
+    /** A queue that a request has named is known even if it does not exist: a test may be about just that. */
+    private CompletableFuture<?> checkSource(Set<String> accounts, RequestFilter filter, ExpectedCount expected) {
+        String name = filter.source().name();
+        if (name == null || journal.after(0, accounts).stream().anyMatch(filter::selectsSource)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return finder.require(accounts, filter.source(), expected.count() > 0 ? 408 : 409)
+                .handle((sources, failure) -> {
+                    if (failure != null && !(EngineException.causeOf(failure) instanceof InvalidRequest)) {
+                        throw new CompletionException(EngineException.causeOf(failure));
+                    } // else several have that name, and the journal does not tell them apart
+                    if (failure == null && !names.name(sources.get(0)).equals(name)) {
+                        throw new InvalidRequest(
+                                "Requests are selected by the plain name, which is " + names.name(sources.get(0)));
+                    }
+                    return name;
+                });
+    }
+
+    private Selection verdict(Set<String> accounts, Selection all, RequestFilter filter, ExpectedCount expected) {
+        List<RequestView> selected = selected(all, filter);
+        int count = count(selected);
+        if (!expected.isMetBy(count)) {
+            String text = expected.notMet(filter.noun(), filter.criteria(), count);
+            if (count > expected.count()) {
+                throw CheckFailed.conflict("UnexpectedRequest", text + ":" + lines(selected), accounts);
+            }
+            List<RequestView> close = all.requests().stream()
+                    .filter(request -> filter.comesClose(request) && !filter.selects(request))
+                    .toList();
+            text += close.isEmpty() ? "." : ". Instead:" + lines(close);
+            throw CheckFailed.timeout(all.incomplete() ? text + "\n" + INCOMPLETE : text, accounts);
+        }
+        if (expected.isExact() && all.incomplete()) {
+            String text = "Cannot count each " + filter.noun() + filter.criteria() + ". " + INCOMPLETE;
+            throw CheckFailed.conflict("HistoryIncomplete", text, accounts);
+        }
+        if (expected.isNone()) {
+            wrongAccount.refuse(accounts, "there is no " + filter.noun() + filter.criteria());
+        }
+        return new Selection(selected, all.cursor(), all.incomplete());
+    }
+
+    private static String lines(List<RequestView> requests) {
+        return "\n- " + String.join("\n- ", RequestJournal.lines(requests, MAX_LINES));
+    }
+}

@@ -1,0 +1,254 @@
+package dev.polyqueue.admin.testtools;
+
+import java.net.http.HttpResponse.BodyHandlers;
+import java.util.concurrent.CompletableFuture;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.util.List;
+import dev.polyqueue.testing.LogCapture;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import dev.polyqueue.testing.TestServer;
+import java.net.URI;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import dev.polyqueue.admin.testtools.TestAccount.Reply;
+import dev.polyqueue.api.mns.conformance.Mns;
+import dev.polyqueue.api.oci.conformance.Oci;
+import dev.polyqueue.api.oci.conformance.TestQueue;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import dev.polyqueue.api.ApiNames;
+import software.amazon.awssdk.services.sqs.model.Message;
+import software.amazon.awssdk.services.sqs.model.SqsException;
+import static dev.polyqueue.admin.testtools.AwaitedFaultsIT.failure;
+import static dev.polyqueue.admin.testtools.BatchFaultsIT.text;
+import static org.awaitility.Awaitility.await;
+import com.aliyun.mns.client.MNSClient;
+import com.aliyun.mns.common.auth.SignVersion;
+import com.aliyun.mns.model.RawTopicMessage;
+import dev.polyqueue.api.oci.conformance.Clients;
+import com.oracle.bmc.queue.QueueClient;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import software.amazon.awssdk.services.sqs.model.DeleteMessageBatchRequestEntry;
+
+class RequestsIT {
+
+    @RegisterExtension
+    final LogCapture refusals = new LogCapture(Class.forName("dev.polyqueue.platform.web.RefusalLog"));
+
+    private final TestAccount account = TestAccount.shared();
+
+    RequestsIT() throws ClassNotFoundException {}
+
+    @Test
+    void theRequestsOfAllApisAreListedWithoutSecrets() throws Exception {
+        try (CreatedAccount clients = CreatedAccount.with("""
+                sqs: {queues: [{name: orders}]}
+                oci: {queues: [{displayName: billing, compartmentId: tests}]}
+                mns: {queues: [{name: mails}]}
+                """)) {
+            TestAccount own = clients.tools;
+            String orders = clients.url("orders");
+            own.send(orders, "confidential");
+            Message message = own.receive(orders).get(0);
+            assertThatThrownBy(() -> own.delete(own.createQueue("other"), message))
+                    .hasMessageContaining(message.receiptHandle());
+            TestQueue billing = new TestQueue(clients.oci, clients.ocid("billing"));
+            billing.put("confidential");
+            String receipt = billing.one().getReceipt();
+            billing.delete(List.of(receipt, "invalid"));
+            Oci.assertError(400, () -> billing.get(request -> request.limit(99)));
+            billing.deadLetters().get();
+            clients.receiveFromMns("mails");
+            clients.receiveFromMns("mails");
+            RawTopicMessage news = new RawTopicMessage();
+            news.setMessageBody("confidential");
+            assertThatThrownBy(() -> clients.mns.getTopicRef("news").publishMessage(news)).isNotNull();
+
+            List<JsonNode> requests = own.requests("");
+
+            assertThat(requests)
+                    .extracting(request -> text(
+                            request, "api", "action", "queue", "topic", "status", "outcome", "error", "entries", "failedEntries", "count"))
+                    .containsExactly(
+                            "SQS SendMessage orders 200 succeeded 1",
+                            "SQS ReceiveMessage orders 200 succeeded 1 1",
+                            "SQS CreateQueue other 200 succeeded 1",
+                            "SQS DeleteMessage other 404 failed ReceiptHandleIsInvalid 1",
+                            "OCI PutMessages billing 200 succeeded 1",
+                            "OCI GetMessages billing 200 succeeded 1 1",
+                            "OCI DeleteMessages billing 200 failed NotAuthorizedOrNotFound 2 1 1",
+                            "OCI GetMessages billing 400 failed InvalidParameter 1",
+                            "OCI GetMessages billing-dlq 200 succeeded 0 1",
+                            "MNS ReceiveMessage mails 404 succeeded 0 2",
+                            "MNS PublishMessage news 404 failed TopicNotExist 1");
+            assertThat(requests.toString()).doesNotContain("confidential", message.receiptHandle(), receipt);
+            JsonNode send = requests.get(0);
+            assertThat(text(send, "account", "caller")).startsWith(own.number + " 127.0.0.1:");
+            assertThat(send.path("number").longValue())
+                    .isGreaterThan(own.get("events?queue=orders").at("/events/0/number").longValue())
+                    .isLessThan(own.get("events?queue=orders").at("/events/1/number").longValue());
+            assertThat(own.requests("topic=news&error=TopicNotExist")).hasSize(1);
+            assertThat(account.requests("")).isEmpty();
+        }
+    }
+
+    @Test
+    void refusalsBeforeRoutingAndAuthenticationAreListedAndOnlyRealOnesAreLogged() throws Exception {
+        try (TestServer server = TestServer.start(
+                        "polyqueue.sqs.keys[0].id=AKID",
+                        "polyqueue.sqs.keys[0].secret=SECRET",
+                        "polyqueue.mns.keys[0].id=AKID",
+                        "polyqueue.mns.keys[0].secret=SECRET",
+                        "polyqueue.oci.keys[0].id=another/key/00:00",
+                        "polyqueue.oci.keys[0].key=" + Clients.PUBLIC_KEY);
+                QueueClient oci = Clients.data(server.url())) {
+            MNSClient known = Mns.client(server.url(), SignVersion.V2, "AKID", "SECRET");
+            MNSClient forging = Mns.client(server.url(), SignVersion.V2, "AKID", "guessed");
+            FaultRequest denial = JsonMapper.shared().convertValue(Map.of("action", "SendMessage", "error", "AccessDenied"), FaultRequest.class);
+            server.bean(Faults.class).add(denial.toFault(Set.of(Mns.ACCOUNT), server.bean(ApiNames.class), 0));
+            known.getQueueRef("mails").create();
+            for (MNSClient client : List.of(known, forging)) {
+                assertThatThrownBy(() -> client.getQueueRef("mails").putMessage(new com.aliyun.mns.model.Message("one")))
+                        .isNotNull();
+                client.close();
+            }
+            assertThatThrownBy(() -> TestAccount.on(server, "AKID").send(server.url() + "/orders", "one"))
+                    .hasMessageContaining("Canonical String");
+            Oci.assertError(401, () -> new TestQueue(oci, "ocid1.queue.oc1..a").get());
+            for (String target : List.of("/?Action=Sell", "/?Action=SendMessage&QueueUrl=%25zz&MessageBody=%ff")) {
+                HttpClient.newHttpClient()
+                        .send(HttpRequest.newBuilder(URI.create(server.url() + target)).build(), BodyHandlers.discarding());
+            }
+
+            List<JsonNode> requests = server.bean(RequestJournal.class).after(0, null).stream()
+                    .filter(request -> request.error() != null)
+                    .map(JsonMapper.shared()::<JsonNode>valueToTree)
+                    .toList();
+
+            assertThat(requests)
+                    .extracting(request -> text(request, "api", "action", "queue", "error"))
+                    .containsExactly(
+                            "MNS SendMessage mails AccessDenied",
+                            "MNS SendMessage mails SignatureDoesNotMatch",
+                            "SQS SendMessage orders SignatureDoesNotMatch",
+                            "OCI GetMessages ocid1.queue.oc1..a NotAuthenticated",
+                            "SQS unknown MissingAuthenticationToken",
+                            "SQS unknown MalformedInput");
+            assertThat(requests.toString()).doesNotContain("Canonical", "AWS4", "SECRET");
+            assertThat(refusals.lines()).noneMatch(line -> line.contains("requested by a test"));
+        }
+    }
+
+    @Test
+    void requestsAreAwaitedAndCounted() {
+        String orders = account.createQueue("orders");
+        CompletableFuture<Reply> awaited = account.begin("GET", "requests?action=SendMessage&atLeast=2&wait=30s", "");
+
+        account.send(orders, "one");
+        account.send(orders, "two");
+
+        assertThat(awaited.join().at("/requests")).hasSize(2);
+        assertThat(account.requests("action=SendMessage&queue=orders&exactly=2")).hasSize(2);
+        assertThat(account.requests("action=DeleteMessage&exactly=0")).isEmpty();
+        assertThat(account.requests("after=" + awaited.join().at("/cursor").stringValue())).isEmpty();
+        assertThat(failure(account.get("requests?action=SendMessage&exactly=1"), 409))
+                .startsWith("Expected exactly 1 SendMessage request, but found 2:\n- SendMessage on orders: succeeded, 2 times\n");
+    }
+
+    @Test
+    void aFailedCheckSaysWhatCameInsteadAndQuotesRefusalsFirst() {
+        String orders = account.createQueue("orders");
+        account.send(orders, "one");
+        var entry = DeleteMessageBatchRequestEntry.builder()
+                .id("a")
+                .receiptHandle(account.receive(orders).get(0).receiptHandle())
+                .build();
+        assertThatThrownBy(() -> account.sqs.deleteMessageBatch(delete -> delete.queueUrl(orders).entries(entry, entry)))
+                .isInstanceOf(SqsException.class);
+        account.receive(orders);
+        account.receive(orders);
+
+        String refusal = "- DeleteMessageBatch on orders: failed with AWS.SimpleQueueService.BatchEntryIdsNotDistinct"
+                + " (Id a repeated.)";
+        assertThat(failure(account.get("requests?action=DeleteMessage&queue=orders&outcome=succeeded&wait=0.1"), 408)
+                        .lines())
+                .containsExactly(
+                        "Expected at least 1 DeleteMessage request on orders that succeeded within 100 ms, but found none."
+                                + " Instead:",
+                        refusal,
+                        "Latest requests, those that went wrong first:",
+                        refusal,
+                        "- CreateQueue on orders: succeeded",
+                        "- SendMessage on orders: succeeded",
+                        "- ReceiveMessage on orders: returned 1 message",
+                        "- ReceiveMessage on orders: returned no message, 2 times",
+                        "See " + TestServer.shared().url() + "/console/#/tail?account=" + account.number + "&after=0");
+        assertThat(account.requests("error=BatchEntryIdsNotDistinct")).hasSize(1);
+    }
+
+    @Test
+    void emptyReceivesShareAnEntryAndStillCount() {
+        String orders = account.createQueue("orders");
+        account.receive(orders);
+        account.receive(orders);
+        String cursor = account.get("requests").at("/cursor").stringValue();
+        account.receive(orders);
+        account.receive(orders);
+        account.receive(orders);
+
+        assertThat(account.requests("action=ReceiveMessage&exactly=5")).hasSize(1);
+        assertThat(account.requests("exactly=3&after=" + cursor)).hasSize(1);
+    }
+
+    @Test
+    void aResetHidesRequestsButKeepsThemAndAWaitingPollUsesTheAccount() {
+        String orders = account.createQueue("orders");
+        RequestJournal journal = TestServer.shared().bean(RequestJournal.class);
+        Set<String> accounts = Set.of(account.number);
+        assertThat(journal.hasReceived(accounts)).isFalse();
+        CompletableFuture<List<Message>> poll = account.beginReceive(orders);
+        await().until(() -> journal.hasReceived(accounts));
+
+        account.post("reset", "");
+
+        assertThat(account.requests("")).isEmpty();
+        assertThat(account.requests("after=0")).hasSize(1);
+        assertThat(journal.otherAccounts(Set.of(), "orders"::equals, Long.MAX_VALUE)).contains(account.number);
+        assertThat(failure(account.get("requests?atLeast=1"), 408))
+                .contains("- A client is waiting for messages from orders\n");
+        account.send(orders, "one");
+        assertThat(poll.join()).hasSize(1);
+    }
+
+    @Test
+    void aRequestBelongsToTheAccountOfItsQueueToo() {
+        TestAccount stranger = TestAccount.shared();
+
+        stranger.send(account.createQueue("orders"), "one");
+
+        assertThat(account.requests("action=SendMessage")).isEqualTo(stranger.requests("")).hasSize(1);
+    }
+
+    @Test
+    void aCheckThatCannotFailIsAnError() {
+        assertThat(failure(account.get("requests?exactly=0"), 409)).contains("No client has ever used");
+        String orders = account.createQueue("orders");
+        assertThat(failure(account.get("requests?queue=order&exactly=0"), 409)).contains("Did you mean orders?");
+        Map.of(
+                        "action=SendMesage", "Did you mean SendMessage?",
+                        "action=PutMessages&error=OverLimit", "PutMessages has no error OverLimit",
+                        "outcome=refused", "succeeded, failed or dropped",
+                        "outcome=dropped&error=OverLimit", "Only a request that failed",
+                        "fault=yes", "true or false",
+                        "queu=orders", "no parameter queu")
+                .forEach((query, hint) ->
+                        assertThat(failure(account.get("requests?exactly=0&" + query), 400)).contains(hint));
+        assertThat(failure(account.get("requests?exactly=0&fault=0"), 404)).contains("no fault 0");
+
+        assertThatThrownBy(() -> account.send(orders + "-gone", "one")).isInstanceOf(SqsException.class);
+        assertThat(account.requests("queue=orders-gone&error=QueueDoesNotExist&exactly=1")).hasSize(1);
+    }
+}
