@@ -53,11 +53,11 @@ class DeadLetterClock {
                 .thenCompose(exists -> finder.require(accounts, filter, 408))
                 .thenCompose(found -> {
                     List<EventSource> sources =
-                            found.stream().filter(SourceFinder::hasDeadLetterQueue).toList();
+                            found.stream().filter(finder::hasDeadLetterQueue).toList();
                     if (sources.isEmpty()) {
                         throw CheckFailed.conflict(
                                 "NoDeadLetterQueue",
-                                "No message can be dead-lettered" + filter + ", which has no dead-letter queue.",
+                                "No message can be dead-lettered" + filter.after("from") + ", which has no dead-letter queue.",
                                 accounts);
                     }
                     return new Run(accounts, filter, sources, maxWait, processingTime).nextDelivery();
@@ -179,7 +179,7 @@ class DeadLetterClock {
         }
 
         private CheckFailed failure(boolean inTime) {
-            String expected = "Expected a message to be dead-lettered" + filter + ", but ";
+            String expected = "Expected a message to be dead-lettered" + filter.after("from") + ", but ";
             List<MessageCopy> left = pending().toList();
             if (!left.isEmpty()) {
                 String why = inTime
@@ -190,9 +190,12 @@ class DeadLetterClock {
             List<MessageCopy> gone = copies.stream()
                     .filter(copy -> copy.last().number() > goneBefore && copy.last().type() != EventType.DEAD_LETTERED)
                     .toList();
-            return gone.isEmpty()
-                    ? CheckFailed.timeout(expected + "none arrived" + Words.within(maxWait) + ".", accounts)
-                    : CheckFailed.conflict("MessageGone", expected + "none is left:" + texts.states(gone), accounts);
+            if (gone.isEmpty()) {
+                return CheckFailed.timeout(expected + "none arrived" + Words.within(maxWait) + ".", accounts);
+            }
+            boolean deleted = gone.stream().allMatch(copy -> copy.last().type() == EventType.DELETED);
+            String why = deleted ? "the consumer deleted " + (gone.size() == 1 ? "it" : "them all") : "none is left";
+            return CheckFailed.conflict("MessageGone", expected + why + ":" + texts.states(gone), accounts);
         }
     }
 }

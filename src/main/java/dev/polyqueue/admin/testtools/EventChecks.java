@@ -130,7 +130,7 @@ class EventChecks {
         private void checkDeadLetterQueue(List<EventSource> sources) {
             if (filter.sources().isAboutQueues()
                     && !sources.isEmpty()
-                    && sources.stream().noneMatch(SourceFinder::hasDeadLetterQueue)) {
+                    && sources.stream().noneMatch(finder::hasDeadLetterQueue)) {
                 throw CheckFailed.conflict(
                         "NoDeadLetterQueue",
                         "There can be no deadLettered event" + filter.sources() + ", which has no dead-letter queue."

@@ -2,6 +2,7 @@ package dev.polyqueue.admin.testtools;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -53,15 +54,14 @@ final class EventExplanation {
         return text.toString();
     }
 
-    /** Events of the right kind but of other messages, one for each message. */
+    /** Events of the right kind but of other messages, each with other differences. */
     private List<MessageEvent> nearMisses(List<MessageEvent> events) {
-        Set<TracedMessage> seen = new HashSet<>();
+        Set<List<String>> seen = new HashSet<>();
         return events.stream()
                 .filter(event -> filter.selectsType(event) && filter.selectsSource(event.source()))
-                .filter(event -> seen.add(event.message()))
-                .map(event -> Map.entry(event, filter.differences(event).size()))
-                .filter(miss -> miss.getValue() > 0)
-                .sorted(Map.Entry.comparingByValue())
+                .map(event -> Map.entry(event, filter.differences(event)))
+                .filter(miss -> !miss.getValue().isEmpty() && seen.add(miss.getValue()))
+                .sorted(Comparator.comparingInt(miss -> miss.getValue().size()))
                 .limit(MAX_NEAR_MISSES)
                 .map(Map.Entry::getKey)
                 .toList();
@@ -83,8 +83,11 @@ final class EventExplanation {
         if (filter.selectsSource(copy.source()) && filter.selectsMessage(copy.last())) {
             return 0;
         }
-        boolean wentWell = copy.last().type() == EventType.PUSHED
-                || copy.last().type() == EventType.DELETED && copy.receives() <= 1;
-        return wentWell ? 2 : 1;
+        return switch (copy.last().type()) {
+            case SENT, PUBLISHED -> 2;
+            case PUSHED -> 3;
+            case DELETED -> copy.receives() > 1 ? 1 : 3;
+            default -> 1;
+        };
     }
 }

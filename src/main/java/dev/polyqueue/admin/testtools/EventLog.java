@@ -22,6 +22,8 @@ final class EventLog {
     /** An estimate for the definition of a queue, which its events keep in memory even after its deletion. */
     private static final int SOURCE_BYTES = 1 << 10;
 
+    private static final int CONTEXT_BYTES = 2 << 20;
+
     /** A part of the log, which never changes once it is written. */
     static final class Chunk {
 
@@ -33,6 +35,7 @@ final class EventLog {
         private final List<EventSource> sources = Collections.synchronizedList(new ArrayList<>());
         private final Map<EventSource, Integer> sourceIndexes = new HashMap<>();
         private long lastNumber;
+        private int events;
         private volatile int length;
 
         private Chunk(EventLog log, long firstNumber, boolean followsReset, int capacity) {
@@ -79,6 +82,7 @@ final class EventLog {
             });
             event.write(writer.putLong(number), source);
             lastNumber = number;
+            events++;
             length = writer.position();
         }
     }
@@ -142,6 +146,19 @@ final class EventLog {
             needed.addFirst(chunk);
         }
         return List.copyOf(needed);
+    }
+
+    /** Those of {@link #chunksFor} that have the latest events, and some before them, which have the content of their messages. */
+    List<Chunk> latestChunksFor(long after, int limit) {
+        List<Chunk> needed = chunksFor(after);
+        int first = needed.size();
+        for (long events = 0; first > 0 && events < limit && needed.get(first - 1).lastNumber > after; ) {
+            events += needed.get(--first).events;
+        }
+        for (long context = 0; first > 0 && context < CONTEXT_BYTES; ) {
+            context += needed.get(--first).length;
+        }
+        return needed.subList(first, needed.size());
     }
 
     /** The number of the latest event; 0 if there is none. */

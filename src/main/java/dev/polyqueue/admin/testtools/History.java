@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,12 +73,36 @@ final class History implements AccountState {
         return ++lastNumber;
     }
 
-    /** The accounts that have events with higher numbers than the given one. */
-    synchronized Set<String> accountsWithEventsAfter(long number) {
-        return accounts.entrySet().stream()
-                .filter(account -> account.getValue().log.lastNumber() > number)
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
+    /**
+     * The latest events with higher numbers than the given one, in their order. Reads only the ends of logs, so that it can be called
+     * often, and therefore may not know the content of a message that was sent long before.
+     *
+     * @param names null for all accounts
+     */
+    List<MessageEvent> latest(long number, @Nullable Set<String> names, int limit) {
+        long until;
+        List<List<Chunk>> logs;
+        synchronized (this) {
+            until = lastNumber;
+            logs = accounts.entrySet().stream()
+                    .filter(account -> names == null || names.contains(account.getKey()))
+                    .map(account -> account.getValue().log)
+                    .filter(log -> log.lastNumber() > number)
+                    .sorted(Comparator.comparingLong(EventLog::lastNumber).reversed())
+                    .limit(limit)
+                    .map(log -> log.latestChunksFor(number, limit))
+                    .toList();
+        }
+        List<MessageEvent> events = inOrder(logs.stream().map(log -> new EventReader().read(log, number)), until);
+        return events.subList(Math.max(0, events.size() - limit), events.size());
+    }
+
+    private static List<MessageEvent> inOrder(Stream<List<MessageEvent>> ofAccounts, long until) {
+        return ofAccounts
+                .flatMap(List::stream)
+                .filter(event -> event.number() <= until)
+                .sorted(Comparator.comparingLong(MessageEvent::number))
+                .toList();
     }
 
     /** What {@link #lastNumber} was at the last reset of an account; 0 if there was none. */
@@ -87,10 +111,6 @@ final class History implements AccountState {
         return account == null ? 0 : account.log.resetAt();
     }
 
-    /** The events of some accounts with higher numbers than the given one, in their order, whether before or after a reset. */
-    List<MessageEvent> after(long number, Set<String> names) {
-        return read(names, name -> number);
-    }
 
     /** The events of some accounts since the last reset of each, in their order. */
     List<MessageEvent> sinceReset(Set<String> names) {
@@ -104,11 +124,7 @@ final class History implements AccountState {
      */
     List<MessageEvent> read(Set<String> names, ToLongFunction<String> after) {
         long until = lastNumber();
-        return names.stream()
-                .flatMap(name -> read(name, after.applyAsLong(name)).stream())
-                .filter(event -> event.number() <= until)
-                .sorted(Comparator.comparingLong(MessageEvent::number))
-                .toList();
+        return inOrder(names.stream().map(name -> read(name, after.applyAsLong(name))), until);
     }
 
     /** Reads the log of an account while others write to it. */

@@ -54,10 +54,7 @@ public final class MessageHistory {
      * @param accounts null for all
      */
     public List<EventView> after(long number, @Nullable Set<String> accounts, int limit) {
-        List<MessageEvent> events =
-                history.after(number, accounts == null ? history.accountsWithEventsAfter(number) : accounts);
-        return events.stream()
-                .skip(Math.max(0, events.size() - limit))
+        return history.latest(number, accounts, limit).stream()
                 .map(event -> EventView.of(event, names))
                 .toList();
     }

@@ -63,7 +63,12 @@ final class MessageTexts {
         String text = body == null
                 ? null
                 : Objects.requireNonNullElse(MessageBodies.decoded(body), new String(body, StandardCharsets.UTF_8));
-        return (id == null ? "" : " " + id) + (text == null ? "" : " " + Words.excerpt(text));
+        return (id == null ? "" : " " + id) + (text == null ? "" : " " + quoted(Words.excerpt(text)));
+    }
+
+    /** JSON needs no quotes to stand out from a sentence. */
+    private static String quoted(String body) {
+        return body.startsWith("{") || body.startsWith("[") ? body : '"' + body + '"';
     }
 
     /** Such as "was received 1 time and never deleted; it is in flight in orders for another 29 s". */

@@ -69,7 +69,12 @@ record SourceFilter(
     /** Such as " in orders for consumer group billing"; empty if it selects everything. */
     @Override
     public String toString() {
-        return part(" in ", queue)
+        return after("in");
+    }
+
+    /** The same with another word before the name of the queue, such as "from". */
+    String after(String preposition) {
+        return part(" " + preposition + " ", queue)
                 + part(" in topic ", topic)
                 + part(" for consumer group ", consumerGroup)
                 + part(" for subscription ", subscription)

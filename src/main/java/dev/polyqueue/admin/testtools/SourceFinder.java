@@ -6,6 +6,7 @@ import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.web.InvalidRequest;
@@ -97,12 +98,17 @@ final class SourceFinder {
                 .toArray(CompletableFuture[]::new));
     }
 
-    /** Whether messages that are received too often leave a consumer group. */
-    static boolean hasDeadLetterQueue(EventSource source) {
-        return source instanceof InQueue in
-                && !in.isDeadLetterGroup()
-                && in.consumerGroups().stream()
-                        .anyMatch(consumerGroup -> in.queue().maxReceiveCount(consumerGroup) > 0);
+    /** Whether messages that are received too often leave a consumer group. May block for the database. */
+    boolean hasDeadLetterQueue(EventSource source) {
+        if (!(source instanceof InQueue in) || in.isDeadLetterGroup()) {
+            return false;
+        }
+        Queue queue = in.queue();
+        Redrive redrive = queue.settings().redrive();
+        String other = redrive == null ? null : redrive.deadLetterQueue();
+        return other != null
+                ? queues.find(queue.key().sibling(other)).isPresent()
+                : in.consumerGroups().stream().anyMatch(consumerGroup -> queue.maxReceiveCount(consumerGroup) > 0);
     }
 
     private List<EventSource> existing(Set<String> accounts, SourceFilter filter) {

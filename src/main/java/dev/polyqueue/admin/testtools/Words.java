@@ -57,7 +57,7 @@ final class Words {
                 .min(Comparator.comparingInt(each -> distance(each, name)))
                 .filter(closest -> distance(closest, name) <= MAX_TYPOS)
                 .map(closest -> "Did you mean " + closest + "?")
-                .orElseGet(() -> "It has " + list(sorted) + ".");
+                .orElseGet(() -> (sorted.size() == 1 ? "There is only " : "There are ") + list(sorted) + ".");
     }
 
     /** Such as "a, b and c". Leaves out the end of a long list. */

@@ -31,7 +31,7 @@ final class WrongAccount {
      */
     void refuse(Set<String> accounts, String finding) {
         if (evidence(accounts).isPresent()) {
-            throw CheckFailed.conflict("WrongAccount", "It proves nothing that " + finding + ".", accounts);
+            throw CheckFailed.conflict("WrongAccount", "Cannot confirm that " + finding + ".", accounts);
         }
     }
 

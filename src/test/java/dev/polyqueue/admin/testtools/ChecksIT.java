@@ -39,7 +39,7 @@ class ChecksIT {
                 .startsWith("Expected no sent event in invoices with body.order=41, but found 1:\n");
         assertThat(failure(account.get(sent + "41&exactly=2&wait=0.05"), 408, "Timeout"))
                 .startsWith("Expected exactly 2 sent events in invoices with body.order=41 within 50 ms, but found 1.")
-                .contains("has body.order=42");
+                .containsOnlyOnce("has body.order=42");
     }
 
     @Test
@@ -54,7 +54,7 @@ class ChecksIT {
         account.send(invoices, "invoice");
         account.delete(orders, order);
 
-        assertThat(failure(none.join(), 409, "UnexpectedEvent")).contains("sent in invoices", "invoice\n");
+        assertThat(failure(none.join(), 409, "UnexpectedEvent")).contains("sent in invoices", "\"invoice\"\n");
     }
 
     @Test
@@ -75,10 +75,9 @@ class ChecksIT {
         String link = TestServer.shared().url() + "/console/#/tail?account=" + account.number + "&after=0";
         assertThat(text)
                 .startsWith("Expected at least 1 sent event in invoices, but found none.\n")
-                .contains(stuck, "(likewise 2 others)", "orders-typo")
+                .containsSubsequence(stuck, "(likewise 2 others)", "orders-typo")
                 .containsOnlyOnce("nobody has received it")
                 .endsWith(link);
-        System.out.println("TEXT>> " + report.at("/message").stringValue() + "<<TEXT");
         assertThat(report.at("/message").stringValue())
                 .contains("received in orders: " + id, stuck, "orders-typo")
                 .endsWith(link);
@@ -110,7 +109,7 @@ class ChecksIT {
                     .startsWith("There is no queue order in account " + account.number + ". Did you mean orders?");
         }
         assertThat(failure(account.get("events?queue=" + name + "&wait=1ms"), 408, "UnknownQueue"))
-                .contains("It has orders. That name exists in account " + other.number + ".");
+                .contains("There is only orders. That name exists in account " + other.number + ".");
         failure(account.get("events?topic=orders&exactly=0"), 409, "UnknownTopic");
         failure(account.get("events?queue=orders&consumerGroup=billing&exactly=0"), 409, "UnknownConsumerGroup");
     }

@@ -5,11 +5,15 @@ import static dev.polyqueue.admin.testtools.Replies.values;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.oracle.bmc.http.client.RequestInterceptor;
 import com.oracle.bmc.queue.model.GetMessage;
+import com.oracle.bmc.queue.model.PurgeQueueDetails;
 import com.oracle.bmc.queue.requests.DeleteMessageRequest;
+import com.oracle.bmc.queue.requests.DeleteQueueRequest;
 import com.oracle.bmc.queue.requests.GetMessagesRequest;
-import com.oracle.bmc.queue.requests.ListConsumerGroupsRequest;
+import com.oracle.bmc.queue.requests.PurgeQueueRequest;
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
+import dev.polyqueue.api.oci.Ocid;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -110,12 +114,14 @@ class DeadLetterChecksIT {
                 .contains("nobody received one again", "was received 1 time and never deleted");
         tools.delete(orders, tools.receive(orders).get(0));
         assertThat(failure(advance(quickly).join(), 409, "MessageGone"))
-                .contains("was received 2 times and deleted from orders");
+                .contains("but the consumer deleted it", "was received 2 times and deleted from orders");
 
         failure(advance("'queue':'order','wait':'1ms'").join(), 408, "UnknownQueue");
         failure(advance("'queue':'dead'").join(), 409, "NoDeadLetterQueue");
         assertThat(failure(tools.get("events?queue=dead&type=deadLettered&exactly=0"), 409, "NoDeadLetterQueue"))
                 .contains("is a sent event");
+        tools.sqs.deleteQueue(delete -> delete.queueUrl(test.url("dead")));
+        failure(advance("'queue':'orders'").join(), 409, "NoDeadLetterQueue");
     }
 
     @Test
@@ -123,7 +129,7 @@ class DeadLetterChecksIT {
         test.put(test.ocid("jobs"), "job");
         test.oci.deleteMessage(DeleteMessageRequest.builder()
                 .queueId(test.ocid("jobs"))
-                .consumerGroupId(consumerGroupId("audit"))
+                .invocationCallback(forConsumerGroup("audit"))
                 .messageReceipt(get("audit").get(0).getReceipt())
                 .build());
 
@@ -159,6 +165,27 @@ class DeadLetterChecksIT {
                 .contains("dead-lettered from jobs (consumer group billing)", "waits in jobs (consumer group audit)");
     }
 
+    @Test
+    void aPurgeOrAnExpiryIsAnEventOfEachConsumerGroupThatHadTheMessage() {
+        test.put(test.ocid("jobs"), "job");
+        var details = PurgeQueueDetails.builder().purgeType(PurgeQueueDetails.PurgeType.Normal);
+        tools.post("clock/advance", "{\"by\":\"8d\"}");
+        test.put(test.ocid("jobs"), "job");
+        test.ociAdmin.purgeQueue(PurgeQueueRequest.builder()
+                .queueId(test.ocid("jobs"))
+                .purgeQueueDetails(details.build())
+                .build());
+        assertThat(values(tools.get("events?queue=jobs&type=purged&exactly=0"), "consumerGroup"))
+                .as("only the primary consumer group was purged")
+                .isEmpty();
+        test.ociAdmin.deleteQueue(DeleteQueueRequest.builder().queueId(test.ocid("jobs")).build());
+
+        for (String type : List.of("expired", "purged")) {
+            assertThat(values(tools.get("events?queue=jobs&exactly=2&wait=10s&type=" + type), "consumerGroup"))
+                    .containsExactlyInAnyOrder("billing", "audit");
+        }
+    }
+
     private List<String> types(String queue, String consumerGroup) {
         return values(tools.get("events?queue=" + queue + "&consumerGroup=" + consumerGroup), "type");
     }
@@ -176,22 +203,19 @@ class DeadLetterChecksIT {
     private List<GetMessage> get(String consumerGroup) {
         GetMessagesRequest request = GetMessagesRequest.builder()
                 .queueId(test.ocid("jobs"))
-                .consumerGroupId(consumerGroupId(consumerGroup))
+                .invocationCallback(forConsumerGroup(consumerGroup))
                 .timeoutInSeconds(1)
                 .build();
         return await().until(
                 () -> test.oci.getMessages(request).getGetMessages().getMessages(), messages -> !messages.isEmpty());
     }
 
+    /** The SDK that these tests run with does not know consumer groups yet. */
+    private RequestInterceptor forConsumerGroup(String name) {
+        return request -> request.query("consumerGroupId", consumerGroupId(name));
+    }
+
     private String consumerGroupId(String name) {
-        return test.ociAdmin
-                .listConsumerGroups(ListConsumerGroupsRequest.builder()
-                        .queueId(test.ocid("jobs"))
-                        .displayName(name)
-                        .build())
-                .getConsumerGroupCollection()
-                .getItems()
-                .get(0)
-                .getId();
+        return Ocid.deriveConsumerGroup(Ocid.queue(test.ocid("jobs")), name).toString();
     }
 }

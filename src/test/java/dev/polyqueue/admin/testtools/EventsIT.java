@@ -157,7 +157,7 @@ class EventsIT {
 
         assertThat(busy.status()).isEqualTo(408);
         assertThat(busy.at("/messages/inFlight").intValue()).isEqualTo(1);
-        assertThat(busy.at("/message").stringValue()).contains("found 1 in flight", message.messageId() + " one was received 1 time and never deleted");
+        assertThat(busy.at("/message").stringValue()).contains("found 1 in flight", message.messageId() + " \"one\" was received 1 time and never deleted");
         assertThat(idle.join().status()).isEqualTo(200);
     }
 

@@ -37,7 +37,7 @@ class HistoryTest {
             send(id, 1_000);
         }
 
-        List<MessageEvent> events = history.after(0, account);
+        List<MessageEvent> events = allEvents();
         assertThat(events).hasSizeBetween(MAX_BYTES / 2_000, MAX_BYTES / 1_000);
         assertThat(events.get(events.size() - 1).message().id()).isEqualTo(10_000);
         assertThat(events).isSortedAccordingTo((a, b) -> Long.compare(a.number(), b.number()));
@@ -64,7 +64,7 @@ class HistoryTest {
             delete(id);
         }
 
-        MessageEvent deletion = history.after(0, account).get(1);
+        MessageEvent deletion = allEvents().get(1);
         assertThat(deletion.type()).isEqualTo(EventType.DELETED);
         assertThat(deletion.message().body()).hasSize(MAX_BYTES / 2);
     }
@@ -82,7 +82,7 @@ class HistoryTest {
         assertThat(history.sinceReset(account))
                 .extracting(event -> event.type() + " " + event.message().id())
                 .containsExactly("SENT 2001", "PURGED 2001");
-        assertThat(history.after(0, account))
+        assertThat(allEvents())
                 .hasSizeGreaterThan(100)
                 .filteredOn(event -> event.type() == EventType.PURGED)
                 .hasSize(1);
@@ -99,7 +99,7 @@ class HistoryTest {
             history.reset(Set.of("still in use", "finished " + i));
         }
 
-        assertThat(history.after(0, account)).isEmpty();
+        assertThat(allEvents()).isEmpty();
         assertThat(history.resetAt("finished 0")).isZero();
         assertThat(history.resetAt("still in use")).isEqualTo(1);
     }
@@ -136,7 +136,7 @@ class HistoryTest {
 
         history.returnTo(number - 1, queue.account());
 
-        List<MessageEvent> events = history.after(0, account);
+        List<MessageEvent> events = allEvents();
         assertThat(events).extracting(MessageEvent::type).containsExactly(EventType.SENT);
         assertThat(MessageCopy.of(events)).singleElement().matches(MessageCopy::isPending);
     }
@@ -162,6 +162,24 @@ class HistoryTest {
         send(2, 1);
 
         assertThat(heard).hasValue(1);
+    }
+
+    @Test
+    void theLatestEventsOfAllAccountsHaveTheirBodies() {
+        for (int id = 1; id <= 500; id++) {
+            send(id, 1_000);
+        }
+        delete(1);
+
+        assertThat(history.latest(0, null, 300)).hasSize(300).extracting(MessageEvent::number).startsWith(202L).endsWith(501L);
+        assertThat(history.latest(500, null, 10))
+                .extracting(event -> event.message().body())
+                .containsExactly(new byte[1_000]);
+        assertThat(history.latest(0, Set.of("another"), 10)).isEmpty();
+    }
+
+    private List<MessageEvent> allEvents() {
+        return history.read(account, name -> 0);
     }
 
     private void send(long id, int size) {

@@ -25,7 +25,6 @@ final class Replies {
                 .as("%s", reply)
                 .isEqualTo(status + " " + code);
         String text = reply.at("/message").stringValue();
-        System.out.println("TEXT>> " + text + "<<TEXT");
         assertThat(text.lines()).doesNotHaveDuplicates();
         return text;
     }

@@ -171,7 +171,7 @@ class SnapshotsIT {
         assertThat(events.at("/events").size()).isEqualTo(1);
         assertThat(events.at("/events/0/messageId").stringValue()).isEqualTo(id);
         assertThat(account.get("queues/orders/idle?wait=1ms").at("/message").stringValue())
-                .contains(id + " waits in orders");
+                .contains(id + " \"a\" waits in orders");
     }
 
     @Test
