@@ -3,15 +3,19 @@ import { Live } from './api.js';
 import { Chart } from './chart.js';
 import { tags } from './elements.js';
 import { count, period } from './format.js';
+import { filter } from './route.js';
 
-const { div, h2, p, section, small, table, tbody, td, th, thead, tr } = tags;
+const { button, div, h2, p, section, small, table, tbody, td, th, thead, tr } = tags;
+
+/** The least number of seconds that a chart spans. */
+const MIN_SECONDS = 10;
 
 /** @typedef {{ activity?: Schemas['Activity'] }} ActivityState */
 
 /**
- * What happens in a queue: the curves of the last hour, and who waits for messages.
+ * What happens in a queue: the curves of its latest activity or of the last hour, and who waits for messages.
  *
- * @extends {Component<Pick<QueueProps, 'api' | 'queue'>, ActivityState>}
+ * @extends {Component<Pick<QueueProps, 'api' | 'queue' | 'route'>, ActivityState>}
  */
 export class Activity extends Component {
   /** @type {ActivityState} */
@@ -34,21 +38,19 @@ export class Activity extends Component {
   }
 
   render() {
-    const { queue } = this.props;
+    const { queue, route } = this.props;
     const { activity } = this.state;
     if (!activity) {
       return null;
     }
-    const { sent, received, deleted, messages, waiting, waitingCount } = activity;
-    const now = queue.visible + queue.inFlight + queue.delayed;
+    const { latest, waiting, waitingCount } = activity;
+    const isHour = route.filters.span === 'hour' || !latest;
+    const choice = (span, label, isChosen) =>
+      button({ type: 'button', class: 'quiet', 'aria-pressed': isChosen, disabled: !latest, onClick: () => filter({ span }) }, label);
     return div({ class: 'activity' },
-      div({ class: 'charts' },
-        h(Chart, { unit: 'a minute', series: [
-          { name: 'Sent', kind: 'sent', values: sent },
-          { name: 'Received', kind: 'received', values: received },
-          { name: 'Deleted', kind: 'deleted', values: deleted }] }),
-        h(Chart, { unit: 'in the queue', series: [
-          { name: 'Messages', kind: 'depth', values: Number.isFinite(now) ? [...messages, now] : messages }] })),
+      section(
+        div({ class: 'spans', role: 'group', 'aria-label': 'Time span' }, choice('', 'Latest activity', !isHour), choice('hour', 'Last hour', isHour)),
+        div({ class: 'charts' }, isHour ? lastHour(activity, queue) : latestActivity(latest))),
       section(
         h2('Waiting consumers', small(count(waitingCount))),
         waiting.length === 0
@@ -67,4 +69,32 @@ export class Activity extends Component {
           td({ class: 'number' }, period(seconds)), td({ class: 'number' }, count(limit)))))),
       waitingCount > waiting.length && p({ class: 'note' }, `And ${count(waitingCount - waiting.length)} more`)];
   }
+}
+
+/** @param {(values: number[]) => number} summarize */
+function events({ sent, received, deleted }, summarize) {
+  return Object.entries({ Sent: sent, Received: received, Deleted: deleted })
+    .map(([name, values]) => ({ name, kind: name.toLowerCase(), values, summary: summarize(values) }));
+}
+
+const depth = values => [{ name: 'Messages', kind: 'depth', values, summary: values.at(-1) ?? 0 }];
+
+/**
+ * @param {Schemas['Activity']} activity
+ * @param {Queue} queue
+ */
+function lastHour(activity, { visible, inFlight, delayed }) {
+  const axis = { step: 60, steps: 60, secondsAgo: 0 };
+  const now = visible + inFlight + delayed;
+  return [
+    h(Chart, { ...axis, unit: 'in the last minute', series: events(activity, values => values.at(-1)) }),
+    h(Chart, { ...axis, unit: 'in the queue', series: depth(Number.isFinite(now) ? [...activity.messages, now] : activity.messages) })];
+}
+
+/** @param {Schemas['Seconds']} latest */
+function latestActivity(latest) {
+  const axis = { step: 1, steps: Math.max(MIN_SECONDS, latest.sent.length - 1), secondsAgo: latest.secondsAgo };
+  return [
+    h(Chart, { ...axis, unit: `in ${period(latest.sent.length)}`, series: events(latest, values => values.reduce((sum, each) => sum + each, 0)) }),
+    h(Chart, { ...axis, unit: 'in the queue at the end', series: depth(latest.messages) })];
 }

@@ -3,7 +3,7 @@ import { get } from './api.js';
 import { tags } from './elements.js';
 import { Form } from './form.js';
 import { count, period, size } from './format.js';
-import { isMinor, unit } from './schema.js';
+import { isMinor, labelOf, unit } from './schema.js';
 
 const { button, datalist, details, div, input, label, li, option, select, small, span, summary, textarea, ul } = tags;
 
@@ -66,8 +66,8 @@ export class AttributesForm extends Component {
 
   row(name, definition, value) {
     const isGroup = ['tags', 'freeformTags', 'capabilities', 'deadLetterQueue'].includes(name);
-    return (isGroup ? div : label)({ class: 'row', key: name, ...isGroup && { role: 'group', 'aria-label': name } },
-      span(name),
+    return (isGroup ? div : label)({ class: 'row', key: name, ...isGroup && { role: 'group', 'aria-label': labelOf(name) } },
+      span({ title: name }, labelOf(name)),
       div(this.control(name, definition, value), !NO_HINT.includes(name) && small(hint(name, definition, value)), this.props.notes?.[name]?.(value)));
   }
 
@@ -97,6 +97,7 @@ export class AttributesForm extends Component {
     return [
       input({ value: value ?? '', placeholder: initial, inputmode: maximum && 'numeric', class: maximum ? 'short' : '', autocomplete: 'off',
         ...choicesOf && { list: `${name}-choices` }, onInput: set }),
+      unit(name) && span({ class: 'note' }, unit(name)),
       choicesOf && datalist({ id: `${name}-choices` }, choicesOf.map(choice => option({ value: choice })))];
   }
 

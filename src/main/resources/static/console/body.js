@@ -1,25 +1,69 @@
-import { tags } from './elements.js';
+import { Component } from './preact.module.js';
+import { copyButton, tags } from './elements.js';
+import { foldable, isJson } from './json.js';
+import { contains, highlighted } from './text.js';
 
-const { span } = tags;
+const { button, div, pre, small } = tags;
 
-/** Longer bodies are indented, but without colours, which need an element each. */
-const MAX_COLOURED = 100_000;
 const MAX_DUMPED = 64_000;
 const BASE64 = /^(?:[A-Za-z0-9+/]{4}){2,}(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
 const UNPRINTABLE = /[\0-\x08\x0e-\x1f\ufffd]/;
-const JSON_TOKENS = /"(?:[^"\\]|\\.)*"|[{}[\],:]|[^\s{}[\],:"]+/g;
 const NAME = /[^<>/\s]+/;
 const XML_TOKENS = /<!--[^]*?-->|<!\[CDATA\[[^]*?]]>|<[^>]+>|[^<]+/g;
+
+/**
+ * A body in the form that is easiest to read, with buttons for the others.
+ *
+ * @extends {Component<{ body: string, decodedBody?: string, isBinary?: boolean, searched?: string }, { chosen?: string, isTall?: boolean }>}
+ */
+export class Body extends Component {
+  /** Formatting a megabyte takes a while. */
+  shouldComponentUpdate(props, state) {
+    return state !== this.state || Object.keys(props).some(name => props[name] !== this.props[name]);
+  }
+
+  render() {
+    const { body, decodedBody, isBinary, searched } = this.props;
+    const { chosen, isTall } = this.state;
+    const { kind, format } = content(body, isBinary);
+    const inner = decodedBody !== undefined && decodedBody !== decoded(body) ? content(decodedBody) : undefined;
+    const forms = {
+      ...inner && { Content: inner.format ?? (() => highlighted(decodedBody, searched)) },
+      ...format && { [inner ? 'Envelope' : 'Formatted']: format },
+      'As sent': () => highlighted(body || ' ', searched),
+    };
+    const names = Object.keys(forms);
+    const isMatchOutside = inner && !contains(decodedBody, searched) && contains(body, searched);
+    const shown = chosen ?? names[isMatchOutside ? 1 : 0];
+    return div({ class: `content ${isTall ? 'tall' : ''}` },
+      div({ class: 'bar' },
+        small(inner ? `${inner.kind} inside ${kind}` : kind),
+        names.length > 1 && names.map(name =>
+          button({ type: 'button', class: 'quiet', 'aria-pressed': name === shown, onClick: () => this.setState({ chosen: name }) }, name)),
+        button({ type: 'button', class: 'quiet expand', onClick: () => this.setState({ isTall: !isTall }) }, isTall ? 'Shrink' : 'Expand'),
+        copyButton(shown === 'Content' ? decodedBody : body, shown === 'Content' ? 'Copy the content' : 'Copy the body')),
+      pre({ key: shown, tabindex: 0, ref: revealMatch }, forms[shown](searched)));
+  }
+}
+
+/** @param {HTMLElement | null} text */
+function revealMatch(text) {
+  queueMicrotask(() => {
+    const match = text?.querySelector('mark');
+    match && text.scrollTo({ top: match.offsetTop - text.clientHeight / 2 });
+  });
+}
 
 /**
  * What a body is and how to show it.
  *
  * @param isBinary whether it is Base64 because it is no text
- * @returns its kind and, if it looks better in another form than as sent, that form
+ * @returns {{ kind: string, format?: (searched?: string) => import('./preact.module.js').ComponentChildren }} its kind and, if
+ *   another form is easier to read, a function that makes it
  */
 export function content(body, isBinary = false) {
   if (isBinary) {
-    return { kind: 'Binary', formatted: dump(fromBase64(body)) };
+    return { kind: 'Binary', format: () => dump(fromBase64(body)) };
   }
   const known = structured(body);
   if (known) {
@@ -28,8 +72,9 @@ export function content(body, isBinary = false) {
   if (BASE64.test(body) && /[^a-z]/.test(body)) { // clients of MNS send all texts like this
     const bytes = fromBase64(body);
     const text = decode(bytes);
-    const inner = text === undefined ? { kind: 'binary', formatted: dump(bytes) } : structured(text) ?? { kind: 'text', formatted: text };
-    return { kind: `Base64 of ${inner.kind}`, formatted: inner.formatted };
+    const inner = text === undefined ? { kind: 'binary', format: () => dump(bytes) }
+      : structured(text) ?? { kind: 'text', format: searched => highlighted(text, searched) };
+    return { kind: `Base64 of ${inner.kind}`, format: inner.format };
   }
   return { kind: 'Text' };
 }
@@ -55,23 +100,13 @@ export function encoded(text) {
 }
 
 function structured(text) {
-  const start = text.trimStart()[0];
-  if ((start === '{' || start === '[') && isJson(text)) {
-    return { kind: 'JSON', formatted: json(text) };
+  if (isJson(text)) {
+    return { kind: 'JSON', format: searched => foldable(text, searched) };
   }
-  if (start === '<' && isXml(text)) {
-    return { kind: 'XML', formatted: xml(text) };
+  if (text.trimStart()[0] === '<' && isXml(text)) {
+    return { kind: 'XML', format: searched => highlighted(xml(text), searched) };
   }
   return undefined;
-}
-
-function isJson(text) {
-  try {
-    JSON.parse(text);
-    return true;
-  } catch {
-    return false;
-  }
 }
 
 /** Whether every element is closed. A parser would be stricter, but creates elements with styles. */
@@ -86,36 +121,6 @@ function isXml(text) {
     }
   }
   return open.length === 0 && tokens.join('').length === text.length && tokens.at(-1).trimEnd().endsWith('>');
-}
-
-/** JSON on several lines, or undefined if a text is no JSON object or list. */
-export function indented(text) {
-  return /^\s*[{[]/.test(text) && isJson(text) ? json(text, false) : undefined;
-}
-
-/** Indents JSON without parsing its values, which would change long numbers. */
-function json(text, isColoured = text.length <= MAX_COLOURED) {
-  const tokens = text.match(JSON_TOKENS);
-  const parts = [];
-  let depth = 0;
-  const line = () => `\n${'  '.repeat(depth)}`;
-  tokens.forEach((token, i) => {
-    if (token === '{' || token === '[') {
-      depth++;
-      parts.push(token, '}]'.includes(tokens[i + 1]) ? '' : line());
-    } else if (token === '}' || token === ']') {
-      depth--;
-      parts.push('{['.includes(tokens[i - 1]) ? '' : line(), token);
-    } else if (token === ',') {
-      parts.push(token, line());
-    } else if (token === ':') {
-      parts.push(': ');
-    } else {
-      const kind = token[0] !== '"' ? 'value' : tokens[i + 1] === ':' ? 'name' : 'string';
-      parts.push(isColoured ? span({ class: kind }, token) : token);
-    }
-  });
-  return isColoured ? parts : parts.join('');
 }
 
 /** Indents XML. Elements that contain only text stay on one line. */

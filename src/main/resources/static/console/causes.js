@@ -1,7 +1,7 @@
 import { Component } from './preact.module.js';
 import { Live, server } from './api.js';
 import { actionName, actOnAll } from './bulk.js';
-import { tags, when } from './elements.js';
+import { tags, unseenHead, when } from './elements.js';
 import { count, messages } from './format.js';
 import { address, filter } from './route.js';
 import { criteria, described } from './search.js';
@@ -86,8 +86,8 @@ export class CausesScreen extends Component {
           button({ key: each, type: 'button', class: 'quiet', onClick: () => filter({ name: each }) }, each))),
       problem && p({ class: 'empty', role: 'alert' }, problem),
       sorted.length > 0 && table({ class: 'causes' },
-        thead(tr(th('Come from'), name && th(name), th({ class: 'number' }, 'Messages'), th({ class: 'number wide' }, 'Oldest'), th({ class: 'number wide' }, 'Newest'),
-          th({ class: 'choices' }, ''))),
+        thead(tr(th('Source'), name && th(name), th({ class: 'number' }, 'Messages'), th({ class: 'number wide' }, 'Oldest'), th({ class: 'number wide' }, 'Newest'),
+          unseenHead('Actions', 'choices'))),
         tbody(sorted.slice(0, MAX_SHOWN).map(kind => this.row(kind, name)))),
       sorted.length > MAX_SHOWN && p({ class: 'progress' }, `And ${count(sorted.length - MAX_SHOWN)}${sorted.length >= MAX_KINDS ? ' or more' : ''} other values of ${name}.`),
       isCounting && p({ class: 'progress', role: 'status' }, `Counted ${messages(read)} so far…`),

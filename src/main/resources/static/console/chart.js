@@ -1,56 +1,56 @@
 import { Component } from './preact.module.js';
 import { tags } from './elements.js';
-import { count } from './format.js';
+import { count, period } from './format.js';
 
 const { div, figcaption, figure, line, path, small, span, svg } = tags;
 
 const WIDTH = 600;
 const HEIGHT = 120;
-const MINUTES = 60;
-
-/** @typedef {{ ago?: number }} ChartState */
 
 /**
- * Curves of the last hour with the present on the right. The caption has the values of the minute under the pointer, else the
- * latest ones.
+ * @typedef {object} ChartProps
+ * @property {{ name: string, kind: string, values: number[], summary: number }[]} series the latest value last
+ * @property {string} unit what the summaries mean
+ * @property {number} step the seconds between two values
+ * @property {number} steps how many of them the width stands for
+ * @property {number} secondsAgo the age of the last value
+ */
+
+/**
+ * Curves with the latest value on the right. The caption has the values under the pointer, else the summaries.
  *
- * - `series`: their names, classes and values, one a minute, the latest last
- * - `unit`: what the numbers mean
- *
- * @extends {Component<{ unit: string, title?: string, series: { name: string, kind: string, values: number[] }[] }, ChartState>}
+ * @extends {Component<ChartProps, { back?: number }>}
  */
 export class Chart extends Component {
-  /** @type {ChartState} */
-  state = {};
-
   point = event => {
     const { left, width } = event.currentTarget.getBoundingClientRect();
-    const ago = Math.round((1 - (event.clientX - left) / width) * MINUTES);
-    this.setState({ ago: Math.max(0, Math.min(MINUTES, ago)) });
+    const { steps } = this.props;
+    this.setState({ back: Math.max(0, Math.min(steps, Math.round((1 - (event.clientX - left) / width) * steps))) });
   };
 
-  leave = () => this.setState({ ago: undefined });
+  leave = () => this.setState({ back: undefined });
 
   render() {
-    const { title, series, unit } = this.props;
-    const { ago = 0 } = this.state;
-    const top = roundUp(Math.max(...series.flatMap(({ values }) => values)));
-    const x = minutesAgo => WIDTH * (1 - minutesAgo / MINUTES);
-    const y = value => HEIGHT - 1 - value / top * (HEIGHT - 2);
+    const { series, unit, step, steps, secondsAgo } = this.props;
+    const { back } = this.state;
+    const max = roundUp(Math.max(...series.flatMap(({ values }) => values)));
+    const x = stepsBack => WIDTH * (1 - stepsBack / steps);
+    const y = value => HEIGHT - 1 - value / max * (HEIGHT - 2);
+    const ago = stepsBack => secondsAgo + stepsBack * step <= 1 ? 'Now' : `${period(secondsAgo + stepsBack * step, 2)} ago`;
     const curve = values => values.map((value, i) => `${i ? 'L' : 'M'}${x(values.length - 1 - i).toFixed(1)} ${y(value).toFixed(1)}`).join('')
       + (values.length === 1 ? 'h-4' : '');
     return figure({ class: 'chart' },
       figcaption(
-        title && span({ class: 'note' }, title),
-        series.map(({ name, kind, values }) => span({ class: `key ${kind}` }, name, ' ', span({ class: 'value' }, count(values.at(-1 - ago) ?? 0)))),
-        small(ago === 0 ? unit : `${ago} min ago`)),
+        series.map(({ name, kind, values, summary }) =>
+          span({ class: `key ${kind}` }, name, ' ', span({ class: 'value' }, count(back === undefined ? summary : values.at(-1 - back) ?? 0)))),
+        small(back === undefined ? unit : ago(back))),
       div({ class: 'plot' },
-        small({ class: 'top-value' }, count(top)),
+        small({ class: 'top-value' }, count(max), series.length > 1 && (step === 1 ? '/s' : '/min')),
         svg({ viewBox: `0 0 ${WIDTH} ${HEIGHT}`, preserveAspectRatio: 'none', 'aria-hidden': 'true', onPointerMove: this.point, onPointerLeave: this.leave },
-          [0, 0.5, 1].map(part => line({ class: 'grid', x1: 0, x2: WIDTH, y1: y(part * top), y2: y(part * top) })),
-          ago > 0 && line({ class: 'pointer', x1: x(ago), x2: x(ago), y1: 0, y2: HEIGHT }),
+          [0, 0.5, 1].map(part => line({ class: 'grid', x1: 0, x2: WIDTH, y1: y(part * max), y2: y(part * max) })),
+          back !== undefined && line({ class: 'pointer', x1: x(back), x2: x(back), y1: 0, y2: HEIGHT }),
           series.map(({ kind, values }) => path({ class: kind, d: curve(values) }))),
-        div({ class: 'times' }, small('1 hr ago'), small('30 min'), small('Now'))));
+        div({ class: 'times' }, [steps, Math.round(steps / 2), 0].map(stepsBack => small(ago(stepsBack))))));
   }
 }
 

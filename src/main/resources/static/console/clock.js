@@ -1,8 +1,9 @@
 import { Component, h } from './preact.module.js';
 import { Form } from './form.js';
 import { tags } from './elements.js';
-import { count, period } from './format.js';
+import { count, messages, period } from './format.js';
 import { server } from './api.js';
+import { ask } from './dialog.js';
 
 const { button, div, h2, input, p, section, span, time } = tags;
 
@@ -14,7 +15,8 @@ const STEPS = [['1m', '+1 min'], ['15m', '+15 min'], ['1h', '+1 hr'], ['1d', '+1
 /**
  * The clock of an account, which tests can move.
  *
- * @extends {Component<{ clock: ReadClock, change: Function, act: Function }, ClockState>}
+ * @extends {Component<{ clock: ReadClock, preview: (by: string) => Promise<ToolSchemas['Advanced']>, change: Function, act: Function,
+ *   report: (problem: Error) => void }, ClockState>}
  */
 export class ClockSection extends Component {
   /** @type {ClockState} */
@@ -28,10 +30,24 @@ export class ClockSection extends Component {
     clearInterval(this.timer);
   }
 
-  /** @param send `change` or `act` of the screen */
-  async advance(by, send) {
+  /** Asks first if messages would expire. */
+  async advance(by) {
+    const { preview, change } = this.props;
+    const run = async () => this.setState({ due: await change('POST', '/clock/advance', { by }) });
     this.setState({ due: undefined });
-    this.setState({ due: await send('POST', '/clock/advance', { by }) });
+    const { expired } = await preview(by);
+    if (expired === 0) {
+      await run();
+    } else {
+      ask({
+        title: `Let ${messages(expired)} expire?`,
+        text: `After an advance of ${by}, ${expired === 1 ? 'its' : 'their'} retention period is over. Expired messages are deleted, and do not`
+          + ' come back when the clock returns to real time.',
+        action: 'Advance and delete',
+        isDangerous: true,
+        run,
+      });
+    }
   }
 
   move = (method, path) => () => {
@@ -40,18 +56,18 @@ export class ClockSection extends Component {
   };
 
   render() {
-    const { clock: { now, frozen, ahead, read }, change, act } = this.props;
+    const { clock: { now, frozen, ahead, read }, report } = this.props;
     const { due } = this.state;
     const shown = new Date(Date.parse(now) + (frozen ? 0 : performance.now() - read));
     return section({ class: 'clock' },
       h2('Clock'),
       p({ class: 'now' },
         time({ datetime: shown.toISOString() }, shown.toLocaleString(undefined, { dateStyle: 'long', timeStyle: 'medium' })),
-        frozen && span({ class: 'tag warn' }, 'Stands still'),
+        frozen && span({ class: 'tag warn' }, 'Frozen'),
         span({ class: 'note' }, ahead >= 1 ? `${period(ahead)} ahead` : ahead <= -1 ? `${period(-ahead)} behind` : !frozen && 'Real time')),
       !server.readOnly && div({ class: 'filters' },
-        STEPS.map(([by, label]) => button({ type: 'button', onClick: () => this.advance(by, act) }, label)),
-        h(Form, { kind: 'inline', action: 'Advance', submit: ({ by }) => this.advance(by, change) },
+        STEPS.map(([by, label]) => button({ type: 'button', onClick: () => this.advance(by).catch(report) }, label)),
+        h(Form, { kind: 'inline', action: 'Advance', submit: ({ by }) => this.advance(by) },
           input({ name: 'by', class: 'short', required: true, placeholder: '90s, 14d', 'aria-label': 'Advance by', autocomplete: 'off' })),
         frozen ? button({ type: 'button', onClick: this.move('POST', '/clock/resume') }, 'Resume')
           : button({ type: 'button', onClick: this.move('POST', '/clock/freeze') }, 'Freeze'),

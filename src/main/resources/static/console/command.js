@@ -1,3 +1,14 @@
+const SERVER = new URL('..', location.origin + location.pathname).href.replace(/\/$/, '');
+
+/**
+ * What clients name a queue by.
+ *
+ * @param {Queue} queue
+ */
+export function queueAddress({ api, account, key, attributes }) {
+  return api === 'OCI' ? { kind: 'OCID', text: attributes.id } : { kind: 'URL', text: `${SERVER}/${api === 'SQS' ? account : 'queues'}/${key}` };
+}
+
 /**
  * A shell command that sends an SQS message again. All of it is in one JSON text, because the AWS CLI would read the file that a body
  * such as `file:///etc/passwd` names, and without control characters, which could end the text when it is pasted into a terminal.
@@ -5,17 +16,16 @@
  * @param {Queue} queue
  * @param {Message} message
  */
-export function sendCommand({ account, region, key }, { body, attributes, messageGroup, deduplicationId }) {
-  const url = new URL('..', location.origin + location.pathname).href.replace(/\/$/, '');
+export function sendCommand(queue, { body, attributes, messageGroup, deduplicationId }) {
   const input = {
-    QueueUrl: `${url}/${account}/${key}`,
+    QueueUrl: queueAddress(queue).text,
     MessageBody: body,
     MessageGroupId: messageGroup,
     MessageDeduplicationId: deduplicationId,
     MessageAttributes: attributes?.length ? Object.fromEntries(attributes.map(({ name, type, value, binary }) =>
       [name, { DataType: type, [binary ? 'BinaryValue' : 'StringValue']: value }])) : undefined,
   };
-  return `AWS_ACCESS_KEY_ID=x AWS_SECRET_ACCESS_KEY=x aws sqs send-message --region ${region} --endpoint-url ${url}`
+  return `AWS_ACCESS_KEY_ID=x AWS_SECRET_ACCESS_KEY=x aws sqs send-message --region ${queue.region} --endpoint-url ${SERVER}`
     + ` --cli-input-json '${JSON.stringify(input).replace(/['\x7f-\x9f\u2028\u2029]/g, escaped)}'`;
 }
 

@@ -1,8 +1,9 @@
 import { Component, createRef } from './preact.module.js';
 import { QueueApi } from './api.js';
-import { content, decoded, encoded, indented } from './body.js';
+import { content, decoded, encoded } from './body.js';
 import { tags } from './elements.js';
 import { size } from './format.js';
+import { indented } from './json.js';
 import { address, IMPORT } from './route.js';
 
 const { a, article, button, div, fieldset, form, h2, header, input, label, legend, option, p, select, small, span, textarea } = tags;
@@ -17,7 +18,7 @@ const FIELDS = {
 const ORIGINALS = {
   deleted: 'The original was deleted.',
   changed: 'Somebody has received the original meanwhile, so it was not deleted.',
-  unknown: 'The database did not respond when the original was to be deleted. Look whether it is still there.',
+  unknown: 'The database did not respond when the original was to be deleted. Check whether it is still there.',
 };
 
 /**
@@ -125,7 +126,7 @@ export class ComposePanel extends Component {
     const { body, isEncoded, sending, sent, problem } = this.state;
     const { from, ...filters } = route.filters;
     const title = from ? 'Edit and send again' : 'Send a message';
-    return article({ class: 'message', 'aria-label': title },
+    return article({ class: 'message', tabindex: -1, 'aria-label': title },
       header(h2(title),
         a({ class: 'close quiet', 'data-close': true, 'aria-label': 'Close', title: 'Close', href: address({ queue, filters }) }, '×')),
       !from && p(a({ href: address({ queue, message: IMPORT, filters }) }, 'Import a file instead')),

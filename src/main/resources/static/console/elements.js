@@ -3,17 +3,35 @@ import { Component, h } from './preact.module.js';
 /** @import { ComponentChildren, VNode } from './preact.module.js' */
 
 /**
- * Functions that create elements: `div({ class: 'note' }, 'Hello')`. The attributes can be left out. Texts are always escaped.
+ * Functions that create elements: `div({ class: 'note' }, 'Hello')`. The attributes can be left out. Texts are always escaped,
+ * and their control characters are shown instead of obeyed.
  *
  * @type {Record<string, (first?: object | ComponentChildren, ...children: ComponentChildren[]) => VNode>}
  */
 export const tags = new Proxy({}, {
   get: (_, /** @type {string} */ name) => (first, ...rest) => {
-    return first?.constructor === Object ? h(name, first, ...rest) : h(name, null, first, ...rest);
+    const [attributes, ...children] = first?.constructor === Object ? [first, ...rest] : [null, first, ...rest];
+    return h(name, attributes, ...children.map(shown));
   },
 });
 
-const { button, code, input, path, span, svg, time } = tags;
+/** Control characters, spaces without width, and what changes the direction of the text that follows. */
+const INVISIBLE = /([\0-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u200b\u202a-\u202e\u2066-\u2069\ufeff])/g;
+/** More of them are not marked, which needs an element each. */
+const MAX_MARKED = 1000;
+
+function shown(child) {
+  if (typeof child !== 'string') {
+    return Array.isArray(child) ? child.map(shown) : child;
+  }
+  const parts = child.split(INVISIBLE);
+  const codePoint = character => `U+${character.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`;
+  return parts.length === 1 ? child
+    : parts.length > 2 * MAX_MARKED ? child.replace(INVISIBLE, character => `<${codePoint(character)}>`)
+    : parts.map((part, i) => i % 2 ? h('span', { class: 'control', title: 'An invisible character' }, codePoint(part)) : part);
+}
+
+const { button, code, input, path, span, svg, th, time } = tags;
 
 /** The shape and colour of a state, the same on all screens. */
 export function mark(state) {
@@ -71,6 +89,11 @@ export class SearchField extends Component {
     const { text } = this.state;
     return input({ type: 'search', placeholder, 'aria-label': label, title: 'Press / to search', value: text, onInput: this.typed });
   }
+}
+
+/** The heading of a column that needs none for those who see it. */
+export function unseenHead(name, kind = '') {
+  return th({ class: kind }, span({ class: 'unseen' }, name));
 }
 
 /** A text to copy, such as a command. */

@@ -1,7 +1,7 @@
 import { Component, h } from './preact.module.js';
 import { server } from './api.js';
 import { Form } from './form.js';
-import { tags } from './elements.js';
+import { tags, unseenHead } from './elements.js';
 import { count } from './format.js';
 
 const { button, code, datalist, h2, input, label, option, p, section, select, table, tbody, td, th, thead, tr } = tags;
@@ -43,7 +43,7 @@ export class FaultsSection extends Component {
       h2('Faults'),
       faults.length === 0 && p({ class: 'note' }, 'All requests are served as usual. Let some fail to see whether your code copes with it.'),
       faults.length > 0 && table(
-        thead(tr(th('Request'), th('What happens'), th({ class: 'number' }, 'Hit'), th({ class: 'number wide' }, 'Left'), th())),
+        thead(tr(th('Request'), th('What happens'), th({ class: 'number' }, 'Hit'), th({ class: 'number wide' }, 'Left'), unseenHead('Actions'))),
         tbody(faults.map(fault => tr({ key: fault.id },
           td(fault.action ?? 'Any', fault.queue && [' on ', code(fault.queue)]),
           td(EFFECTS[effectOf(fault)].text(fault), fault.delay && effectOf(fault) !== 'delay' && ` after ${fault.delay}`),

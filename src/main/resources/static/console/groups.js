@@ -3,7 +3,7 @@ import { server } from './api.js';
 import { AttributesForm, TagRows } from './attributes-form.js';
 import { preview } from './body.js';
 import { ask } from './dialog.js';
-import { mark, tags } from './elements.js';
+import { mark, tags, unseenHead } from './elements.js';
 import { count } from './format.js';
 import { address } from './route.js';
 import { format } from './schema.js';
@@ -68,7 +68,7 @@ export class ConsumerGroups extends Component {
     if (!/CONSUMER_GROUPS/.test(queue.attributes.capabilities)) {
       return div({ class: 'empty' },
         h2('No consumer groups'),
-        p('All consumers share the messages. For groups that get each message of their own, add the capability CONSUMER_GROUPS in the ',
+        p('All consumers share the messages. For consumer groups that get each message of their own, add the capability CONSUMER_GROUPS in the ',
           a({ href: address({ queue, filters: { view: 'settings' } }) }, 'settings'), '.'));
     }
     const groups = queue.groups.filter(group => !group.deadLettersOf);
@@ -76,20 +76,20 @@ export class ConsumerGroups extends Component {
       section(
         div({ class: 'title' },
           h2('Consumer groups'),
-          !server.readOnly && !edited && button({ type: 'button', onClick: () => this.setState({ edited: {} }) }, 'New group')),
+          !server.readOnly && !edited && button({ type: 'button', onClick: () => this.setState({ edited: {} }) }, 'New consumer group')),
         edited && properties ? this.form(edited, properties) : this.list(groups)));
   }
 
   list(groups) {
     const { queue } = this.props;
     return table(
-      thead(tr(th('Name'), th('Filter'), th({ class: 'number' }, 'Visible'), th({ class: 'number wide' }, 'In flight'), th({ class: 'number' }, 'Dead'), th())),
+      thead(tr(th('Name'), th('Filter'), th({ class: 'number' }, 'Visible'), th({ class: 'number wide' }, 'In flight'), th({ class: 'number' }, 'Dead letters'), unseenHead('Actions'))),
       tbody(groups.map(group => {
         const dead = queue.groups.find(other => other.deadLettersOf === group.name);
         const messages = filters => address({ queue, filters });
         return tr({ key: group.name },
           td({ class: 'name' }, a({ class: 'row', href: messages({ group: group.name === 'primary' ? '' : group.name }) }, groupName(group, queue)),
-            !group.enabled && span({ class: 'tag' }, 'Off')),
+            !group.enabled && span({ class: 'tag' }, 'Disabled')),
           td(group.filter ? code(group.filter) : small('All messages')),
           td({ class: 'number' }, count(group.visible)),
           td({ class: 'number wide' }, count(group.inFlight)),

@@ -1,6 +1,7 @@
 import { Component } from './preact.module.js';
 import { tags } from './elements.js';
 import { count, messages } from './format.js';
+import { focusPanel } from './keys.js';
 import { address, NEW } from './route.js';
 
 const { a, article, button, div, form, h2, header, input, label, li, p, progress, span, ul } = tags;
@@ -24,6 +25,10 @@ const FIELDS = { delay: 'delay', priority: 'priority', channel: 'channel', messa
 export class ImportPanel extends Component {
   /** @type {ImportState} */
   state = { read: 0, sent: 0, refused: 0, refusals: [], leftOut: [] };
+
+  componentDidMount() {
+    focusPanel();
+  }
 
   componentWillUnmount() {
     this.run = undefined;
@@ -65,7 +70,7 @@ export class ImportPanel extends Component {
     const { queue, route: { filters } } = this.props;
     const { name, size, read, sent, refused, refusals, leftOut, ending } = this.state;
     const isRunning = ending === 'running';
-    return article({ class: 'message', 'aria-label': 'Import messages' },
+    return article({ class: 'message', tabindex: -1, 'aria-label': 'Import messages' },
       header(h2('Import messages'),
         a({ class: 'close quiet', 'data-close': true, 'aria-label': 'Close', title: 'Close', href: address({ queue, filters }) }, '×')),
       p(a({ href: address({ queue, message: NEW, filters }) }, 'Send a single message instead')),

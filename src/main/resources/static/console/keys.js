@@ -7,10 +7,9 @@ const { button, dd, dialog, dl, dt, form, h2, kbd, p } = tags;
 const SHORTCUTS = [
   [['/'], 'Search'],
   [['↑', '↓'], 'Previous or next row'],
-  [['Enter'], 'Open the row'],
-  [['→', '←'], 'To the open message, and back to its row'],
+  [['Enter'], 'Open the row. Tab then leads to its actions'],
   [['x'], 'Select the message'],
-  [['Esc'], 'Close the message'],
+  [['Esc'], 'Close the message, and return to its row'],
   [['Ctrl', 'Enter'], 'Send the message that you have written'],
   [['?'], 'Show these keys'],
 ];
@@ -40,10 +39,6 @@ export function moveByKeys(event) {
     showShortcuts();
   } else if (key === 'x') {
     (target.closest('tr') ?? first('tr.open'))?.querySelector('.choice input')?.click();
-  } else if (key === 'ArrowRight' && target.closest('tr')) {
-    focusPanel();
-  } else if (key === 'ArrowLeft' && isInPanel) {
-    first('a.row[aria-current]')?.focus();
   }
 }
 

@@ -2,15 +2,23 @@ import { Component, createRef, h } from './preact.module.js';
 import { Live, server } from './api.js';
 import { preview } from './body.js';
 import { act, actionName, actOnAll, redriveQuestion } from './bulk.js';
+import { columnCells, columnHeads, columnsOf } from './columns.js';
+import { queueAddress } from './command.js';
 import { copyable, named, tags, when } from './elements.js';
 import { count, size } from './format.js';
+import { focusPanel } from './keys.js';
 import { address, NEW } from './route.js';
-import { criteria, described, isSearch, SearchForm } from './search.js';
+import { criteria, described, isSearch, searchedText, SearchForm } from './search.js';
 import { STATE_NAMES } from './states.js';
+import { excerpt } from './text.js';
 
 const { a, button, div, h2, input, label, p, section, span, table, tbody, td, th, thead, tr } = tags;
 
 const PAGE = 50;
+/** The server sorts no more messages than that by the time of sending. */
+const MAX_SORTED = 10_000;
+/** The end of an ID tells messages apart in all APIs. */
+const ID_CHARACTERS = 8;
 /** Longer addresses are refused. */
 const MAX_LINK = 60_000;
 
@@ -40,11 +48,20 @@ export class MessageList extends Component {
   }
 
   componentDidUpdate({ route, changes }) {
+    if (route.message && !this.props.route.message) {
+      this.takeFocusFrom(route.message);
+    }
     if (JSON.stringify(route.filters) !== JSON.stringify(this.props.route.filters)) {
       this.search();
     } else if (changes !== this.props.changes) {
       this.isSearch() && this.state.messages.length <= PAGE ? this.search() : this.live?.now();
     }
+  }
+
+  /** Lets the keyboard continue where it was before something was opened beside the list. */
+  takeFocusFrom(closed) {
+    const row = this.list.current.querySelectorAll('a.row')[this.state.messages.findIndex(({ key }) => isSame(key, closed))];
+    document.activeElement === document.body && (row ?? document.querySelector('.heading .actions a'))?.focus();
   }
 
   isSearch() {
@@ -54,7 +71,8 @@ export class MessageList extends Component {
   /** Begins with the first message. */
   search() {
     this.setState({ messages: [], read: 0, waiting: 0, done: false, problem: undefined, chosen: new Map(), isAll: false });
-    this.criteria = criteria(this.props.route.filters, this.props.clock.now()); // "today" must not change from page to page
+    const { route: { filters }, clock } = this.props;
+    this.criteria = { ...criteria(filters, clock.now()), field: columnsOf(filters).join() }; // "today" must not change from page to page
     this.next = undefined;
     this.more();
   }
@@ -95,11 +113,24 @@ export class MessageList extends Component {
   async refresh() {
     const run = this.run;
     if (!this.isSearch() && !this.state.searching) {
-      const page = await this.props.api.get('/messages', { ...this.criteria, limit: PAGE }).catch(() => undefined);
+      const page = await this.firstPage().catch(() => undefined);
       if (page && run === this.run && !this.state.searching) {
         this.merge(page);
       }
     }
+  }
+
+  /** The server answers with a part of a page if the messages are large. */
+  async firstPage() {
+    const { criteria: wanted } = this;
+    const messages = [];
+    let next;
+    do {
+      const page = await this.props.api.get('/messages', { ...wanted, after: next, limit: PAGE - messages.length });
+      messages.push(...withoutKnown(page.messages, messages));
+      next = page.next;
+    } while (next && messages.length < PAGE && !wanted.state);
+    return { messages, next };
   }
 
   /** Shows new messages at once, or says that there are some if that would move what somebody is reading. */
@@ -123,7 +154,8 @@ export class MessageList extends Component {
   isRead() {
     const list = this.list.current;
     return this.state.chosen.size > 0
-      || Boolean(list) && (list.matches(':hover') || list.contains(document.activeElement) || list.getBoundingClientRect().top < 0);
+      || Boolean(list) && (list.matches(':hover') || list.contains(document.activeElement) || Boolean(list.querySelector('tr.open'))
+        || list.getBoundingClientRect().top < 0);
   }
 
   showNew = () => {
@@ -158,14 +190,17 @@ export class MessageList extends Component {
     const { visible, inFlight, delayed } = this.props.group;
     return section({ 'aria-label': 'Messages', class: 'messages', ref: this.list },
       (this.isSearch() || groups.length > 1 || visible + inFlight + delayed !== 0)
-        && h(SearchForm, { filters: route.filters, groups, isOrdered: !queue.fifo }),
+        && h(SearchForm, { filters: route.filters, groups, isOrdered: !queue.fifo,
+          bodies: [...this.state.messages.map(({ decodedBody }) => decodedBody), ...this.state.messages.map(({ body }) => body)] }),
       this.messages(),
       this.state.chosen.size > 0 && this.actions());
   }
 
   messages() {
     const { messages, searching, done, read, waiting, problem, chosen } = this.state;
-    const { message: open } = this.props.route;
+    const { message: open, filters } = this.props.route;
+    const columns = columnsOf(filters);
+    const tabStop = messages.find(({ key }) => isSame(key, open)) ?? messages[0];
     const isSearching = this.isSearch();
     const { visible, inFlight, delayed } = this.props.group;
     const total = visible + inFlight + delayed;
@@ -173,13 +208,16 @@ export class MessageList extends Component {
     return [
       waiting > 0 && button({ type: 'button', class: 'new', onClick: this.showNew }, `${count(waiting)} new`),
       problem && p({ class: 'empty', role: 'alert' }, problem),
-      messages.length > 0 && table({ class: 'list' },
+      total > MAX_SORTED && !this.props.queue.fifo
+        && p({ class: 'note order' }, `With over ${count(MAX_SORTED)} messages, those of each priority or channel are listed together, and received ones apart.`),
+      messages.length > 0 && table({ class: `list ${columns.length > 0 ? 'with-fields' : ''}` },
         thead(tr(
           th({ class: 'choice' }, label(input({ type: 'checkbox', 'aria-label': 'Select all that are shown', onChange: this.chooseAll,
             checked: chosen.size > 0 && chosen.size === messages.length, indeterminate: chosen.size > 0 && chosen.size < messages.length }))),
-          th({ class: 'state' }, 'State'), th('Body'),
-          divided && th({ class: 'part' }, divided), th({ class: 'number receives' }, 'Received'), th({ class: 'number sent' }, 'Sent'))),
-        tbody(messages.map(message => this.row(message, open, divided)))),
+          th({ class: 'state' }, 'State'), columnHeads(columns), th({ class: 'body' }, 'Body'),
+          divided && th({ class: 'part' }, divided), th({ class: 'short-id' }, 'ID'),
+          th({ class: 'number receives' }, 'Received'), th({ class: 'number sent' }, 'Sent'))),
+        tbody(messages.map(message => this.row(message, { columns, divided, isTabStop: message === tabStop })))),
       !searching && done && messages.length === 0 && !problem && this.nothing(),
       isSearching && (searching || !done) && p({ class: 'progress', role: 'status' },
         `Searched ${count(read)} of ${count(Number.isFinite(total) ? Math.max(read, total) : total)} messages`,
@@ -190,19 +228,29 @@ export class MessageList extends Component {
     ];
   }
 
-  row(message, open, divided) {
-    const { id, key, state, body, binary, size: bytes, visibleAt, receiveCount, sent, messageGroup, channel } = message;
-    const { route: { queue, filters }, clock } = this.props;
-    const isOpen = open && open.split('.')[2] === key.split('.')[2];
+  /**
+   * Tab stops at one row only, so that what follows the list is near. The arrow keys lead to the others.
+   *
+   * @param {Message} message
+   */
+  row(message, { columns, divided, isTabStop }) {
+    const { id, key, state, body, decodedBody, fields, binary, size: bytes, visibleAt, receiveCount, sent, messageGroup, channel } = message;
+    const { route: { queue, filters, message: open }, clock } = this.props;
+    const isOpen = isSame(key, open);
+    const searched = searchedText(filters);
+    const tabindex = isTabStop ? 0 : -1;
+    const text = message.excerpt ?? decodedBody ?? preview(body);
     const isChosen = this.state.isAll || this.state.chosen.has(id);
     return tr({ key: id, class: `${isOpen ? 'open' : ''} ${isChosen ? 'chosen' : ''} ${state}` },
-      td({ class: 'choice' }, label(input({ type: 'checkbox', 'aria-label': `Select message ${id}`, checked: isChosen,
+      td({ class: 'choice' }, label(input({ type: 'checkbox', 'aria-label': `Select message ${id}`, checked: isChosen, tabindex,
         disabled: state === 'gone', onClick: event => this.choose(message, event) }))),
       td({ class: 'state' }, named(state, STATE_NAMES[state]), (state === 'inFlight' || state === 'delayed') && when(visibleAt, clock.until(visibleAt))),
+      columnCells(columns, path => fields?.[path], searched),
       td({ class: 'body', dir: 'auto' },
-        a({ class: 'row', href: address({ queue, message: key, filters }), 'aria-current': isOpen ? 'true' : undefined },
-          binary ? `${size(bytes)} of binary data` : preview(body) || '(blank)')),
+        a({ class: 'row', href: address({ queue, message: key, filters }), 'aria-current': isOpen ? 'true' : undefined, tabindex, onClick: focusPanel },
+          binary ? `${size(bytes)} of binary data` : text.trim() ? excerpt(text, searched) : '(blank)')),
       divided && td({ class: 'part', title: messageGroup ?? channel }, messageGroup ?? channel),
+      td({ class: 'short-id' }, id.length > ID_CHARACTERS + 1 ? `…${id.slice(-ID_CHARACTERS)}` : id),
       td({ class: 'number receives' }, receiveCount > 0 && `×${count(receiveCount)}`),
       td({ class: 'number sent' }, when(sent, clock.since(sent))));
   }
@@ -252,16 +300,16 @@ export class MessageList extends Component {
   nothing() {
     const { queue, group, route: { filters } } = this.props;
     if (this.isSearch() || filters.state) {
-      return div({ class: 'empty' }, p('No message matches.'), a({ href: address({ queue }) }, 'Show all messages'));
+      return div({ class: 'empty' }, p('No message matches.'), a({ href: address({ queue, filters: { group: filters.group, columns: filters.columns } }) }, 'Show all messages'));
     }
     if (queue.sources.length > 0 || group.deadLettersOf) {
       return div({ class: 'empty' }, h2('No dead letters'), p('Messages appear here after they were received too often.'));
     }
-    const url = new URL('..', location.href).href.replace(/\/$/, '');
+    const url = queueAddress(queue).text;
     const commands = {
-      SQS: `curl '${url}/${queue.account}/${queue.key}?Action=SendMessage&MessageBody=Hello${queue.fifo
+      SQS: `curl '${url}?Action=SendMessage&MessageBody=Hello${queue.fifo
         ? '&MessageGroupId=a&MessageDeduplicationId=1' : ''}'`,
-      MNS: `curl ${url}/queues/${queue.key}/messages -H 'x-mns-version: 2015-06-06' -H 'Content-Type: text/xml' `
+      MNS: `curl ${url}/messages -H 'x-mns-version: 2015-06-06' -H 'Content-Type: text/xml' `
         + "-d '<Message><MessageBody>Hello</MessageBody></Message>'",
     };
     const form = !server.readOnly && a({ href: address({ queue, message: NEW }) }, 'Send one');
@@ -270,6 +318,11 @@ export class MessageList extends Component {
       commands[queue.api] ? [p(form ? [form, ', here or with a command:'] : 'Send one:'), copyable(commands[queue.api])] : form && p(form),
       p('Messages appear here by themselves, and stay as they are.'));
   }
+}
+
+/** Whether two keys are those of one message, which a receive gives another key. */
+function isSame(key, other) {
+  return key.split('.')[2] === other?.split('.')[2];
 }
 
 function withoutKnown(more, messages) {

@@ -2,7 +2,7 @@ import { Component, h } from './preact.module.js';
 import { Live, server } from './api.js';
 import { preview } from './body.js';
 import { act } from './bulk.js';
-import { named, SearchField, tags, when } from './elements.js';
+import { named, SearchField, tags, unseenHead, when } from './elements.js';
 import { count } from './format.js';
 import { address, filter } from './route.js';
 import { STATE_NAMES } from './states.js';
@@ -63,34 +63,34 @@ export class MessageGroupsScreen extends Component {
     const { value = '', order = '', blocked: onlyBlocked } = route.filters;
     return groups && section({ 'aria-label': 'Message groups', class: 'messages' },
       total > 0 && form({ class: 'filters', role: 'search', onSubmit: event => event.preventDefault() },
-        h(SearchField, { placeholder: 'Search groups', label: 'Search groups by name', value, search: text => filter({ value: text }) }),
+        h(SearchField, { placeholder: 'Search message groups', label: 'Search message groups by name', value, search: text => filter({ value: text }) }),
         label({ class: 'check' },
           input({ type: 'checkbox', checked: onlyBlocked === 'true', onChange: event => filter({ blocked: event.target.checked ? 'true' : '' }) }),
           'Only blocked'),
         select({ 'aria-label': 'Order', value: order, onChange: event => filter({ order: event.target.value }) },
           option({ value: '' }, 'Longest waiting first'), option({ value: 'received' }, 'Most received first')),
-        span({ class: 'note' }, `${count(blocked)} of ${count(total)} groups ${blocked === 1 ? 'is' : 'are'} blocked`)),
+        span({ class: 'note' }, `${count(blocked)} of ${count(total)} message groups ${blocked === 1 ? 'is' : 'are'} blocked`)),
       groups.length > 0 && table({ class: 'message-groups' },
-        thead(tr(th('Group'), th({ class: 'number' }, 'Messages'), th({ class: 'state' }, 'Next message'), th({ class: 'wide' }, ''),
-          th({ class: 'number wide' }, 'Received'), th({ class: 'number' }, 'Waiting'), th({ class: 'choices' }, ''))),
+        thead(tr(th('Message group'), th({ class: 'number' }, 'Messages'), th({ class: 'state' }, 'Next message'), th({ class: 'wide' }, 'Body'),
+          th({ class: 'number wide' }, 'Received'), th({ class: 'number' }, 'Waiting'), unseenHead('Actions', 'choices'))),
         tbody(groups.map(group => this.row(group)))),
       groups.length === 0 && div({ class: 'empty' }, total === 0
         ? [h2('No message groups'), p('Each message has one here. They appear when messages are sent.')]
-        : [p('No group matches.'), a({ href: address({ queue: route.queue, filters: { view: 'message-groups' } }) }, 'Show all groups')]),
+        : [p('No message group matches.'), a({ href: address({ queue: route.queue, filters: { view: 'message-groups' } }) }, 'Show all message groups')]),
       next && button({ type: 'button', class: 'more', onClick: this.more }, 'Show more'));
   }
 
   /** @param {Schemas['MessageGroupView']} group */
   row({ name, messages, first, holder }) {
     const { route: { queue }, clock } = this.props;
-    const { state, visibleAt, body, receiveCount, sent } = first;
+    const { state, visibleAt, body, decodedBody, receiveCount, sent } = first;
     const isBlocked = state !== 'visible';
     return tr({ key: name, class: state },
       td({ class: 'name', dir: 'auto' }, a({ class: 'row', href: address({ queue, filters: { messageGroup: name } }) }, name)),
       td({ class: 'number' }, messages >= MAX_COUNTED ? `${count(MAX_COUNTED)}+` : count(messages)),
       td({ class: 'state' }, named(state, STATE_NAMES[state]), isBlocked && when(visibleAt, `${clock.until(visibleAt)} left`),
         holder && small(` with ${holder}`)),
-      td({ class: 'wide body', dir: 'auto' }, preview(body)),
+      td({ class: 'wide body', dir: 'auto' }, decodedBody ?? preview(body)),
       td({ class: 'number wide' }, receiveCount > 0 && `×${count(receiveCount)}`),
       td({ class: 'number' }, when(sent, clock.since(sent))),
       td({ class: 'choices' }, !server.readOnly && [
@@ -103,7 +103,7 @@ export class MessageGroupsScreen extends Component {
   async release(name) {
     const hidden = await Promise.all(['inFlight', 'delayed'].map(state =>
       this.props.api.get('/messages', { messageGroup: name, state, limit: 500 })));
-    this.act('release', hidden.flatMap(({ messages }) => messages), { title: `Release group ${name}?` });
+    this.act('release', hidden.flatMap(({ messages }) => messages), { title: `Release message group ${name}?` });
   }
 
   act(action, messages, question) {

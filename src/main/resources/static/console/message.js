@@ -1,19 +1,21 @@
-import { Component } from './preact.module.js';
+import { Component, h } from './preact.module.js';
 import { Live, server } from './api.js';
-import { content, dump, fromBase64 } from './body.js';
+import { Body, dump, fromBase64 } from './body.js';
 import { act, actionName, redriveQuestion } from './bulk.js';
 import { sendCommand } from './command.js';
 import { copyButton, mark, tags, when } from './elements.js';
 import { count, size } from './format.js';
+import { focusPanel } from './keys.js';
 import { address, NEW } from './route.js';
+import { searchedText } from './search.js';
 import { STATE_NAMES } from './states.js';
 
-const { a, article, button, dd, div, dl, dt, h2, header, li, ol, p, pre, small, span } = tags;
+const { a, article, button, dd, div, dl, dt, h2, header, li, ol, p, pre, section, small, span } = tags;
 
 /** Longer ones are too long for a command line. */
 const MAX_COMMAND = 100_000;
 
-/** @typedef {{ message?: Message, missing?: string, raw?: boolean }} MessageState */
+/** @typedef {{ message?: Message, missing?: string }} MessageState */
 
 /**
  * Everything about one message.
@@ -27,6 +29,7 @@ export class MessagePanel extends Component {
   componentDidMount() {
     this.messageKey = this.props.route.message;
     this.live = new Live(() => this.load());
+    focusPanel();
   }
 
   componentWillUnmount() {
@@ -52,31 +55,33 @@ export class MessagePanel extends Component {
 
   render() {
     const { route, clock } = this.props;
-    const { message, missing, raw } = this.state;
+    const { message, missing } = this.state;
     const close = a({ class: 'close quiet', 'data-close': true, 'aria-label': 'Close', title: 'Close',
       href: address({ queue: route.queue, filters: route.filters }) }, '×');
     if (!message) {
-      return article({ class: 'message', 'aria-label': 'Message' }, close, missing && p({ class: 'empty' }, missing));
+      return article({ class: 'message', tabindex: -1, 'aria-label': 'Message' }, close, missing && p({ class: 'empty' }, missing));
     }
     const shown = missing ? { ...message, state: 'gone' } : message;
-    const { state, visibleAt, id } = shown;
+    const { state, visibleAt } = shown;
     const isHidden = state === 'inFlight' || state === 'delayed';
     const holder = state === 'inFlight' && message.history?.findLast(event => event.client)?.client;
-    return article({ class: 'message', 'aria-label': 'Message' },
+    return article({ class: 'message', tabindex: -1, 'aria-label': 'Message' },
       header(
-        h2(mark(state), STATE_NAMES[state], isHidden && span({ class: 'note' }, when(visibleAt, clock.left(visibleAt)))),
+        h2(mark(state), STATE_NAMES[state], isHidden && span({ class: 'note' }, when(visibleAt, clock.left(visibleAt))),
+          holder && span({ class: 'note' }, 'Received by ', holder)),
         close),
-      holder && p({ class: 'note' }, 'Received by ', holder),
-      p({ class: 'note id' }, id, copyButton(id, 'Copy the ID')),
-      message.body !== undefined && this.body(message, raw),
-      message.body !== undefined && this.actions(shown),
-      this.facts(message, clock),
-      message.attributes?.length > 0 && [h2('Attributes'), dl(message.attributes.map(attribute =>
-        [dt(attribute.name, attribute.type && small(attribute.type)),
-          dd({ dir: 'auto' }, attribute.binary ? pre(dump(fromBase64(attribute.value))) : attribute.value)]))],
-      Object.keys(message.systemAttributes ?? {}).length > 0 && [h2('System attributes'), dl(
-        Object.entries(message.systemAttributes).map(([name, value]) => [dt(name), dd(value)]))],
-      message.history?.length > 0 && history(message.history));
+      message.body !== undefined && [
+        this.actions(shown),
+        h(Body, { body: message.body, decodedBody: message.decodedBody, isBinary: message.binary, searched: searchedText(route.filters) })],
+      div({ class: 'about' },
+        message.attributes?.length > 0 && section(h2('Attributes'), dl(message.attributes.map(attribute =>
+          [dt({ title: attribute.type }, attribute.name),
+            dd({ dir: 'auto' }, attribute.binary ? pre(dump(fromBase64(attribute.value))) : attribute.value,
+              !/^(String)?$/i.test(attribute.type) && small(` ${attribute.type}`))]))),
+        message.history?.length > 0 && section(history(message.history))),
+      section(h2('Details'), this.facts(message, clock)),
+      Object.keys(message.systemAttributes ?? {}).length > 0 && section(h2('System attributes'), dl(
+        Object.entries(message.systemAttributes).map(([name, value]) => [dt(name), dd(value)]))));
   }
 
   /**
@@ -87,7 +92,7 @@ export class MessagePanel extends Component {
   actions(message) {
     const { key, state, size: bytes } = message;
     const { api, queue, group, route: { filters }, changed } = this.props;
-    const action = name => button({ type: 'button', class: name === 'delete' ? 'danger' : '',
+    const action = name => button({ type: 'button',
       onClick: () => act(api, filters.group, name, [key], changed, name === 'redrive' && redriveQuestion(queue, 1)) }, actionName(name));
     const isThere = state !== 'gone' && !server.readOnly;
     return div({ class: 'actions of' },
@@ -99,8 +104,9 @@ export class MessagePanel extends Component {
   }
 
   /** @param {Message} message */
-  facts({ sent, receiveCount, firstReceived, messageGroup, deduplicationId, channel, priority, deadLetterSource, size: bytes }, clock) {
+  facts({ id, sent, receiveCount, firstReceived, messageGroup, deduplicationId, channel, priority, deadLetterSource, size: bytes }, clock) {
     const facts = [
+      ['ID', span({ class: 'id' }, id, copyButton(id, 'Copy the ID'))],
       ['Sent', sent && when(sent, `${clock.since(sent)} ago`)],
       ['Received', receiveCount !== undefined && (receiveCount === 0 ? 'Never' : [receiveCount === 1 ? 'Once' : `${count(receiveCount)} times`,
         firstReceived && [', first ', when(firstReceived, `${clock.since(firstReceived)} ago`)]])],
@@ -111,21 +117,7 @@ export class MessagePanel extends Component {
       ['Dead letter of', deadLetterSource],
       ['Size', bytes !== undefined && size(bytes)],
     ].filter(([, value]) => value);
-    return facts.length > 0 && dl({ class: 'facts' }, facts.map(([name, value]) => [dt(name), dd(value)]));
-  }
-
-  body(message, raw) {
-    if (this.shown !== message.body) { // formatting a megabyte takes a while
-      this.shown = message.body;
-      this.content = content(message.body, message.binary);
-    }
-    const { kind, formatted } = this.content;
-    return div({ class: 'content' },
-      div({ class: 'bar' },
-        small(kind),
-        formatted && button({ type: 'button', class: 'quiet', onClick: () => this.setState({ raw: !raw }) }, raw ? 'Formatted' : 'As sent'),
-        copyButton(message.body, 'Copy the body')),
-      pre({ dir: 'auto', tabindex: 0 }, formatted && !raw ? formatted : message.body || ' '));
+    return dl(facts.map(([name, value]) => [dt(name), dd(value)]));
   }
 }
 

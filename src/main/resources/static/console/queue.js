@@ -3,9 +3,10 @@ import { Activity } from './activity.js';
 import { Live, QueueApi, server } from './api.js';
 import { TaskNotice } from './bulk.js';
 import { CausesScreen } from './causes.js';
+import { queueAddress } from './command.js';
 import { ComposePanel } from './compose.js';
 import { ask } from './dialog.js';
-import { curves, mark, tags, when } from './elements.js';
+import { copyButton, curves, mark, tags } from './elements.js';
 import { Clock, count, messages, rate, Rates } from './format.js';
 import { ConsumerGroups, groupName } from './groups.js';
 import { ImportPanel } from './import.js';
@@ -16,7 +17,7 @@ import { address, IMPORT, NEW } from './route.js';
 import { Settings } from './settings.js';
 import { STATE_NAMES } from './states.js';
 
-const { a, button, div, h1, nav, p, progress, small, span } = tags;
+const { a, button, code, div, h1, nav, p, progress, small, span } = tags;
 
 const TABS = [['', 'All'], ...['visible', 'inFlight', 'delayed'].map(state => [state, STATE_NAMES[state]])];
 
@@ -33,7 +34,7 @@ const VIEWS = [
   ['settings', 'Settings', () => true],
 ];
 
-/** The server knows when the oldest message was really sent, not what the account's clock showed if tests have moved it. */
+/** The server gives the age of the oldest message as a time of its own clock, whatever that of the account shows. */
 const REAL_TIME = new Clock();
 
 /** For how many milliseconds the end of something is shown that runs in the background. */
@@ -108,7 +109,7 @@ export class QueueScreen extends Component {
     ];
   }
 
-  /** What is shown in place of the messages, if anything. */
+  /** What is shown instead of the messages, if anything. */
   view(queue) {
     const { api, clock, changed, props: { route }, state: { changes } } = this;
     const refresh = () => this.live?.now();
@@ -116,7 +117,7 @@ export class QueueScreen extends Component {
       case 'message-groups': return h(MessageGroupsScreen, { api, route, clock, changed });
       case 'causes': return h(CausesScreen, { api, route, clock, changed, changes });
       case 'groups': return h(ConsumerGroups, { queue, api, refresh });
-      case 'activity': return h(Activity, { queue, api });
+      case 'activity': return h(Activity, { queue, api, route });
       case 'settings': return h(Settings, { queue, api, refresh });
       default: return undefined;
     }
@@ -133,17 +134,19 @@ export class QueueScreen extends Component {
       : h(MessagePanel, { key: route.message, api, route, queue, clock, group: this.group(), changed: this.changed });
   }
 
+  /** @param {Queue} queue */
   heading(queue) {
     const { api, account, region, name, fifo, sources, deadLetterQueue, redrive, visible } = queue;
     const sibling = other => address({ queue: { api, account, region, key: other } });
     const { result } = this.state;
+    const { kind, text: url } = queueAddress(queue);
     const deadGroup = queue.groups.find(({ deadLettersOf, visible: dead }) => deadLettersOf && dead !== 0);
     const isMoving = redrive && (redrive.status === 'RUNNING' || redrive.status === 'CANCELLING');
     return [
       div({ class: 'heading' },
         div(
           h1(a({ href: address({}), class: 'quiet' }, 'Queues'), span({ class: 'quiet' }, '/'), name, span({ class: 'tag' }, api), fifo && span({ class: 'tag' }, 'FIFO')),
-          small(`${account} · ${region}`,
+          small(span({ class: 'address' }, code(url), copyButton(url, `Copy the ${kind}`)), `${account} · ${region}`,
             queue.deadLetters > 0 && a({ class: 'alarm', href: address({ queue, filters: { group: deadGroup?.name } }) },
               mark('dead'), `${count(queue.deadLetters)} dead letters`),
             deadLetterQueue && span(' · dead-letter queue ', a({ href: sibling(deadLetterQueue) }, deadLetterQueue)),
@@ -153,7 +156,7 @@ export class QueueScreen extends Component {
           a({ class: 'button', href: address({ queue, message: NEW, filters: { ...this.props.route.filters, view: '' } }) }, 'Send message'),
           sources.length > 0 && button({ type: 'button', disabled: isMoving || !visible, onClick: this.redrive }, 'Redrive all'),
           button({ type: 'button', onClick: this.purge }, 'Purge'),
-          button({ type: 'button', class: 'danger', onClick: this.remove }, 'Delete queue'))),
+          button({ type: 'button', class: 'quiet', onClick: this.remove }, 'Delete queue'))),
       redrive && this.redriveProgress(redrive, isMoving),
       queue.tasks.filter(task => Date.parse(task.now) - Date.parse(task.progressed) < RECENT)
         .map(task => h(TaskNotice, { key: task.id, api: this.api, task, refresh: () => this.live?.now() })),
@@ -174,13 +177,14 @@ export class QueueScreen extends Component {
       isMoving && !server.readOnly && button({ type: 'button', onClick: () => this.api.request('DELETE', '/redrive').then(() => this.live?.now()) }, 'Stop'));
   }
 
+  /** @param {Queue} queue */
   tabs(queue) {
     const { filters } = this.props.route;
     const { view } = filters;
     const state = view ? undefined : filters.state ?? '';
     const { visible, inFlight, delayed } = this.group();
     const counts = { '': visible + inFlight + delayed, visible, inFlight, delayed };
-    const link = changes => address({ queue: this.props.route.queue, filters: { ...(view ? { group: filters.group } : filters), ...changes } });
+    const link = changes => address({ queue: this.props.route.queue, filters: { ...(view ? { group: filters.group, columns: filters.columns } : filters), ...changes } });
     return nav({ class: 'tabs', 'aria-label': 'Parts of the queue' },
       TABS.map(([name, label]) => a({ href: link({ state: name }), 'aria-current': state === name ? 'page' : undefined },
         name && mark(name), label, span({ class: 'count' }, count(counts[name])))),
@@ -190,7 +194,7 @@ export class QueueScreen extends Component {
         curves(['deleted', 'sent'].map(name => ({ name, values: this.rates.series(name) }))),
         this.rates.of('sent') + this.rates.of('deleted') > 0
           && span(`${rate(this.rates.of('sent'))} sent/s · ${rate(this.rates.of('deleted'))} deleted/s`),
-        queue.oldest && span('oldest ', when(queue.oldest, REAL_TIME.since(queue.oldest)))));
+        queue.oldest && span(`oldest ${REAL_TIME.since(queue.oldest)}`)));
   }
 
   purge = () => {

@@ -1,4 +1,4 @@
-/** In place of a message: the form for a new one, or for a file with several. */
+/** Instead of a message: the form for a new one, or for a file with several. */
 export const NEW = 'new';
 export const IMPORT = 'import';
 

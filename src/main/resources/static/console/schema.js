@@ -22,6 +22,22 @@ export const isFixed = (name, { description }) => name === 'FifoQueue' || name =
 /** Whether few people need it. */
 export const isMinor = ({ type, description }) => /Stored and returned|FIFO only/.test(description) || String(type).includes('object');
 
+/** The APIs have different names for the same thing, and some are misleading. */
+const LABELS = {
+  QueueArn: 'ARN', id: 'OCID', compartmentId: 'Compartment', FifoQueue: 'FIFO', deadLetterQueue: 'Dead-letter queue', freeformTags: 'Tags',
+  DelaySeconds: 'Delivery delay', MessageRetentionPeriod: 'Retention period', retentionInSeconds: 'Retention period',
+  visibilityInSeconds: 'Visibility timeout', ReceiveMessageWaitTimeSeconds: 'Receive wait time', PollingWaitSeconds: 'Receive wait time',
+  timeoutInSeconds: 'Receive wait time', deadLetterQueueDeliveryCount: 'Maximum receives', ContentBasedDeduplication: 'Content-based deduplication',
+  isEnabled: 'Enabled', displayName: 'Name',
+};
+
+/** What people call an attribute, such as "Visibility timeout" for `VisibilityTimeout`. */
+export function labelOf(name) {
+  const words = name.replace(/(In)?Seconds$/, '').replace(/(?<=[a-z])(?=[A-Z])/g, ' ').toLowerCase()
+    .replace(/\b(arn|fifo|id|kms|sqs|sse|url)\b/g, word => word.toUpperCase());
+  return LABELS[name] ?? words[0].toUpperCase() + words.slice(1);
+}
+
 /** The unit of a number, for a form that people can read. */
 export function unit(name) {
   return /Seconds|Timeout|Period/.test(name) ? 'seconds' : /Size/.test(name) ? 'bytes' : undefined;

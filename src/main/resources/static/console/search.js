@@ -1,4 +1,5 @@
 import { Component, h } from './preact.module.js';
+import { ColumnChooser } from './columns.js';
 import { SearchField, tags } from './elements.js';
 import { filter } from './route.js';
 
@@ -31,6 +32,15 @@ export function isSearch({ by, name, value, sent, messageGroup, source, withoutA
   return Boolean(value && (!by || name) || sent || messageGroup || source || withoutAttribute || withoutSource);
 }
 
+/**
+ * The text that is searched for in bodies, if any.
+ *
+ * @param {Filters} filters
+ */
+export function searchedText({ by, name, value }) {
+  return !by || by === 'body' && name ? value : undefined;
+}
+
 function period(sent, now) {
   if (!sent) {
     return {};
@@ -57,7 +67,7 @@ export function described({ state, by, name, value, sent, messageGroup, source, 
     state && { visible: 'are visible', inFlight: 'are in flight', delayed: 'are delayed' }[state],
     value && !by && `contain “${value}”`,
     value && by && name && `have ${name} = ${value}`,
-    messageGroup && `are in group ${messageGroup}`,
+    messageGroup && `are in message group ${messageGroup}`,
     source && `come from ${source}`,
     withoutAttribute && `have no ${withoutAttribute}`,
     withoutSource && 'were sent here directly',
@@ -72,7 +82,7 @@ export function described({ state, by, name, value, sent, messageGroup, source, 
 /**
  * Says which messages are listed. All of it is in the address.
  *
- * @extends {Component<{ filters: Filters, groups: string[][], isOrdered: boolean }, SearchFormState>}
+ * @extends {Component<{ filters: Filters, groups: string[][], isOrdered: boolean, bodies: (string | undefined)[] }, SearchFormState>}
  */
 export class SearchForm extends Component {
   /** @type {SearchFormState} */
@@ -91,7 +101,7 @@ export class SearchForm extends Component {
   }
 
   render() {
-    const { filters, groups, isOrdered } = this.props;
+    const { filters, groups, isOrdered, bodies } = this.props;
     const { isBetween } = this.state;
     const { by = '', name = '', value = '', order = '', group = '', sent = '' } = filters;
     const changed = field => event => filter({ [field]: event.target.value });
@@ -110,6 +120,7 @@ export class SearchForm extends Component {
         groups.map(([key, title]) => option({ value: key }, title))),
       isOrdered && select({ 'aria-label': 'Order', value: order, onChange: changed('order') },
         option({ value: '' }, 'Newest first'), option({ value: 'oldest' }, 'Oldest first')),
+      h(ColumnChooser, { filters, bodies }),
       Object.entries(RESTRICTIONS).filter(([key]) => filters[key]).map(([key, title]) =>
         span({ key, class: 'restriction' }, title, filters[key] !== 'true' && span({ dir: 'auto' }, filters[key]),
           button({ type: 'button', class: 'quiet', 'aria-label': `All, not only: ${title} ${filters[key]}`, onClick: () => filter({ [key]: '' }) }, '×'))));

@@ -40,7 +40,7 @@ export class ServerScreen extends Component {
       const server = await get('/server');
       this.clock.set(server.now);
       this.rates.add(Object.fromEntries(server.executors.flatMap(({ name, requests, batches, seconds, failed, refused }) =>
-        Object.entries({ requests, batches, seconds, bad: failed + refused }).map(([figure, value]) => [`${name} ${figure}`, value]))));
+        Object.entries({ requests, batches, seconds, bad: failed + refused }).map(([measure, value]) => [`${name} ${measure}`, value]))));
       this.setState({ server, failure: undefined });
     } catch (failure) {
       this.setState({ failure: failure.message });
@@ -65,20 +65,20 @@ export class ServerScreen extends Component {
 
   /** @param {Schemas['ServerView']} server */
   statistics({ problems, servers, waitingConsumers, oldestTransaction: oldest, tables }) {
-    const isBad = figure => problems.some(({ about }) => about === figure);
+    const isBad = measure => problems.some(({ about }) => about === measure);
     const dead = tables.reduce((sum, each) => sum + each.dead, 0);
     return table({ class: 'statistics' }, tbody(
-      figure('Servers on this database', count(servers.length),
+      statistic('Servers on this database', count(servers.length),
         servers.length === 1 ? 'Any number can share it. Behind a connection pooler in transaction mode, the others cannot be seen' : servers.map(({ address, since }) => `${address ?? 'local'} for ${this.clock.since(since)}`).join(', ')),
-      figure('Waiting consumers', count(waitingConsumers), 'Long polls on this server. Thousands are fine, as they hold no thread'),
-      figure('Oldest transaction', oldest ? duration(oldest.seconds) : 'None',
+      statistic('Waiting consumers', count(waitingConsumers), 'Long polls on this server. Thousands are fine, as they hold no thread'),
+      statistic('Oldest transaction', oldest ? duration(oldest.seconds) : 'None',
         [oldest?.seconds >= 10 && `${oldest.client || 'A client'} (${oldest.owner}). `, 'Normal: seconds. PostgreSQL keeps deleted messages until it ends'],
         isBad('oldestTransaction')),
-      figure('Deleted rows', count(dead), 'Normal: up to some 100,000 with much traffic. Vacuum removes them', isBad('tables'))));
+      statistic('Deleted rows', count(dead), 'Normal: up to some 100,000 with much traffic. Vacuum removes them', isBad('tables'))));
   }
 
   executors(executors) {
-    const of = (name, figure) => this.rates.of(`${name} ${figure}`);
+    const of = (name, measure) => this.rates.of(`${name} ${measure}`);
     const used = executors.filter(({ requests, waiting }) => requests + waiting > 0)
       .sort((one, other) => other.requests - one.requests);
     return section(
@@ -114,6 +114,6 @@ export class ServerScreen extends Component {
   }
 }
 
-function figure(name, value, normal, isBad = false) {
+function statistic(name, value, normal, isBad = false) {
   return tr(td(name), td({ class: `number ${isBad ? 'alarm' : ''}` }, value), td(small(normal)));
 }

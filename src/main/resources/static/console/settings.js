@@ -1,18 +1,19 @@
 import { Component, h } from './preact.module.js';
 import { server } from './api.js';
 import { content } from './body.js';
+import { queueAddress } from './command.js';
 import { copyButton, tags, when } from './elements.js';
 import { count, period, size } from './format.js';
 import { AttributesForm } from './attributes-form.js';
-import { attributeNames, isFixed, queueFormat, unit } from './schema.js';
+import { attributeNames, isFixed, labelOf, queueFormat, unit } from './schema.js';
 import { address } from './route.js';
 
-const { a, button, dd, div, dl, dt, h2, pre, section, small } = tags;
+const { a, button, dd, div, dl, dt, h2, pre, section, small, span } = tags;
 
 /** @typedef {{ format?: object, isOpen?: boolean }} SettingsState */
 
 /**
- * The attributes and tags of a queue, to look at and to change.
+ * The attributes and tags of a queue, to read and to change.
  *
  * @extends {Component<Pick<QueueProps, 'api' | 'queue' | 'refresh'>, SettingsState>}
  */
@@ -56,11 +57,14 @@ function present({ attributes, tags: given, deadLetterQueue, maxReceiveCount }, 
   return Object.fromEntries(names.filter(name => values[name] !== undefined).map(name => [name, values[name]]));
 }
 
+/** @param {Queue} queue */
 function shown(queue) {
   const { api, account, region, attributes, deadLetterQueue, maxReceiveCount, created, modified } = queue;
-  const rows = Object.entries(attributes).filter(([name, value]) => value && name !== 'RedrivePolicy').map(([name, value]) => [name, readable(name, value)]);
+  const rows = Object.entries(api === 'OCI' ? attributes : { url: queueAddress(queue).text, ...attributes })
+    .filter(([name, value]) => value && name !== 'RedrivePolicy')
+    .map(([name, value]) => [span({ title: name }, labelOf(name)), readable(name, value)]);
   if (deadLetterQueue) {
-    rows.push(['deadLetterQueue', [a({ href: address({ queue: { api, account, region, key: deadLetterQueue } }) }, deadLetterQueue),
+    rows.push([labelOf('deadLetterQueue'), [a({ href: address({ queue: { api, account, region, key: deadLetterQueue } }) }, deadLetterQueue),
       ` after ${count(maxReceiveCount)} receives`]]);
   }
   return [
@@ -70,14 +74,14 @@ function shown(queue) {
 }
 
 function readable(name, value) {
-  if (name === 'QueueArn' || name === 'id') {
+  if (['url', 'QueueArn', 'id'].includes(name)) {
     return [value, copyButton(value)];
   }
   const raw = value >= 60 && small(value);
   switch (unit(name)) {
     case 'seconds': return [period(value), raw];
     case 'bytes': return [size(value), raw];
-    default: return value.startsWith('{') ? pre({ tabindex: 0 }, content(value).formatted ?? value) : value;
+    default: return value.startsWith('{') ? pre({ tabindex: 0 }, content(value).format?.() ?? value) : value;
   }
 }
 

@@ -2,7 +2,7 @@ import { h } from './preact.module.js';
 import { server } from './api.js';
 import { ask } from './dialog.js';
 import { Form } from './form.js';
-import { tags } from './elements.js';
+import { tags, unseenHead } from './elements.js';
 import { count } from './format.js';
 
 const { button, h2, input, p, section, table, tbody, td, th, thead, tr } = tags;
@@ -18,7 +18,7 @@ export function snapshots(kept, change, act) {
     h2('Snapshots'),
     kept.length === 0 && p({ class: 'note' }, 'Keep all queues and messages as they are now, and return to them whenever you like.'),
     kept.length > 0 && table(
-      thead(tr(th('Name'), th({ class: 'number' }, 'Queues'), th({ class: 'number' }, 'Messages'), th())),
+      thead(tr(th('Name'), th({ class: 'number' }, 'Queues'), th({ class: 'number' }, 'Messages'), unseenHead('Actions'))),
       tbody(kept.map(({ name, queues, messages }) => tr({ key: name },
         td({ class: 'name' }, name),
         td({ class: 'number' }, count(queues)),

@@ -64,16 +64,16 @@ export class TestScreen extends Component {
   }
 
   change = async (method, path, body) => {
+    this.setState({ problem: undefined });
     const answer = await request(method, path, { account: this.props.filters.account }, body);
     await this.load();
     return answer;
   };
 
   /** For buttons without a form, which would show the problem. */
-  act = (...what) => {
-    this.setState({ problem: undefined });
-    return this.change(...what).catch(problem => this.setState({ problem: problem.message }));
-  };
+  act = (method, path) => this.change(method, path).catch(this.report);
+
+  report = problem => this.setState({ problem: problem.message });
 
   render() {
     const { tools, names, failure, problem } = this.state;
@@ -88,7 +88,8 @@ export class TestScreen extends Component {
       failure && !tools && p({ class: 'empty', role: 'alert' }, failure),
       problem && p({ class: 'notice alarm', role: 'alert' }, problem),
       tools && names && div({ class: 'settings' },
-        h(ClockSection, { clock: tools.clock, change: this.change, act: this.act }),
+        h(ClockSection, { clock: tools.clock, change: this.change, act: this.act, report: this.report,
+          preview: by => get('/clock/preview', { account, by }) }),
         h(FaultsSection, { faults: tools.faults, names, change: this.change, act: this.act }),
         snapshots(tools.kept, this.change, this.act)),
     ];

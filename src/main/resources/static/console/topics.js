@@ -2,7 +2,7 @@ import { Component, h } from './preact.module.js';
 import { get, Live, request, server } from './api.js';
 import { AttributesForm } from './attributes-form.js';
 import { ask } from './dialog.js';
-import { mark, SearchField, tags, when } from './elements.js';
+import { mark, SearchField, tags, unseenHead, when } from './elements.js';
 import { Form } from './form.js';
 import { Clock, count, duration } from './format.js';
 import { address, filter, numberedAccount } from './route.js';
@@ -68,7 +68,7 @@ export class TopicsScreen extends Component {
       div({ class: 'heading' },
         h1('Topics', topics && small(count(topics.length))),
         div({ class: 'filters' },
-          h(SearchField, { placeholder: 'Search', label: 'Search topics by name', value: search ?? '', search: text => filter({ search: text }) }),
+          h(SearchField, { placeholder: 'Search topics', label: 'Search topics by name', value: search ?? '', search: text => filter({ search: text }) }),
           form)),
       failure && !topics && p({ class: 'empty', role: 'alert' }, failure),
       topics?.length === 0 && div({ class: 'empty' }, p('No topic matches.'), a({ href: address({ screen: 'topics' }) }, 'Show all topics')),
@@ -77,8 +77,8 @@ export class TopicsScreen extends Component {
   }
 
   list(topics) {
-    const place = ({ account, region }) => `${account} · ${region}`;
-    const showsPlace = new Set(topics.map(place)).size > 1;
+    const owner = ({ account, region }) => `${account} · ${region}`;
+    const showsOwner = new Set(topics.map(owner)).size > 1;
     return table({ class: 'queues' },
         thead(tr(th('Name'), th({ class: 'number' }, 'Subscriptions'), th({ class: 'number' }, 'Waiting'))),
         tbody(topics.map(topic => tr({ key: address({ topic }) },
@@ -86,7 +86,7 @@ export class TopicsScreen extends Component {
             a({ class: 'row', href: address({ topic }) }, topic.name),
             small(
               topic.failing.length > 0 && span({ class: 'alarm' }, `Cannot push to ${topic.failing.slice(0, 3).join(', ')}${topic.failing.length > 3 ? ' and others' : ''}`),
-              showsPlace && span(place(topic)))),
+              showsOwner && span(owner(topic)))),
           td({ class: 'number' }, count(topic.subscriptions)),
           td({ class: `number ${topic.waiting ? '' : 'zero'}`, title: 'Messages that some subscription has not got yet' }, count(topic.waiting))))));
   }
@@ -197,7 +197,7 @@ export class TopicScreen extends Component {
         div(
           h1(a({ href: address({ screen: 'topics' }), class: 'quiet' }, 'Topics'), span({ class: 'quiet' }, '/'), name, span({ class: 'tag' }, 'MNS')),
           small(`${account} · ${region}`)),
-        !server.readOnly && div({ class: 'actions' }, button({ type: 'button', class: 'danger', onClick: this.remove }, 'Delete'))),
+        !server.readOnly && div({ class: 'actions' }, button({ type: 'button', class: 'quiet', onClick: this.remove }, 'Delete topic'))),
       section({ class: 'wide-settings settings' }, div(
         div({ class: 'title' },
           h2('Subscriptions'),
@@ -218,7 +218,7 @@ export class TopicScreen extends Component {
     return subscriptions.length === 0
       ? p({ class: 'note' }, 'What is published now goes nowhere. Subscribe a queue or an HTTP endpoint.')
       : table(
-        thead(tr(th('Name'), th('Endpoint'), th({ class: 'wide' }, 'Tag'), th({ class: 'number' }, 'Waiting'), th())),
+        thead(tr(th('Name'), th('Endpoint'), th({ class: 'wide' }, 'Tag'), th({ class: 'number' }, 'Waiting'), unseenHead('Actions'))),
         tbody(subscriptions.map(subscription => this.row(subscription))));
   }
 

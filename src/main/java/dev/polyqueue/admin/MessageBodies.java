@@ -20,6 +20,7 @@ import tools.jackson.databind.node.MissingNode;
 /**
  * Finds what an application has put into a message, inside what SDKs, frameworks and topics wrap around it: Base64, JSON
  * in a string, notifications of SNS and MNS, CloudEvents, and Celery's envelope. No method fails on any body.
+ * The console searches only bodies that {@code MessageSearchRepository} takes for encoded, so add new envelopes there too.
  */
 public final class MessageBodies {
 

@@ -3,6 +3,7 @@ package dev.polyqueue.admin.console;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.polyqueue.admin.console.LastHour.Minutes;
+import dev.polyqueue.admin.console.LatestActivity.Seconds;
 import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.queue.Queue;
@@ -23,21 +24,26 @@ class ActivityController {
 
     private final QueueCatalog catalog;
     private final LastHour lastHour;
+    private final LatestActivity latest;
     private final Receivers receivers;
 
-    ActivityController(QueueCatalog catalog, LastHour lastHour, Receivers receivers) {
+    ActivityController(QueueCatalog catalog, LastHour lastHour, LatestActivity latest, Receivers receivers) {
         this.catalog = catalog;
         this.lastHour = lastHour;
+        this.latest = latest;
         this.receivers = receivers;
     }
 
     /**
      * The activity on this server.
      *
+     * @param latest the five minutes that end with the latest activity; absent if there was none in the last hour
      * @param waiting the clients that wait for messages, at most 100
      * @param waitingCount how many there are
      */
-    record Activity(@JsonUnwrapped Minutes minutes, List<WaitingClient> waiting, int waitingCount) {}
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Activity(
+            @JsonUnwrapped Minutes minutes, @Nullable Seconds latest, List<WaitingClient> waiting, int waitingCount) {}
 
     /**
      * A client that waits for messages.
@@ -73,6 +79,7 @@ class ActivityController {
                 .toList();
         return new Activity(
                 lastHour.of(queue.id()),
+                latest.of(queue.id()),
                 waiting.stream().limit(MAX_WAITING).map(WaitingClient::of).toList(),
                 waiting.size());
     }

@@ -132,7 +132,7 @@ class BulkController {
      */
     @GetMapping("/tasks/{task}")
     TaskView showTask(QueueReference reference, @PathVariable("task") String id) {
-        return view(find(reference, id));
+        return view(find(catalog.find(reference), id));
     }
 
     private static void checkRate(@Nullable Integer perSecond) {
@@ -153,12 +153,13 @@ class BulkController {
             @PathVariable("task") String id,
             @RequestParam(required = false) @Nullable Integer perSecond) {
         checkRate(perSecond);
-        BulkTask task = find(reference, id);
+        Queue queue = catalog.findToChange(reference);
+        BulkTask task = find(queue, id);
         if (!tasks.start(id, perSecond)) {
             throw InvalidRequest.conflict("The task cannot be started, because it is "
                     + task.status().name().toLowerCase(Locale.ROOT));
         }
-        return view(find(reference, id));
+        return view(find(queue, id));
     }
 
     /**
@@ -169,11 +170,10 @@ class BulkController {
     @DeleteMapping("/tasks/{task}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void stopTask(QueueReference reference, @PathVariable("task") String id) {
-        tasks.cancel(find(reference, id).id());
+        tasks.cancel(find(catalog.findToChange(reference), id).id());
     }
 
-    private BulkTask find(QueueReference reference, String id) {
-        Queue queue = catalog.find(reference);
+    private BulkTask find(Queue queue, String id) {
         return tasks.find(id)
                 .filter(task -> task.queue().equals(queue.key()))
                 .orElseThrow(() -> InvalidRequest.notFound("The queue has no task " + id));

@@ -54,6 +54,15 @@ class ConsoleConfiguration {
     }
 
     @Bean
+    LatestActivity latestActivity(DepthCache depths, MessageEventCounts events) {
+        return new LatestActivity(
+                () -> depths.snapshot(Duration.ofMillis(500)).map(Snapshot::depths),
+                events::queues,
+                events::count,
+                System::nanoTime);
+    }
+
+    @Bean
     GroupedOpenApi consoleDocument() {
         return ApiDocument.CONSOLE.generatedFrom(getClass().getPackageName()).build();
     }

@@ -42,7 +42,7 @@ class ConsumerGroupsController {
     private static final String ATTRIBUTE = "attribute.";
     private static final SearchCriteria LATEST = new SearchCriteria(
             MessageState.ANY,
-            SearchOrder.NEWEST_FIRST,
+            SearchOrder.LAST_SENT_FIRST,
             "",
             List.of(),
             "",

@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.console;
 
+import dev.polyqueue.admin.MessageBodies;
 import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.message.Message;
@@ -7,7 +8,6 @@ import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.engine.message.search.SearchCriteria;
 import dev.polyqueue.engine.message.search.SearchOrder;
 import dev.polyqueue.platform.web.InvalidRequest;
-import dev.polyqueue.platform.web.JsonBody;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
@@ -25,8 +25,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param exact decides about those that the database has found
  * @param needsBody whether it reads the whole body
+ * @param searched what lists show an excerpt for; null if nothing is searched for in the body
+ * @param fields the paths of the JSON fields that lists show
  */
-record MessageFilter(SearchCriteria criteria, Predicate<Message> exact, boolean needsBody) {
+record MessageFilter(
+        SearchCriteria criteria,
+        Predicate<Message> exact,
+        boolean needsBody,
+        @Nullable TextSearch searched,
+        List<String> fields) {
 
     private static final Set<String> OPTIONS = Set.of(
             "api",
@@ -37,6 +44,7 @@ record MessageFilter(SearchCriteria criteria, Predicate<Message> exact, boolean 
             "order",
             "after",
             "limit",
+            "field",
             "search",
             "bodyContains",
             "messageGroup",
@@ -52,8 +60,10 @@ record MessageFilter(SearchCriteria criteria, Predicate<Message> exact, boolean 
     /** Texts that look the same in JSON, whoever wrote it. */
     private static final Pattern NEVER_ESCAPED = Pattern.compile("[A-Za-z0-9 _.:@-]+");
 
-    /** Enough for a preview in any language. */
-    private static final int PREVIEW_BYTES = 4 * MessageView.PREVIEW;
+    /** Enough for most envelopes, which can only be opened as a whole. */
+    private static final int PREVIEW_BYTES = 16 << 10;
+
+    private static final int MAX_FIELDS = 10;
 
     private static final int ALL_BYTES = 1 << 28;
 
@@ -62,13 +72,21 @@ record MessageFilter(SearchCriteria criteria, Predicate<Message> exact, boolean 
         String inBody = parameters.getOrDefault("bodyContains", "");
         String inAttributes = "";
         boolean needsBody = false;
+        TextSearch searched = null;
         Predicate<Message> exact = message -> true;
+        if (!inBody.isEmpty()) {
+            TextSearch part = TextSearch.exactly(inBody);
+            exact = message -> part.isIn(message.body());
+            searched = part;
+            needsBody = true;
+        }
         for (Entry<String, String> parameter : parameters.entrySet()) {
             String name = parameter.getKey();
             String value = parameter.getValue();
             if (name.startsWith(FIELD)) {
                 String path = name.substring(FIELD.length());
-                exact = exact.and(message -> value.equals(JsonBody.field(message.body(), path)));
+                exact = exact.and(message -> MessageBodies.fields(message.body(), path).contains(value));
+                searched = TextSearch.exactly(value);
                 inBody = inBody.isEmpty() && NEVER_ESCAPED.matcher(value).matches() ? value : inBody;
                 needsBody = true;
             } else if (name.startsWith(ATTRIBUTE)) {
@@ -86,19 +104,27 @@ record MessageFilter(SearchCriteria criteria, Predicate<Message> exact, boolean 
             }
         }
         String search = parameters.getOrDefault("search", "").strip();
+        List<Long> ids = search.isEmpty() ? List.of() : api.idsOf(search);
+        if (!search.isEmpty()) {
+            TextSearch text = TextSearch.inAnyCase(search);
+            exact = exact.and(message -> ids.contains(message.id()) || text.isIn(message.body()));
+            searched = text;
+            needsBody = true;
+        }
+        List<String> fields = fields(parameters.getOrDefault("field", ""));
         SearchCriteria criteria = new SearchCriteria(
                 state(parameters.get("state")),
                 order(parameters.get("order")),
                 search,
-                search.isEmpty() ? List.of() : api.idsOf(search),
+                ids,
                 inBody,
                 inAttributes,
                 parameters.getOrDefault("messageGroup", ""),
                 parameters.getOrDefault("source", ""),
                 time("sentAfter", parameters.get("sentAfter"), 0),
                 time("sentBefore", parameters.get("sentBefore"), Long.MAX_VALUE),
-                needsBody ? ALL_BYTES : PREVIEW_BYTES);
-        return new MessageFilter(criteria, exact, needsBody);
+                needsBody || !fields.isEmpty() ? ALL_BYTES : PREVIEW_BYTES);
+        return new MessageFilter(criteria, exact, needsBody, searched, fields);
     }
 
     /** The same messages in another order and with their whole bodies, or with no more of them than this filter needs. */
@@ -115,13 +141,21 @@ record MessageFilter(SearchCriteria criteria, Predicate<Message> exact, boolean 
                 criteria.sentFrom(),
                 criteria.sentUntil(),
                 bodies || needsBody ? ALL_BYTES : 0);
-        return new MessageFilter(other, exact, needsBody);
+        return new MessageFilter(other, exact, needsBody, searched, fields);
     }
 
     /** The text of an attribute; null if there is none. */
     static @Nullable String attribute(Message message, String name) {
         Attribute attribute = message.attributes().find(name);
         return attribute == null ? null : attribute.textOrBase64();
+    }
+
+    private static List<String> fields(String paths) {
+        List<String> fields = paths.isEmpty() ? List.of() : List.of(paths.split(","));
+        if (fields.size() > MAX_FIELDS) {
+            throw new InvalidRequest("field must have at most " + MAX_FIELDS + " paths, not " + fields.size());
+        }
+        return fields;
     }
 
     private static MessageState state(@Nullable String name) {
@@ -136,8 +170,8 @@ record MessageFilter(SearchCriteria criteria, Predicate<Message> exact, boolean 
 
     private static SearchOrder order(@Nullable String order) {
         return switch (order == null ? "" : order) {
-            case "", "newest" -> SearchOrder.NEWEST_FIRST;
-            case "oldest" -> SearchOrder.OLDEST_FIRST;
+            case "", "newest" -> SearchOrder.LAST_SENT_FIRST;
+            case "oldest" -> SearchOrder.FIRST_SENT_FIRST;
             default -> throw new InvalidRequest("order must be newest or oldest, not " + order);
         };
     }

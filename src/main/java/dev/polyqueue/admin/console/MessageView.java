@@ -1,5 +1,7 @@
 package dev.polyqueue.admin.console;
 
+import dev.polyqueue.admin.MessageBodies;
+import java.util.Objects;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.admin.testtools.EventView;
 import dev.polyqueue.engine.message.Attributes.Attribute;
@@ -28,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * @param key selects the message in requests. Changes when it is received, but older ones remain valid
  * @param state {@code visible}, {@code inFlight}, {@code delayed}, or {@code gone} if it is only in the history
  * @param body in a list, at most the first 300 characters. Absent if not asked for
+ * @param decodedBody what is inside the body's Base64 or envelope, as long as {@code body} at most; absent if it has neither
+ * @param excerpt in the result of a search, the part of the decoded or original body around the first match
+ * @param fields in a list, the values of the JSON fields that were asked for, by their paths; 300 characters at most
  * @param binary whether the body is no text, but Base64
  * @param size of the whole body in bytes
  * @param visibleAt when it becomes or has become visible
@@ -43,6 +48,9 @@ record MessageView(
         String key,
         String state,
         @Nullable String body,
+        @Nullable String decodedBody,
+        @Nullable String excerpt,
+        @Nullable Map<String, String> fields,
         @Nullable Boolean binary,
         @Nullable Long size,
         @Nullable Instant sent,
@@ -79,7 +87,21 @@ record MessageView(
 
     /** @param now the time of the account */
     static MessageView inList(String id, FoundMessage found, long now) {
-        return of(id, found, now, PREVIEW, null, null, null);
+        return of(id, found, now, PREVIEW, decodedPreview(found.message().body()), null, null, null, null, null);
+    }
+
+    /** With the excerpt and the fields that a filter asks for. */
+    static MessageView inList(String id, FoundMessage found, long now, MessageFilter filter) {
+        byte[] body = found.message().body();
+        Map<String, String> fields = new TreeMap<>();
+        for (String path : filter.fields()) {
+            MessageBodies.fields(body, path).stream()
+                    .findFirst()
+                    .ifPresent(value -> fields.put(path, cut(value, PREVIEW)));
+        }
+        TextSearch searched = filter.searched();
+        String excerpt = searched == null ? null : searched.excerpt(body);
+        return of(id, found, now, PREVIEW, decodedPreview(body), excerpt, filter.fields().isEmpty() ? null : fields, null, null, null);
     }
 
     /** @param now the time of the account */
@@ -91,9 +113,27 @@ record MessageView(
                 found,
                 now,
                 withBody ? Integer.MAX_VALUE : 0,
-                message.attributes().user().stream().map(AttributeView::of).toList(),
+                withBody ? MessageBodies.decoded(message.body()) : null,
+                null,
+                null,
+                attributes(message),
                 systemAttributes(message),
                 withoutMessage(history));
+    }
+
+    /** As it was sent, for a file. */
+    static MessageView exported(String id, FoundMessage found, long now) {
+        Message message = found.message();
+        return of(id, found, now, Integer.MAX_VALUE, null, null, null, attributes(message), systemAttributes(message), null);
+    }
+
+    private static List<AttributeView> attributes(Message message) {
+        return message.attributes().user().stream().map(AttributeView::of).toList();
+    }
+
+    private static @Nullable String decodedPreview(byte[] body) {
+        String decoded = MessageBodies.decoded(body);
+        return decoded == null ? null : cut(decoded, PREVIEW);
     }
 
     private static Map<String, String> systemAttributes(Message message) {
@@ -104,15 +144,19 @@ record MessageView(
 
     /** A message that is no longer in the queue. */
     static MessageView gone(String id, MessagePosition position, List<EventView> history) {
+        String body = history.stream()
+                .map(EventView::body)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
         return new MessageView(
                 id,
                 key(position),
                 "gone",
-                history.stream()
-                        .map(EventView::body)
-                        .filter(body -> body != null)
-                        .findFirst()
-                        .orElse(null),
+                body,
+                body == null ? null : MessageBodies.decoded(body.getBytes(StandardCharsets.UTF_8)),
+                null,
+                null,
                 null,
                 null,
                 null,
@@ -140,6 +184,9 @@ record MessageView(
             FoundMessage found,
             long now,
             int maxCharacters,
+            @Nullable String decodedBody,
+            @Nullable String excerpt,
+            @Nullable Map<String, String> fields,
             @Nullable List<AttributeView> attributes,
             @Nullable Map<String, String> systemAttributes,
             @Nullable List<EventView> history) {
@@ -151,6 +198,9 @@ record MessageView(
                 key(found.position()),
                 name(found.state(now)),
                 maxCharacters == 0 ? null : cut(body, maxCharacters),
+                decodedBody,
+                excerpt,
+                fields,
                 text == null ? true : null,
                 found.size(),
                 Instant.ofEpochMilli(message.sentAt()),
@@ -183,7 +233,7 @@ record MessageView(
         return valid ? text.flip().toString() : null;
     }
 
-    private static String cut(String text, int maxCharacters) {
+    static String cut(String text, int maxCharacters) {
         if (text.length() <= maxCharacters) {
             return text;
         }

@@ -77,7 +77,12 @@ class MessagesController {
     /**
      * Lists or searches messages without receiving them. Messages can also be selected by a field of a JSON body, such
      * as {@code body.customer.id=42}, and by a message attribute, such as {@code attribute.color=red}, or
-     * {@code withoutAttribute=color}. {@code withoutSource=true} selects those that were never dead-lettered.
+     * {@code withoutAttribute=color}. {@code withoutSource=true} selects those that were never dead-lettered. Texts and
+     * fields are also found inside Base64, JSON in a string, and the envelopes of SNS, MNS, CloudEvents and Celery.
+     * {@code field=customer.id,total} returns the values of up to 10 fields.
+     *
+     * <p>Up to 10,000 messages are sorted by the time of sending. More are listed by priority or channel, and then by
+     * when they become visible. FIFO queues are listed by message group.
      *
      * <p>A long search answers after a quarter of a second with what it has found, perhaps nothing. As long as there is
      * a {@code next}, ask again with it as {@code after}.
@@ -143,6 +148,7 @@ class MessagesController {
         private final long start = System.nanoTime();
         private final List<MessageView> messages = new ArrayList<>();
         private int read;
+        private int rejected;
 
         Search(Queue queue, ConsumerGroup consumerGroup, MessageFilter filter, int limit) {
             this.queue = queue;
@@ -152,20 +158,31 @@ class MessagesController {
         }
 
         CompletableFuture<MessagePage> continueAfter(@Nullable MessagePosition position) {
-            return search.next(queue, consumerGroup, filter.criteria(), position, limit - messages.size())
+            // The more of the database's findings do not fit when decoded, the more it is asked for at once.
+            int wanted = Math.min(MAX_PAGE, limit - messages.size() + rejected);
+            return search.next(queue, consumerGroup, filter.criteria(), position, wanted)
                     .thenComposeAsync(this::add);
         }
 
         private CompletableFuture<MessagePage> add(SearchPage step) {
             long now = clocks.now(queue.account());
-            for (FoundMessage found : step.messages()) {
-                if (filter.exact().test(found.message())) {
-                    messages.add(MessageView.inList(
-                            apis.messageId(queue, found.message().id()), found, now));
-                }
-            }
             read += step.read();
             MessagePosition end = step.end();
+            int unused = step.messages().size();
+            for (FoundMessage found : step.messages()) {
+                unused--;
+                if (filter.exact().test(found.message())) {
+                    messages.add(MessageView.inList(
+                            apis.messageId(queue, found.message().id()), found, now, filter));
+                } else {
+                    rejected++;
+                }
+                if (messages.size() == limit && unused > 0) {
+                    end = step.endAt(found);
+                    read -= unused;
+                    break;
+                }
+            }
             boolean over = end == null || messages.size() >= limit || System.nanoTime() - start > MAX_NANOS;
             return over
                     ? CompletableFuture.completedFuture(new MessagePage(

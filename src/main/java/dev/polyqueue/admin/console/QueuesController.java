@@ -302,11 +302,11 @@ class QueuesController {
     @PostMapping("/{queue}/redrive")
     @ResponseStatus(HttpStatus.CREATED)
     RedriveView startRedrive(QueueReference reference) {
+        Queue queue = catalog.findToChange(reference);
         Entry entry = catalog.findEntry(reference);
         if (entry.sources().isEmpty()) {
             throw new InvalidRequest(entry.name() + " is not the dead-letter queue of any queue");
         }
-        Queue queue = entry.queue();
         long toMove = messages.counts(queue, queue.primary()).join().visible();
         return tasks.start(queue, null, null, toMove)
                 .map(RedriveView::of)
@@ -317,6 +317,6 @@ class QueuesController {
     @DeleteMapping("/{queue}/redrive")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void stopRedrive(QueueReference reference) {
-        tasks.latest(catalog.find(reference), 1).forEach(task -> tasks.cancel(task.id()));
+        tasks.latest(catalog.findToChange(reference), 1).forEach(task -> tasks.cancel(task.id()));
     }
 }

@@ -134,8 +134,8 @@ class TransferController {
 
     private Optional<MessageView> view(Queue queue, MessageFilter filter, FoundMessage found) {
         return filter.exact().test(found.message())
-                ? Optional.of(MessageView.complete(
-                        apis.messageId(queue, found.message().id()), found, clocks.now(queue.account()), true, null))
+                ? Optional.of(MessageView.exported(
+                        apis.messageId(queue, found.message().id()), found, clocks.now(queue.account())))
                 : Optional.empty();
     }
 

@@ -18,6 +18,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Moves and stops the clocks of accounts. */
@@ -83,12 +84,7 @@ class ClockController {
         if (request == null || request.by == null) {
             throw new InvalidRequest("Say how far to move the clock, such as {\"by\": \"15m\"}");
         }
-        Duration by = Durations.parse("by", request.by);
-        if (by.isNegative() || by.compareTo(MAX_ADVANCE) > 0) {
-            throw new InvalidRequest("by must be from 0s to " + MAX_ADVANCE.toDays()
-                    + "d, not " + request.by + ". To return to real time, send DELETE "
-                    + TestToolsConfiguration.PATH + "/clock");
-        }
+        Duration by = distance(request.by);
         List<CompletableFuture<Due>> advances = accounts.names().stream()
                 .map(account -> time.advance(account, by))
                 .toList();
@@ -97,6 +93,32 @@ class ClockController {
                         Instant.ofEpochMilli(clocks.now(first(accounts))),
                         advances.stream().mapToLong(due -> due.join().visible()).sum(),
                         advances.stream().mapToLong(due -> due.join().expired()).sum()));
+    }
+
+    /**
+     * Tells what an advance would do, without moving the clock.
+     *
+     * @param by how far, as in {@code advanceClock}
+     */
+    @GetMapping("/preview")
+    Advanced previewAdvance(TestAccounts accounts, @RequestParam String by) {
+        Duration distance = distance(by);
+        List<Due> due = accounts.names().stream()
+                .map(account -> time.preview(account, distance))
+                .toList();
+        return new Advanced(
+                Instant.ofEpochMilli(clocks.now(first(accounts))).plus(distance),
+                due.stream().mapToLong(Due::visible).sum(),
+                due.stream().mapToLong(Due::expired).sum());
+    }
+
+    private static Duration distance(String text) {
+        Duration by = Durations.parse("by", text);
+        if (by.isNegative() || by.compareTo(MAX_ADVANCE) > 0) {
+            throw new InvalidRequest("by must be from 0s to " + MAX_ADVANCE.toDays() + "d, not " + text
+                    + ". To return to real time, send DELETE " + TestToolsConfiguration.PATH + "/clock");
+        }
+        return by;
     }
 
     /** Stops the clock. It then moves only when it is advanced. Receives that wait for messages end in real time. */

@@ -92,6 +92,12 @@ public final class AccountTime {
         });
     }
 
+    /** What {@link #advance} would do now. Blocks for a database round trip. */
+    public Due preview(String account, Duration by) {
+        long now = clocks.now(account);
+        return accounts.due(account, now, now + by.toMillis());
+    }
+
     private CompletableFuture<Due> advanceNow(String account, long millis) {
         long now = clocks.now(account);
         long until = now + millis;

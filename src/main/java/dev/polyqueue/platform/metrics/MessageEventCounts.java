@@ -10,6 +10,7 @@ import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -102,8 +103,9 @@ public final class MessageEventCounts implements MessageObserver {
         return counts == null ? 0 : counts[event.ordinal()].sum();
     }
 
-    Set<Long> queues() {
-        return byQueue.keySet();
+    /** The ids of the queues in which something has happened. A live view. */
+    public Set<Long> queues() {
+        return Collections.unmodifiableSet(byQueue.keySet());
     }
 
     /** The counts of a queue, in the order of {@link Event}. */

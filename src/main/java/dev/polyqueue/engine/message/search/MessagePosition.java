@@ -14,6 +14,17 @@ import dev.polyqueue.engine.message.SentMessage;
  */
 public record MessagePosition(int bucket, long visibleAt, long id, long sequence, String messageGroup) {
 
+    private static final long BY_ID = -1;
+
+    /** Where a search in the order of sending continues. */
+    static MessagePosition afterId(long id) {
+        return standard(0, BY_ID, id);
+    }
+
+    boolean isById() {
+        return visibleAt == BY_ID;
+    }
+
     /** A position in a standard queue. */
     public static MessagePosition standard(int bucket, long visibleAt, long id) {
         return new MessagePosition(bucket, visibleAt, id, 0, "");

@@ -34,107 +34,57 @@ class MessageSearchRepository {
     /** Comes after the names of all message groups, which are in ASCII. */
     private static final String LAST_GROUP = "\uFFFD";
 
-    // The last row that was looked at is returned even if it does not match, because the next step continues after it.
-    // A step looks at fewer rows, and returns fewer, if they are large.
+    private static final String OLDEST_FIRST = step("""
+            SELECT delivery.bucket, delivery.visible_at, delivery.id, NULL AS message_group, 0 AS sequence,
+                   delivery.receive_count, delivery.first_received_at, delivery.sent_at, delivery.source,
+                   delivery.channel, coalesce(delivery.attributes, payload.attributes) AS attributes,
+                   coalesce(delivery.body, payload.body) AS body
+            FROM delivery
+            LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
+            WHERE delivery.consumer_group_id = :consumerGroupId AND delivery.bucket = :bucket
+              AND (delivery.visible_at, delivery.id) > (:visibleAt, :id) AND delivery.visible_at <= :last
+            ORDER BY delivery.visible_at, delivery.id LIMIT :rows
+            """);
 
-    private static final String OLDEST_FIRST = """
-            SELECT bucket, visible_at, id, message_group, sequence, receive_count, first_received_at, sent_at, source,
-                   channel, attributes, substring(body FROM 1 FOR :bodyBytes), octet_length(body), matches, number
-            FROM (
-              SELECT *, sum(least(octet_length(body), :bodyBytes) + coalesce(octet_length(attributes), 0))
-                          OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS returned_before
-              FROM (
-                SELECT *, row_number() OVER () AS number, lead(false, 1, true) OVER () AS last,
-                       (visible_at <= :now OR CASE WHEN receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END)
-                         AND sent_at > :sentAfter AND sent_at >= :sentFrom AND sent_at < :sentUntil
-                         AND (:source = '' OR source = :source)
-                         AND (:attribute::bytea = '' OR position(:attribute::bytea IN attributes) > 0)
-                         AND (:moreText::bytea = '' OR position(:moreText::bytea IN body) > 0)
-                         AND (id = ANY (:ids::int8[]) OR (:exact::bytea = '' OR position(:exact::bytea IN body) > 0)
-                           AND CASE WHEN :pattern = '' THEN true
-                                    WHEN position(decode('00', 'hex') IN body) > 0 THEN position(:text::bytea IN body) > 0
-                                    ELSE convert_from(body, 'UTF8') ~ :pattern END) AS matches
-                FROM (
-                  SELECT *, sum(octet_length(body)) OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS bytes_before
-                  FROM (
-                    SELECT delivery.bucket, delivery.visible_at, delivery.id, NULL AS message_group, 0 AS sequence,
-                           delivery.receive_count, delivery.first_received_at, delivery.sent_at, delivery.source,
-                           delivery.channel, coalesce(delivery.attributes, payload.attributes) AS attributes,
-                           coalesce(delivery.body, payload.body) AS body
-                    FROM delivery
-                    LEFT JOIN payload
-                      ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
-                    WHERE delivery.consumer_group_id = :consumerGroupId AND delivery.bucket = :bucket
-                      AND (delivery.visible_at, delivery.id) > (:visibleAt, :id) AND delivery.visible_at <= :last
-                    ORDER BY delivery.visible_at, delivery.id LIMIT :rows) AS next) AS step
-                WHERE coalesce(bytes_before, 0) < :maxBytes) AS marked
-              WHERE matches OR last LIMIT :limit) AS chosen
-            WHERE coalesce(returned_before, 0) < :maxReturnedBytes
-            """;
+    private static final String NEWEST_FIRST = step("""
+            SELECT delivery.bucket, delivery.visible_at, delivery.id, NULL AS message_group, 0 AS sequence,
+                   delivery.receive_count, delivery.first_received_at, delivery.sent_at, delivery.source,
+                   delivery.channel, coalesce(delivery.attributes, payload.attributes) AS attributes,
+                   coalesce(delivery.body, payload.body) AS body
+            FROM delivery
+            LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
+            WHERE delivery.consumer_group_id = :consumerGroupId AND delivery.bucket = :bucket
+              AND (delivery.visible_at, delivery.id) < (:visibleAt, :id) AND delivery.visible_at > :last
+            ORDER BY delivery.visible_at DESC, delivery.id DESC LIMIT :rows
+            """);
 
-    private static final String NEWEST_FIRST = """
-            SELECT bucket, visible_at, id, message_group, sequence, receive_count, first_received_at, sent_at, source,
-                   channel, attributes, substring(body FROM 1 FOR :bodyBytes), octet_length(body), matches, number
+    // Sorts the index of the whole consumer group, but reads only the rows that the step needs.
+    private static final String BY_ID = step("""
+            SELECT sorted.bucket, sorted.visible_at, sorted.id, NULL AS message_group, 0 AS sequence, found.*
             FROM (
-              SELECT *, sum(least(octet_length(body), :bodyBytes) + coalesce(octet_length(attributes), 0))
-                          OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS returned_before
-              FROM (
-                SELECT *, row_number() OVER () AS number, lead(false, 1, true) OVER () AS last,
-                       (visible_at <= :now OR CASE WHEN receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END)
-                         AND sent_at > :sentAfter AND sent_at >= :sentFrom AND sent_at < :sentUntil
-                         AND (:source = '' OR source = :source)
-                         AND (:attribute::bytea = '' OR position(:attribute::bytea IN attributes) > 0)
-                         AND (:moreText::bytea = '' OR position(:moreText::bytea IN body) > 0)
-                         AND (id = ANY (:ids::int8[]) OR (:exact::bytea = '' OR position(:exact::bytea IN body) > 0)
-                           AND CASE WHEN :pattern = '' THEN true
-                                    WHEN position(decode('00', 'hex') IN body) > 0 THEN position(:text::bytea IN body) > 0
-                                    ELSE convert_from(body, 'UTF8') ~ :pattern END) AS matches
-                FROM (
-                  SELECT *, sum(octet_length(body)) OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS bytes_before
-                  FROM (
-                    SELECT delivery.bucket, delivery.visible_at, delivery.id, NULL AS message_group, 0 AS sequence,
-                           delivery.receive_count, delivery.first_received_at, delivery.sent_at, delivery.source,
-                           delivery.channel, coalesce(delivery.attributes, payload.attributes) AS attributes,
-                           coalesce(delivery.body, payload.body) AS body
-                    FROM delivery
-                    LEFT JOIN payload
-                      ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
-                    WHERE delivery.consumer_group_id = :consumerGroupId AND delivery.bucket = :bucket
-                      AND (delivery.visible_at, delivery.id) < (:visibleAt, :id) AND delivery.visible_at > :last
-                    ORDER BY delivery.visible_at DESC, delivery.id DESC LIMIT :rows) AS next) AS step
-                WHERE coalesce(bytes_before, 0) < :maxBytes) AS marked
-              WHERE matches OR last LIMIT :limit) AS chosen
-            WHERE coalesce(returned_before, 0) < :maxReturnedBytes
-            """;
+              SELECT bucket, visible_at, id FROM delivery
+              WHERE consumer_group_id = :consumerGroupId AND id * :direction::int8 > :id::int8 * :direction::int8
+              ORDER BY id * :direction::int8 LIMIT :rows) AS sorted
+            CROSS JOIN LATERAL (
+              SELECT delivery.receive_count, delivery.first_received_at, delivery.sent_at, delivery.source,
+                     delivery.channel, coalesce(delivery.attributes, payload.attributes) AS attributes,
+                     coalesce(delivery.body, payload.body) AS body
+              FROM delivery
+              LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
+              WHERE delivery.consumer_group_id = :consumerGroupId AND delivery.bucket = sorted.bucket
+                AND delivery.visible_at = sorted.visible_at AND delivery.id = sorted.id
+              LIMIT 1) AS found
+            """);
 
-    private static final String FIFO = """
-            SELECT 0, visible_at, id, message_group, sequence, receive_count, first_received_at, sent_at, source,
-                   NULL, attributes, substring(body FROM 1 FOR :bodyBytes), octet_length(body), matches, number
-            FROM (
-              SELECT *, sum(least(octet_length(body), :bodyBytes) + coalesce(octet_length(attributes), 0))
-                          OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS returned_before
-              FROM (
-                SELECT *, row_number() OVER () AS number, lead(false, 1, true) OVER () AS last,
-                       CASE WHEN visible_at <= :now THEN :visible::boolean
-                            WHEN receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END
-                         AND sent_at > :sentAfter AND sent_at >= :sentFrom AND sent_at < :sentUntil
-                         AND (:source = '' OR source = :source)
-                         AND (:attribute::bytea = '' OR position(:attribute::bytea IN attributes) > 0)
-                         AND (:moreText::bytea = '' OR position(:moreText::bytea IN body) > 0)
-                         AND (id = ANY (:ids::int8[]) OR (:exact::bytea = '' OR position(:exact::bytea IN body) > 0)
-                           AND CASE WHEN :pattern = '' THEN true
-                                    WHEN position(decode('00', 'hex') IN body) > 0 THEN position(:text::bytea IN body) > 0
-                                    ELSE convert_from(body, 'UTF8') ~ :pattern END) AS matches
-                FROM (
-                  SELECT *, sum(octet_length(body)) OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS bytes_before
-                  FROM (
-                    SELECT * FROM fifo_delivery
-                    WHERE consumer_group_id = :consumerGroupId AND (message_group, sequence) > (:messageGroup, :sequence)
-                      AND message_group <= :lastGroup
-                    ORDER BY message_group, sequence LIMIT :rows) AS next) AS step
-                WHERE coalesce(bytes_before, 0) < :maxBytes) AS marked
-              WHERE matches OR last LIMIT :limit) AS chosen
-            WHERE coalesce(returned_before, 0) < :maxReturnedBytes
+    private static final String FIFO = step("""
+            SELECT 0 AS bucket, NULL AS channel, * FROM fifo_delivery
+            WHERE consumer_group_id = :consumerGroupId AND (message_group, sequence) > (:messageGroup, :sequence)
+              AND message_group <= :lastGroup
+            ORDER BY message_group, sequence LIMIT :rows
+            """);
+
+    private static final String COUNT_UP_TO = """
+            SELECT count(*) FROM (SELECT FROM delivery WHERE consumer_group_id = :consumerGroupId LIMIT :limit) AS few
             """;
 
     private static final String NEXT_BUCKET = """
@@ -235,6 +185,45 @@ class MessageSearchRepository {
     }
 
     /**
+     * A statement that selects from the given rows those that match, and the last one that it has read, because the next
+     * step continues after it. It reads fewer rows, and returns fewer, if they are large.
+     *
+     * <p>A body may contain a text in encoded form if it has an escape, begins like Base64, XML or a JSON string, or has
+     * a field of the envelopes of SNS, MNS, CloudEvents or Celery.
+     */
+    private static String step(String rows) {
+        return """
+                SELECT bucket, visible_at, id, message_group, sequence, receive_count, first_received_at, sent_at, source,
+                       channel, attributes, substring(body FROM 1 FOR :bodyBytes), octet_length(body), matches, number
+                FROM (
+                  SELECT *, sum(least(octet_length(body), :bodyBytes) + coalesce(octet_length(attributes), 0))
+                              OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS returned_before
+                  FROM (
+                    SELECT *, row_number() OVER () AS number, lead(false, 1, true) OVER () AS last,
+                           CASE WHEN visible_at <= :now THEN :visible::boolean
+                                WHEN receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END
+                             AND sent_at > :sentAfter AND sent_at >= :sentFrom AND sent_at < :sentUntil
+                             AND (:source = '' OR source = :source)
+                             AND (:attribute::bytea = '' OR position(:attribute::bytea IN attributes) > 0)
+                             AND ((:moreText::bytea = '' OR position(:moreText::bytea IN body) > 0)
+                               AND (id = ANY (:ids::int8[]) OR (:exact::bytea = '' OR position(:exact::bytea IN body) > 0)
+                                 AND CASE WHEN :pattern = '' THEN true
+                                          WHEN position(decode('00', 'hex') IN body) > 0 THEN position(:text::bytea IN body) > 0
+                                          ELSE convert_from(body, 'UTF8') ~ :pattern END)
+                               OR substring(body FOR 1) <> '{'
+                                 AND encode(substring(body FOR 24), 'escape') ~ '^[[:space:]]*(["<]|[A-Za-z0-9+/=]*[[:space:]]*$)'
+                               OR position(decode('5c', 'hex') IN body) > 0 OR position('Topic' IN body) > 0
+                               OR position('specversion' IN body) > 0 OR position('content-type' IN body) > 0) AS matches
+                    FROM (
+                      SELECT *, sum(octet_length(body)) OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS bytes_before
+                      FROM (%s) AS next) AS step
+                    WHERE coalesce(bytes_before, 0) < :maxBytes) AS marked
+                  WHERE matches OR last LIMIT :limit) AS chosen
+                WHERE coalesce(returned_before, 0) < :maxReturnedBytes
+                """.formatted(rows);
+    }
+
+    /**
      * A row that was looked at.
      *
      * @param matches whether it meets the criteria
@@ -266,7 +255,7 @@ class MessageSearchRepository {
         long latest = Math.min(
                 state == MessageState.VISIBLE ? search.now : Long.MAX_VALUE,
                 lastVisible(search.queue, after.bucket(), criteria));
-        boolean newestFirst = criteria.order() == SearchOrder.NEWEST_FIRST;
+        boolean newestFirst = criteria.order().isNewestFirst();
         boolean skips = newestFirst ? after.visibleAt() > latest : after.visibleAt() < earliest;
         long first = newestFirst ? latest : earliest;
         StatementSpec select = jdbc.sql(newestFirst ? NEWEST_FIRST : OLDEST_FIRST)
@@ -276,6 +265,25 @@ class MessageSearchRepository {
                 .param("id", skips ? Long.MAX_VALUE : after.id())
                 .param("last", newestFirst ? earliest : latest);
         return read(select, search, rows, limit);
+    }
+
+    /** Reads messages of all buckets in the order of their ids, see {@link #standard}. */
+    List<Row> byId(Search search, long after, int rows, int limit) {
+        StatementSpec select = jdbc.sql(BY_ID)
+                .param("queueId", search.queue.id())
+                .param("direction", search.criteria.order().isNewestFirst() ? -1 : 1)
+                .param("id", after);
+        return read(select, search, rows, limit);
+    }
+
+    /** Whether a consumer group of a standard queue has at most so many messages. Reads no more than that. */
+    boolean hasAtMost(int consumerGroupId, int messages) {
+        return jdbc.sql(COUNT_UP_TO)
+                        .param("consumerGroupId", consumerGroupId)
+                        .param("limit", messages + 1)
+                        .query(Long.class)
+                        .single()
+                <= messages;
     }
 
     /** When the last message that can match became visible. Those that were never received did after their delay. */
@@ -288,14 +296,12 @@ class MessageSearchRepository {
 
     /** Reads messages of a FIFO queue, see {@link #standard}. */
     List<Row> fifo(Search search, MessagePosition after, int rows, int limit) {
-        MessageState state = search.criteria.state();
         String only = search.criteria.messageGroup();
         boolean skips = after.messageGroup().compareTo(only) < 0;
         StatementSpec select = jdbc.sql(FIFO)
                 .param("messageGroup", skips ? only : after.messageGroup())
                 .param("sequence", skips ? Long.MIN_VALUE : after.sequence())
-                .param("lastGroup", only.isEmpty() ? LAST_GROUP : only)
-                .param("visible", state == MessageState.ANY || state == MessageState.VISIBLE);
+                .param("lastGroup", only.isEmpty() ? LAST_GROUP : only);
         return read(select, search, rows, limit);
     }
 
@@ -306,6 +312,7 @@ class MessageSearchRepository {
         return select.param("consumerGroupId", search.consumerGroupId)
                 .param("now", search.now)
                 .param("sentAfter", search.sentAfter)
+                .param("visible", state == MessageState.ANY || state == MessageState.VISIBLE)
                 .param("inFlight", state == MessageState.ANY || state == MessageState.IN_FLIGHT)
                 .param("delayed", state == MessageState.ANY || state == MessageState.DELAYED)
                 .param("sentFrom", criteria.sentFrom())

@@ -23,6 +23,9 @@ public class MessageSearchService {
     /** PostgreSQL reads so many rows with bodies of a kilobyte in about 10 milliseconds. */
     private static final int MAX_ROWS = 5_000;
 
+    /** So many messages are sorted in a few milliseconds. */
+    static final int MAX_SORTED = 10_000;
+
     /** A step ends once the bodies and attributes that it returns have this size. */
     static final int MAX_PAGE_BYTES = 256 << 10;
 
@@ -57,7 +60,13 @@ public class MessageSearchService {
                 }
             }
             Search search = new Search(queue, consumerGroup.id(), criteria, now, sentAfter);
-            return queue.isFifo() ? fifo(search, after, limit) : standard(search, after, limit);
+            if (queue.isFifo()) {
+                return fifo(search, after, limit);
+            }
+            boolean isById = after == null
+                    ? criteria.order().isBySending() && repository.hasAtMost(consumerGroup.id(), MAX_SORTED)
+                    : after.isById();
+            return isById ? byId(search, after, limit) : standard(search, after, limit);
         });
     }
 
@@ -71,14 +80,26 @@ public class MessageSearchService {
         return new SearchPage(matching(rows), last.found().position(), last.number());
     }
 
+    private SearchPage byId(Search search, @Nullable MessagePosition after, int limit) {
+        long start = after != null ? after.id() : search.criteria().order().isNewestFirst() ? Long.MAX_VALUE : 0;
+        List<Row> rows = repository.byId(search, start, MAX_ROWS, limit);
+        if (rows.isEmpty()) {
+            return new SearchPage(List.of(), null, 0);
+        }
+        Row last = rows.get(rows.size() - 1);
+        return new SearchPage(
+                matching(rows), MessagePosition.afterId(last.found().position().id()), last.number());
+    }
+
     private SearchPage standard(Search search, @Nullable MessagePosition after, int limit) {
         SearchOrder order = search.criteria().order();
-        boolean descending = order != SearchOrder.OLDEST_FIRST;
+        boolean descending = order.isNewestFirst() || order == SearchOrder.AT_LEAST_ONCE;
         List<FoundMessage> found = new ArrayList<>();
         int read = 0;
+        int buckets = 0; // counted so that a step also ends if there are many
         long bytes = 0;
         MessagePosition position = after;
-        while (found.size() < limit && read < MAX_ROWS && bytes < MAX_PAGE_BYTES) {
+        while (found.size() < limit && read + buckets < MAX_ROWS && bytes < MAX_PAGE_BYTES) {
             List<Row> rows = position == null
                     ? List.of()
                     : repository.standard(search, position, MAX_ROWS - read, limit - found.size());
@@ -88,9 +109,9 @@ public class MessageSearchService {
                 if (next.isEmpty()) {
                     return new SearchPage(found, null, read);
                 }
-                long start = order == SearchOrder.NEWEST_FIRST ? Long.MAX_VALUE : Long.MIN_VALUE;
+                long start = order.isNewestFirst() ? Long.MAX_VALUE : Long.MIN_VALUE;
                 position = MessagePosition.standard(next.get(), start, 0);
-                read++; // so that a step also ends if there are many buckets
+                buckets++;
             } else {
                 for (FoundMessage each : matching(rows)) {
                     found.add(each);

@@ -3,7 +3,8 @@ package dev.polyqueue.engine.message.search;
 import java.util.List;
 
 /**
- * What messages must have in common. Empty texts select all.
+ * What messages must have in common. Empty texts select all. A search for a part of the body also finds all messages
+ * whose bodies may be encoded, as in Base64. The caller decodes them and decides.
  *
  * @param order that of standard queues. FIFO queues are always read in the order of their message groups
  * @param text a part of the body in any case

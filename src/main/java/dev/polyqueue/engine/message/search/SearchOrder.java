@@ -1,12 +1,29 @@
 package dev.polyqueue.engine.message.search;
 
-/** The order in which the messages of a standard queue are read, by the time at which they become visible. */
+/** The order in which the messages of a standard queue are read. */
 public enum SearchOrder {
+    /** Bucket by bucket, and in each by the time at which they become visible. */
     NEWEST_FIRST,
+    /** The reverse of {@link #NEWEST_FIRST}. */
     OLDEST_FIRST,
+    /**
+     * By the time of sending, whatever their priority, channel and state. No index has this order, so it is
+     * {@link #NEWEST_FIRST} if there are more than {@value MessageSearchService#MAX_SORTED} messages.
+     */
+    LAST_SENT_FIRST,
+    /** The reverse of {@link #LAST_SENT_FIRST}. */
+    FIRST_SENT_FIRST,
     /**
      * The oldest first, and those that were received before after those that were not. So no message is missed because somebody
      * receives it meanwhile, but some may be returned twice.
      */
-    AT_LEAST_ONCE
+    AT_LEAST_ONCE;
+
+    boolean isNewestFirst() {
+        return this == NEWEST_FIRST || this == LAST_SENT_FIRST;
+    }
+
+    boolean isBySending() {
+        return this == LAST_SENT_FIRST || this == FIRST_SENT_FIRST;
+    }
 }

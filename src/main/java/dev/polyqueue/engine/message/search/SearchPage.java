@@ -10,4 +10,12 @@ import org.jspecify.annotations.Nullable;
  * @param read how many messages were looked at
  */
 public record SearchPage(
-        List<FoundMessage> messages, @Nullable MessagePosition end, int read) {}
+        List<FoundMessage> messages, @Nullable MessagePosition end, int read) {
+
+    /** Where the next step continues if the messages after the given one are not used. */
+    public MessagePosition endAt(FoundMessage last) {
+        return end != null && end.isById()
+                ? MessagePosition.afterId(last.position().id())
+                : last.position();
+    }
+}

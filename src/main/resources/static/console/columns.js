@@ -1,0 +1,114 @@
+import { Component } from './preact.module.js';
+import { tags } from './elements.js';
+import { inString, parse, unquoted } from './json.js';
+import { filter } from './route.js';
+import { excerpt } from './text.js';
+
+const { button, details, div, input, label, p, summary, td, th } = tags;
+
+const MAX_COLUMNS = 6;
+const MAX_SUGGESTED = 30;
+
+/**
+ * The paths of the JSON fields that the address shows as columns, as in `?columns=customer.id,total`.
+ *
+ * @param {Filters} filters
+ */
+export function columnsOf({ columns = '' }) {
+  return [...new Set(columns.split(',').filter(Boolean))].slice(0, MAX_COLUMNS);
+}
+
+/** @param {string[]} paths */
+export function columnHeads(paths) {
+  return paths.map(path => th({ key: path, class: 'field', title: path }, path));
+}
+
+/**
+ * @param {string[]} paths
+ * @param {(path: string) => string | undefined} valueOf
+ * @param {string} [searched] is highlighted
+ */
+export function columnCells(paths, valueOf, searched) {
+  return paths.map(path => td({ key: path, class: 'field', dir: 'auto' }, excerpt(valueOf(path) ?? '', searched)));
+}
+
+/**
+ * The value at a path such as `items.0.sku` in the first of the bodies that has it. A path continues into JSON in a string.
+ *
+ * @param {string} path
+ * @param {(string | undefined)[]} bodies
+ */
+export function field(path, ...bodies) {
+  const child = (node, part) => node && (inString(node) ?? node).children?.find((each, i) => nameOf(each, i) === part);
+  const found = bodies.map(body => path.split('.').reduce(child, parse(body ?? ''))).find(Boolean);
+  return found && unquoted(found.text);
+}
+
+const nameOf = ({ name }, index) => name ? unquoted(name) : String(index);
+
+/** The paths of all plain values. The first item stands for its array. */
+function pathsIn(node, prefix = '') {
+  const { text, children } = inString(node) ?? node;
+  return !children ? [prefix.slice(0, -1)] : children.slice(0, text[0] === '[' ? 1 : MAX_SUGGESTED)
+    .flatMap((child, i) => /[.,]/.test(nameOf(child, i)) ? [] : pathsIn(child, `${prefix}${nameOf(child, i)}.`));
+}
+
+/**
+ * Lets the user choose columns among the fields of some bodies, or by any other path.
+ *
+ * @extends {Component<{ filters: Filters, bodies: (string | undefined)[] }, { offered?: string[] }>}
+ */
+export class ColumnChooser extends Component {
+  /** What is offered stays as it is while the menu is open, whatever happens to the list. */
+  toggled = event => {
+    const { filters, bodies } = this.props;
+    const found = () => bodies.slice(0, 100).map(body => parse(body ?? '')).filter(Boolean).flatMap(node => pathsIn(node));
+    this.setState({ offered: event.currentTarget.open ? [...new Set([...columnsOf(filters), ...found()])].slice(0, MAX_SUGGESTED) : undefined });
+  };
+
+  show(path, isShown) {
+    const others = columnsOf(this.props.filters).filter(each => each !== path);
+    filter({ columns: (isShown ? [...others, path] : others).join() });
+  }
+
+  add(typed) {
+    const path = typed.value.trim().replace(/^\$\.|,/g, '');
+    if (path) {
+      this.setState(({ offered = [] }) => ({ offered: [...new Set([...offered, path])] }));
+      this.show(path, true);
+      typed.value = '';
+    }
+  }
+
+  pressed = event => {
+    if (event.key === 'Escape' && event.currentTarget.open) {
+      event.stopPropagation();
+      event.currentTarget.open = false;
+      event.currentTarget.firstChild.focus();
+    } else if (event.key === 'Enter' && event.target.type === 'text') {
+      event.preventDefault();
+      this.add(event.target);
+    }
+  };
+
+  left = event => {
+    event.currentTarget.open &&= event.currentTarget.contains(event.relatedTarget);
+  };
+
+  render() {
+    const chosen = columnsOf(this.props.filters);
+    const { offered } = this.state;
+    const isFull = chosen.length >= MAX_COLUMNS;
+    return details({ class: 'menu', onToggle: this.toggled, onKeyDown: this.pressed, onFocusOut: this.left },
+      summary(chosen.length > 0 ? `Columns (${chosen.length})` : 'Columns'),
+      offered && div({ tabindex: -1 },
+        p({ class: 'note' }, isFull ? `At most ${MAX_COLUMNS} fields can be shown.` : 'Show JSON fields as columns'),
+        offered.map(path => label({ key: path, class: 'check' },
+          input({ type: 'checkbox', checked: chosen.includes(path), disabled: isFull && !chosen.includes(path),
+            onChange: event => this.show(path, event.target.checked) }),
+          path)),
+        !isFull && div({ class: 'inline' },
+          input({ type: 'text', placeholder: 'customer.id', 'aria-label': 'Path of another field', autocomplete: 'off', spellcheck: false }),
+          button({ type: 'button', onClick: event => this.add(event.currentTarget.previousSibling) }, 'Add'))));
+  }
+}
