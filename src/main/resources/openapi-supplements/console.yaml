@@ -22,6 +22,7 @@ operations:
   showServer: {}
   listApis: {}
   listAccounts: {}
+  listClocks: {}
   listQueues:
     parameters: {search: {example: e}, limit: {example: 10}}
     responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
@@ -59,7 +60,7 @@ operations:
       '400': {$ref: '#/components/responses/InvalidRequest'}
       '404': {$ref: '#/components/responses/NoSuchQueue'}
   startRedrive:
-    parameters: {queue: {example: failed}}
+    parameters: {queue: {example: failed}, account: {example: '000000000000'}}
     responses:
       '400': {$ref: '#/components/responses/InvalidRequest'}
       '404': {$ref: '#/components/responses/NoSuchQueue'}
@@ -67,13 +68,17 @@ operations:
         description: A redrive of the queue is already running
         content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
   stopRedrive:
-    parameters: {queue: {example: failed}}
+    parameters: {queue: {example: failed}, account: {example: '000000000000'}}
     responses:
       '400': {$ref: '#/components/responses/InvalidRequest'}
       '404': {$ref: '#/components/responses/NoSuchQueue'}
   listMessages:
     parameters:
       queue: {example: peeked}
+      field:
+        in: query
+        description: The paths of up to 10 JSON fields to return, such as `customer.id,total`
+        schema: {type: string}
       search: {$ref: '#/components/parameters/Search'}
       state: {$ref: '#/components/parameters/State'}
       sentAfter: {$ref: '#/components/parameters/SentAfter'}
@@ -151,6 +156,7 @@ operations:
   startTask:
     parameters:
       queue: {example: peeked}
+      account: {example: '000000000000'}
       task: {example: 3b0c1c3e-0000-4000-8000-000000000000}
     responses:
       '400': {$ref: '#/components/responses/InvalidRequest'}
@@ -168,6 +174,7 @@ operations:
   stopTask:
     parameters:
       queue: {example: peeked}
+      account: {example: '000000000000'}
       task: {example: 3b0c1c3e-0000-4000-8000-000000000000}
     responses:
       '400': {$ref: '#/components/responses/InvalidRequest'}

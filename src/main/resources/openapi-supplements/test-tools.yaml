@@ -94,6 +94,9 @@ operations:
     parameters: {account: {example: '100000000001'}}
   resetClock:
     parameters: {account: {example: '100000000001'}}
+  previewAdvance:
+    parameters: {account: {example: '100000000001'}, by: {example: 14d}}
+    responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
   advanceClock:
     parameters: {account: {example: '100000000001'}}
     examples: {quarterOfAnHour: {value: {by: 15m}}, refusedWithoutDuration: {value: {}}}

@@ -1,9 +1,10 @@
 import { Component, h, render } from './preact.module.js';
 import { AccountSelector } from './accounts.js';
 import { connect, connection, server } from './api.js';
+import { ClockNotice } from './clock-notice.js';
 import { DiagramScreen } from './diagram.js';
 import { tags } from './elements.js';
-import { moveByKeys } from './keys.js';
+import { moveByKeys, showShortcuts } from './keys.js';
 import { NewQueueScreen } from './new-queue.js';
 import { QueueScreen } from './queue.js';
 import { QueuesScreen } from './queues.js';
@@ -29,7 +30,8 @@ class App extends Component {
   render(_, { route, lost }) {
     const { queue, topic, screen, filters } = route;
     const account = filters.account ?? queue?.account;
-    const link = (to, name) => a({ href: address(to), 'aria-current': to.screen === screen && !queue ? 'page' : undefined }, name);
+    const shownAccount = (queue ?? topic ?? filters).account;
+    const link = (to, name) => a({ href: address(to), 'aria-current': to.screen === (screen === 'new' ? undefined : screen) ? 'page' : undefined }, name);
     return [
       header({ class: 'top' },
         a({ href: address({}), class: 'home' }, 'Polyqueue'),
@@ -42,12 +44,13 @@ class App extends Component {
         server.readOnly && server.user?.role !== 'viewer' && span({ class: 'tag', title: 'POLYQUEUE_CONSOLE=read-only' }, 'Read-only'),
         lost && span({ class: 'lost', role: 'status' }, 'The server does not respond. Trying again…'),
         h(AccountSelector, { route }),
+        button({ type: 'button', class: 'quiet keys', title: 'Keyboard shortcuts (?)', onClick: showShortcuts }, 'Keys'),
         a({ href: '../swagger-ui.html', class: 'quiet' }, 'API'),
         server.user && span({ class: 'user' },
           span({ class: 'name', title: server.user.name }, server.user.name),
           span({ class: 'tag' }, server.user.role),
           button({ type: 'button', class: 'quiet', onClick: logOut }, 'Log out'))),
-      main(queue ? h(QueueScreen, { key: JSON.stringify(queue), route })
+      main(screen !== 'test' && h(ClockNotice, { key: `clock ${shownAccount}`, account: shownAccount }), queue ? h(QueueScreen, { key: JSON.stringify(queue), route })
         : topic ? h(TopicScreen, { key: JSON.stringify(topic), topic })
         : h(SCREENS[screen] ?? QueuesScreen, { filters })),
     ];

@@ -2,7 +2,7 @@
 export const NEW = 'new';
 export const IMPORT = 'import';
 
-/** In place of an account: those of all clients whose credentials name none. */
+/** Instead of an account: those of all clients whose credentials name none. */
 export const DEFAULT_ACCOUNTS = 'default';
 
 const SCREENS = ['new', 'topics', 'diagram', 'server', 'test'];

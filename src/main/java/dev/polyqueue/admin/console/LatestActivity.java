@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.console;
 
+import dev.polyqueue.platform.metrics.MessageEventCounts.Event;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.stream.Collectors;

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param visible how many messages can be received; absent if not counted yet, like the other counts
  * @param deadLetters how many messages are in the dead-letter groups of the queue itself
  * @param blockedMessageGroups how many message groups wait for a first message that is hidden; only in FIFO queues
- * @param oldest when the oldest message was sent; absent if there is none
+ * @param oldest when the oldest message was sent; absent if there is none. It is as long ago in real time as the message
+ *     is old by the clock of the account
  * @param deadLetterQueue the name of its dead-letter queue
  * @param sources the names of the queues whose dead-letter queue it is
  * @param sent how many messages it got since the start of this server

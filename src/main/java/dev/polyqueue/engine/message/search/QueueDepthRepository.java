@@ -21,7 +21,8 @@ class QueueDepthRepository implements QueueDepths {
     /**
      * One row per queue: the counts of its consumer groups, the count of their dead-letter groups, the id of the oldest message,
      * and the count of blocked message groups.
-     * For standard queues the index alone is enough.
+     * For standard queues the index alone is enough. But an id has the real time of sending, so the rows are read if
+     * the account has another clock.
      */
     private static final String DEPTHS = """
             SELECT queue.id, queue.dialect, queue.account, queue.region, queue.name,
@@ -31,7 +32,10 @@ class QueueDepthRepository implements QueueDepths {
                    coalesce(sum(counts.visible + counts.in_flight + counts.delayed)
                               FILTER (WHERE consumer_group.dead_letters_of IS NOT NULL), 0),
                    min(counts.oldest),
-                   sum(counts.blocked)
+                   sum(counts.blocked),
+                   min(CASE WHEN own.time IS NOT NULL THEN :now - own.time + least(
+                     (SELECT min(sent_at) FROM delivery WHERE consumer_group_id = consumer_group.consumer_group_id),
+                     (SELECT min(sent_at) FROM fifo_delivery WHERE consumer_group_id = consumer_group.consumer_group_id)) END)
             FROM queue
             LEFT JOIN unnest(:accounts::text[], :times::int8[]) AS own(account, time) ON own.account = queue.account
             CROSS JOIN LATERAL (SELECT coalesce(own.time, :now) AS now) AS clock
@@ -80,8 +84,9 @@ class QueueDepthRepository implements QueueDepths {
     }
 
     private static Depth depth(ResultSet row) throws SQLException {
-        long oldest = row.getLong(10);
-        long oldestSentAt = row.wasNull() ? -1 : UniqueIds.millisOf(oldest);
+        Long byOwnClock = row.getObject(12, Long.class);
+        Long oldestId = row.getObject(10, Long.class);
+        long oldestSentAt = byOwnClock != null ? byOwnClock : oldestId == null ? -1 : UniqueIds.millisOf(oldestId);
         QueueKey key =
                 new QueueKey(Dialect.valueOf(row.getString(2)), row.getString(3), row.getString(4), row.getString(5));
         return new Depth(

@@ -21,7 +21,8 @@ public interface QueueDepths {
      * @param deadLetters messages in the dead-letter groups of its consumer groups
      * @param blockedMessageGroups message groups of a FIFO queue whose first message is hidden
      * @param oldestSentAt when the oldest message was sent, epoch milliseconds of the real clock of the node that
-     *     accepted it; -1 if there is none
+     *     accepted it; -1 if there is none. If the account has another clock, it lies as far back in real time as the
+     *     message is old by that clock
      */
     record Depth(
             long queueId,
