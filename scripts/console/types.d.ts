@@ -1,8 +1,6 @@
 import type * as Console from '../../target/console-types/console';
 import type * as TestTools from '../../target/console-types/test-tools';
 
-type Paths = Console.paths & TestTools.paths;
-
 /** Whether a path fits a pattern with variables, such as `/topics/{topic}`. */
 type Fits<Path, Pattern> = Pattern extends `${infer Before}{${string}}${infer After}`
   ? Path extends `${Before}${infer Rest}`
@@ -12,6 +10,12 @@ type Fits<Path, Pattern> = Pattern extends `${infer Before}{${string}}${infer Af
 
 type Success<Responses> = Responses[keyof Responses & (200 | 201 | 202)] extends { content: { 'application/json': infer Body } } ? Body : never;
 
+type ResponseIn<Paths, Method extends string, Path extends string> = {
+  [Pattern in keyof Paths]: true extends Fits<`/_polyqueue${Path}`, Pattern>
+    ? Paths[Pattern] extends Record<Lowercase<Method>, { responses: infer Responses }> ? Success<Responses> : never
+    : never;
+}[keyof Paths];
+
 declare global {
   /** The schemas of `openapi/console.yaml`. */
   type Schemas = Console.components['schemas'];
@@ -19,11 +23,8 @@ declare global {
   type ToolSchemas = TestTools.components['schemas'];
 
   /** The body of the response to a request below `/_polyqueue`; `never` if there is no such request. */
-  type ResponseTo<Method extends string, Path extends string> = {
-    [Pattern in keyof Paths]: true extends Fits<`/_polyqueue${Path}`, Pattern>
-      ? Paths[Pattern] extends Record<Lowercase<Method>, { responses: infer Responses }> ? Success<Responses> : never
-      : never;
-  }[keyof Paths];
+  type ResponseTo<Method extends string, Path extends string> =
+    ResponseIn<Console.paths, Method, Path> | ResponseIn<TestTools.paths, Method, Path>;
 
   type Queue = Schemas['QueueDetails'];
   type ConsumerGroup = Schemas['Group'];

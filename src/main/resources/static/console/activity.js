@@ -71,7 +71,10 @@ export class Activity extends Component {
   }
 }
 
-/** @param {(values: number[]) => number} summarize */
+/**
+ * @param {Schemas['Activity'] | Schemas['Seconds']} counts
+ * @param {(values: number[]) => number} summarize
+ */
 function events({ sent, received, deleted }, summarize) {
   return Object.entries({ Sent: sent, Received: received, Deleted: deleted })
     .map(([name, values]) => ({ name, kind: name.toLowerCase(), values, summary: summarize(values) }));

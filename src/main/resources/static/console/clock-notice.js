@@ -1,7 +1,7 @@
 import { Component } from './preact.module.js';
 import { get, Live, server } from './api.js';
 import { tags } from './elements.js';
-import { count, period } from './format.js';
+import { count, offset } from './format.js';
 import { address } from './route.js';
 
 const { a, p, span } = tags;
@@ -37,6 +37,5 @@ export class ClockNotice extends Component {
 }
 
 function state({ frozen, secondsAhead }) {
-  const offset = secondsAhead !== 0 && `${period(Math.abs(secondsAhead), 2)} ${secondsAhead > 0 ? 'ahead' : 'behind'}`;
-  return [frozen && 'frozen', offset].filter(Boolean).join(' and ');
+  return [frozen && 'frozen', offset(secondsAhead)].filter(Boolean).join(' and ');
 }

@@ -1,7 +1,7 @@
 import { Component, h } from './preact.module.js';
 import { Form } from './form.js';
 import { tags } from './elements.js';
-import { count, messages, period } from './format.js';
+import { count, messages, offset } from './format.js';
 import { server } from './api.js';
 import { ask } from './dialog.js';
 
@@ -64,14 +64,14 @@ export class ClockSection extends Component {
       p({ class: 'now' },
         time({ datetime: shown.toISOString() }, shown.toLocaleString(undefined, { dateStyle: 'long', timeStyle: 'medium' })),
         frozen && span({ class: 'tag warn' }, 'Frozen'),
-        span({ class: 'note' }, ahead >= 1 ? `${period(ahead)} ahead` : ahead <= -1 ? `${period(-ahead)} behind` : !frozen && 'Real time')),
+        span({ class: 'note' }, offset(ahead) || !frozen && 'Real time')),
       !server.readOnly && div({ class: 'filters' },
         STEPS.map(([by, label]) => button({ type: 'button', onClick: () => this.advance(by).catch(report) }, label)),
         h(Form, { kind: 'inline', action: 'Advance', submit: ({ by }) => this.advance(by) },
           input({ name: 'by', class: 'short', required: true, placeholder: '90s, 14d', 'aria-label': 'Advance by', autocomplete: 'off' })),
         frozen ? button({ type: 'button', onClick: this.move('POST', '/clock/resume') }, 'Resume')
           : button({ type: 'button', onClick: this.move('POST', '/clock/freeze') }, 'Freeze'),
-        (frozen || Math.abs(ahead) >= 1) && button({ type: 'button', onClick: this.move('DELETE', '/clock') }, 'Back to real time')),
+        (frozen || offset(ahead)) && button({ type: 'button', onClick: this.move('DELETE', '/clock') }, 'Back to real time')),
       due && p({ class: 'note', role: 'status' }, happened(due)));
   }
 }

@@ -37,6 +37,13 @@ export function period(seconds, mostUnits = units.length) {
   return parts.slice(0, mostUnits).join(' ') || durations.second.format(0);
 }
 
+/** How a clock differs from real time, such as "1 day ahead". Rounded, since an advance takes a moment. Empty if it does not. */
+export function offset(secondsAhead) {
+  const unit = Math.abs(secondsAhead) < 600 ? 1 : 60;
+  const seconds = Math.round(Math.abs(secondsAhead) / unit) * unit;
+  return seconds === 0 ? '' : `${period(seconds)} ${secondsAhead > 0 ? 'ahead' : 'behind'}`;
+}
+
 export function size(bytes) {
   const power = bytes < 1024 ? 0 : bytes < 1024 ** 2 ? 1 : 2;
   return sizes[power].format(bytes / 1024 ** power);

@@ -165,6 +165,7 @@ export class QueueScreen extends Component {
     ];
   }
 
+  /** @param {Schemas['RedriveView']} redrive */
   redriveProgress({ moved, toMove, failure, started }, isMoving) {
     const isRecent = this.clock.now() - Date.parse(started) < RECENT;
     if (!isMoving && !isRecent) {

@@ -2,11 +2,12 @@ import { Component, h } from './preact.module.js';
 import { get, Live, request, server } from './api.js';
 import { ClockSection, seconds } from './clock.js';
 import { ask } from './dialog.js';
-import { tags } from './elements.js';
+import { copyButton, tags } from './elements.js';
 import { FaultsSection } from './faults.js';
+import { DEFAULT_ACCOUNTS, numberedAccount } from './route.js';
 import { snapshots } from './snapshots.js';
 
-const { a, button, code, div, h1, p } = tags;
+const { a, button, code, dd, div, dl, dt, h1, h2, p, section, small } = tags;
 
 /**
  * @typedef {{ tools?: { clock: import('./clock.js').ReadClock, faults: ToolSchemas['FaultView'][], kept: ToolSchemas['Snapshot'][] },
@@ -82,30 +83,58 @@ export class TestScreen extends Component {
     }
     return [
       div({ class: 'heading' },
-        h1('Test'),
-        div({ class: 'filters' },
-          !server.readOnly && button({ type: 'button', class: 'danger', onClick: this.reset }, 'Reset'))),
+        h1('Test', small(this.named().what)),
+        !server.readOnly && div({ class: 'actions' },
+          button({ type: 'button', onClick: this.reset }, 'Reset'),
+          button({ type: 'button', class: 'quiet', onClick: this.remove }, 'Delete everything'))),
       failure && !tools && p({ class: 'empty', role: 'alert' }, failure),
       problem && p({ class: 'notice alarm', role: 'alert' }, problem),
       tools && names && div({ class: 'settings' },
         h(ClockSection, { clock: tools.clock, change: this.change, act: this.act, report: this.report,
-          preview: by => get('/clock/preview', { account, by }) }),
+          preview: by => get('/clock/preview', { account: this.props.filters.account, by }) }),
         h(FaultsSection, { faults: tools.faults, names, change: this.change, act: this.act }),
-        snapshots(tools.kept, this.change, this.act)),
+        snapshots(tools.kept, this.change, this.act),
+        credentials()),
     ];
   }
 
   reset = () => {
-    const { account } = this.props.filters;
+    const { what, name } = this.named();
     ask({
-      title: account ? `Reset account ${account}?` : 'Reset?',
-      text: `Deletes all messages, snapshots and faults of ${account ? 'the account' : 'clients that name no account'},`
-        + ' and returns to real time. Queues and topics remain.',
-      name: account || 'reset',
+      title: `Reset ${what}?`,
+      text: 'Deletes all messages, snapshots and faults, and returns to real time. Queues and topics remain.',
+      name,
       action: 'Reset',
       run: () => this.change('POST', '/reset'),
     });
   };
+
+  remove = () => {
+    const { what, name } = this.named();
+    ask({
+      title: `Delete everything in ${what}?`,
+      text: 'Deletes all queues and topics with their messages, and all snapshots and faults. Queues that the server has declared are created again.',
+      name,
+      action: 'Delete',
+      run: () => request('DELETE', `/accounts/${name}`).then(() => this.load()),
+    });
+  };
+
+  named() {
+    const name = this.props.filters.account || DEFAULT_ACCOUNTS;
+    return { name, what: name === DEFAULT_ACCOUNTS ? 'the default accounts' : `account ${name}` };
+  }
+}
+
+/** What makes the clients of each API use an account. */
+function credentials() {
+  const account = numberedAccount();
+  const value = text => dd(code(text), copyButton(text));
+  return section(
+    h2('Clients'),
+    account && account !== '000000000000'
+      ? dl(dt('Access key for SQS and MNS'), value(account), dt('Tenancy for OCI'), value(`ocid1.tenancy.oc1..${account}`))
+      : p({ class: 'note' }, 'Each API has a default account, for all clients whose access key or tenancy has no account number of 12 digits.'));
 }
 
 function off() {

@@ -47,7 +47,7 @@ class ClocksController {
         List<ChangedClock> changed = times.own().keySet().stream()
                 .filter(AccountFilter.of(account, apis)::includes)
                 .sorted()
-                .map(each -> new ChangedClock(each, clocks.isFrozen(each), (times.of(each) - times.service()) / 1000))
+                .map(each -> new ChangedClock(each, clocks.isFrozen(each), Math.round((times.of(each) - times.service()) / 1000.0)))
                 .filter(clock -> clock.frozen || clock.secondsAhead != 0)
                 .toList();
         return new ChangedClocks(changed.stream().limit(MAX_LISTED).toList(), changed.size());
