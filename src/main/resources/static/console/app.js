@@ -44,7 +44,7 @@ class App extends Component {
         server.readOnly && server.user?.role !== 'viewer' && span({ class: 'tag', title: 'POLYQUEUE_CONSOLE=read-only' }, 'Read-only'),
         lost && span({ class: 'lost', role: 'status' }, 'The server does not respond. Trying again…'),
         h(AccountSelector, { route }),
-        button({ type: 'button', class: 'quiet keys', title: 'Keyboard shortcuts (?)', onClick: showShortcuts }, 'Keys'),
+        button({ type: 'button', class: 'quiet keys', title: 'Keyboard shortcuts (?)', onClick: showShortcuts }, 'Shortcuts'),
         a({ href: '../swagger-ui.html', class: 'quiet' }, 'API'),
         server.user && span({ class: 'user' },
           span({ class: 'name', title: server.user.name }, server.user.name),

@@ -37,7 +37,7 @@ export class Body extends Component {
     const shown = chosen ?? names[isMatchOutside ? 1 : 0];
     return div({ class: `content ${isTall ? 'tall' : ''}` },
       div({ class: 'bar' },
-        small(inner ? `${inner.kind} inside ${kind}` : kind),
+        small(inner ? `${inner.kind} in an envelope` : kind),
         names.length > 1 && names.map(name =>
           button({ type: 'button', class: 'quiet', 'aria-pressed': name === shown, onClick: () => this.setState({ chosen: name }) }, name)),
         button({ type: 'button', class: 'quiet expand', onClick: () => this.setState({ isTall: !isTall }) }, isTall ? 'Shrink' : 'Expand'),

@@ -7,6 +7,8 @@ import { excerpt } from './text.js';
 const { button, details, div, input, label, p, summary, td, th } = tags;
 
 const MAX_COLUMNS = 6;
+/** How many characters all columns together have room for. */
+const MAX_CHARACTERS = 90;
 const MAX_SUGGESTED = 30;
 
 /**
@@ -18,9 +20,13 @@ export function columnsOf({ columns = '' }) {
   return [...new Set(columns.split(',').filter(Boolean))].slice(0, MAX_COLUMNS);
 }
 
-/** @param {string[]} paths */
-export function columnHeads(paths) {
-  return paths.map(path => th({ key: path, class: 'field', title: path }, path));
+/**
+ * @param {string[]} paths
+ * @param {(path: string) => (string | undefined)[]} [valuesOf] makes the columns as wide as their values, if there is room
+ */
+export function columnHeads(paths, valuesOf) {
+  const characters = path => Math.min(MAX_CHARACTERS / paths.length, 32, Math.max(path.length, ...valuesOf(path).map(value => value?.length ?? 0)));
+  return paths.map(path => th({ key: path, class: 'field', title: path, style: valuesOf && { '--characters': characters(path) } }, path));
 }
 
 /**
@@ -53,6 +59,12 @@ function pathsIn(node, prefix = '') {
     .flatMap((child, i) => /[.,]/.test(nameOf(child, i)) ? [] : pathsIn(child, `${prefix}${nameOf(child, i)}.`));
 }
 
+/** The content of an envelope is among the bodies itself, so its fields need not be offered with a prefix too. */
+function suggestions(bodies) {
+  const paths = new Set(bodies.slice(0, 100).map(body => parse(body ?? '')).filter(Boolean).flatMap(node => pathsIn(node)));
+  return [...paths].filter(path => !paths.has(path.match(/^(?:data|Message)\.(.+)/)?.[1]));
+}
+
 /**
  * Lets the user choose columns among the fields of some bodies, or by any other path.
  *
@@ -62,8 +74,7 @@ export class ColumnChooser extends Component {
   /** What is offered stays as it is while the menu is open, whatever happens to the list. */
   toggled = event => {
     const { filters, bodies } = this.props;
-    const found = () => bodies.slice(0, 100).map(body => parse(body ?? '')).filter(Boolean).flatMap(node => pathsIn(node));
-    this.setState({ offered: event.currentTarget.open ? [...new Set([...columnsOf(filters), ...found()])].slice(0, MAX_SUGGESTED) : undefined });
+    this.setState({ offered: event.currentTarget.open ? [...new Set([...columnsOf(filters), ...suggestions(bodies)])].slice(0, MAX_SUGGESTED) : undefined });
   };
 
   show(path, isShown) {

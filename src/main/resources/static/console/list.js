@@ -214,7 +214,7 @@ export class MessageList extends Component {
         thead(tr(
           th({ class: 'choice' }, label(input({ type: 'checkbox', 'aria-label': 'Select all that are shown', onChange: this.chooseAll,
             checked: chosen.size > 0 && chosen.size === messages.length, indeterminate: chosen.size > 0 && chosen.size < messages.length }))),
-          th({ class: 'state' }, 'State'), columnHeads(columns), th({ class: 'body' }, 'Body'),
+          th({ class: 'state' }, 'State'), columnHeads(columns, path => messages.map(({ fields }) => fields?.[path])), th({ class: 'body' }, 'Body'),
           divided && th({ class: 'part' }, divided), th({ class: 'short-id' }, 'ID'),
           th({ class: 'number receives' }, 'Received'), th({ class: 'number sent' }, 'Sent'))),
         tbody(messages.map(message => this.row(message, { columns, divided, isTabStop: message === tabStop })))),

@@ -141,6 +141,6 @@ function history(events) {
       span(EVENTS[type] ?? type,
         deadLetterQueue && ` ${deadLetterQueue}`,
         type === 'sent' && ` to ${queue}`,
-        client && ` by ${client}`,
+        client && ` by ${client} `,
         visibleAt && (type === 'received' || type === 'extended') && small('until ', when(visibleAt, momentAfter(time, visibleAt)))))))];
 }
