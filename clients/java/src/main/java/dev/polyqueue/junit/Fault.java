@@ -1,50 +1,45 @@
 package dev.polyqueue.junit;
 
-import java.util.HashMap;
+import java.time.Duration;
 import java.util.Map;
 
-/**
- * A fault that begins when {@link #times} or {@link #probability} is called, and ends after a minute at the latest. If neither
- * is called, the test fails at its end.
- */
+/** A fault that was {@linkplain Polyqueue#inject injected}. */
 public final class Fault {
 
-    private final PolyqueueTest test;
-    private final Map<String, Object> settings;
+    private final TestTools tools;
+    private final String id;
 
-    Fault(PolyqueueTest test, String action, Map<String, Object> effect) {
-        this.test = test;
-        this.settings = new HashMap<>(effect);
-        settings.put("action", action);
+    Fault(TestTools tools, String id) {
+        this.tools = tools;
+        this.id = id;
     }
 
-    /** Restricts the fault to one queue. */
-    public Fault queue(String name) {
-        settings.put("queue", name);
-        return this;
-    }
-
-    /** Answers with this error of the API, such as {@code RequestThrottled}. */
-    public Fault error(String code) {
-        settings.put("error", code);
-        return this;
-    }
-
-    /** Applies the fault to the next requests. */
-    public void times(int requests) {
-        settings.put("times", requests);
-        test.apply(this, settings);
+    /** What {@link ApiRequest#fault} calls it. */
+    public String id() {
+        return id;
     }
 
     /**
-     * Applies the fault by chance.
+     * Waits until the fault has hit a request and that request has been answered.
      *
-     * @param probability from 0 to 1
-     * @param seed the same seed selects the same requests again
+     * @throws AssertionError if it has not within the default timeout
      */
-    public void probability(double probability, long seed) {
-        settings.put("probability", probability);
-        settings.put("seed", seed);
-        test.apply(this, settings);
+    public void awaitHit() {
+        awaitHits(1);
+    }
+
+    /** The same as {@link #awaitHit}, for several requests. */
+    public void awaitHits(int hits) {
+        tools.get("faults/" + id, Map.of("hits", hits, "wait", TestSettings.timeout()));
+    }
+
+    /** The same as {@link #awaitHits(int)}, with another timeout. */
+    public void awaitHits(int hits, Duration timeout) {
+        tools.get("faults/" + id, Map.of("hits", hits, "wait", timeout));
+    }
+
+    /** Ends the fault. */
+    public void remove() {
+        tools.send("DELETE", "faults/" + id, Map.of(), Map.of());
     }
 }

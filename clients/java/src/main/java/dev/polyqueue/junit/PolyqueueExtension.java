@@ -1,129 +1,220 @@
 package dev.polyqueue.junit;
 
-import java.net.URI;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Supplier;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
+import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.opentest4j.TestAbortedException;
 
-/**
- * Gives each test an account of its own on a running server, so that tests can share the server and run in parallel:
- *
- * <pre>{@code
- * @RegisterExtension
- * static PolyqueueExtension polyqueue = new PolyqueueExtension();
- *
- * @Test
- * void unpaidOrdersExpire(PolyqueueTest test) {
- *     ...
- *     test.advance(Duration.ofDays(14));
- *     test.await("orders").expired(2, SECONDS);
- * }
- * }</pre>
- *
- * <p>Methods annotated with {@code @BeforeEach} and {@code @AfterEach} can have the same parameter. The stack trace of
- * a test that failed ends with the latest events of its account. After each test, the account is reset.
- *
- * <p>Without an argument, the server is the one that the configuration parameter {@code polyqueue.url} of JUnit or the
- * environment variable {@code POLYQUEUE_URL} names, else {@code http://localhost:9324}.
- */
-public final class PolyqueueExtension implements BeforeEachCallback, AfterEachCallback, ParameterResolver {
+/** Implements {@link PolyqueueTest}. JUnit deletes the account of a test or class by closing its store. */
+final class PolyqueueExtension
+        implements BeforeAllCallback,
+                TestInstancePreConstructCallback,
+                BeforeEachCallback,
+                BeforeTestExecutionCallback,
+                AfterTestExecutionCallback,
+                AfterEachCallback,
+                LifecycleMethodExecutionExceptionHandler,
+                InvocationInterceptor,
+                ParameterResolver {
 
-    private static final String DEFAULT_URL = "http://localhost:9324";
-
-    private final @Nullable Supplier<URI> server;
-    private final @Nullable String account;
-
-    public PolyqueueExtension() {
-        this(null, null);
-    }
-
-    /** @param url of the server, such as {@code http://localhost:9324} */
-    public PolyqueueExtension(String url) {
-        this(() -> URI.create(url), null);
-    }
+    private static final Namespace NAMESPACE = Namespace.create(PolyqueueExtension.class);
 
     /**
-     * For a server whose address is not known yet, such as {@code new PolyqueueExtension(container::sqsEndpoint)}.
+     * The account that a test uses. Unlike a {@link ManagedAccount}, it is not closed with the store.
      *
-     * @param server is asked before each test
+     * @param shared whether it outlives the test
      */
-    public PolyqueueExtension(Supplier<URI> server) {
-        this(server, null);
+    private record Use(ManagedAccount account, boolean shared) {}
+
+    /** So that constructors and field initializers already have the account of their test. */
+    @Override
+    public ExtensionContextScope getTestInstantiationExtensionContextScope(ExtensionContext root) {
+        return ExtensionContextScope.TEST_METHOD;
     }
 
-    private PolyqueueExtension(@Nullable Supplier<URI> server, @Nullable String account) {
-        this.server = server;
-        this.account = account;
+    @Override
+    public void beforeAll(ExtensionContext context) {
+        if (scope(context) == AccountScope.CLASS) {
+            find(context);
+        }
     }
 
-    /**
-     * The same with one account for all tests, for code that has credentials of its own. Such tests cannot run in parallel. Each
-     * leaves the account as it was, with the queues that the code has created at its start.
-     *
-     * @param number {@code 000000000000} is the account of all access keys of SQS that are no account number
-     */
-    public PolyqueueExtension account(String number) {
-        return new PolyqueueExtension(server, number);
+    @Override
+    public void preConstructTestInstance(TestInstanceFactoryContext instance, ExtensionContext context) {
+        if (scope(context) != AccountScope.SPRING_CONTEXT) {
+            find(context);
+        }
     }
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        TestTools tools = new TestTools(url(context), account == null ? newAccount() : account);
-        store(context).put(PolyqueueTest.class, new PolyqueueTest(tools, account != null));
+        use(context);
+    }
+
+    /** Again, because {@code @DirtiesContext} may have replaced the context since. */
+    @Override
+    public void beforeTestExecution(ExtensionContext context) {
+        use(context);
+    }
+
+    @Override
+    public void handleBeforeEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
+        attachReport(context, failure);
+        throw failure;
+    }
+
+    @Override
+    public void afterTestExecution(ExtensionContext context) {
+        Use use = current(context);
+        if (context.getExecutionException().isPresent()) {
+            attachReport(context, context.getExecutionException().get());
+        } else if (use != null) {
+            use.account.polyqueue().verifyFaults();
+        }
     }
 
     @Override
     public void afterEach(ExtensionContext context) {
-        PolyqueueTest test = store(context).remove(PolyqueueTest.class, PolyqueueTest.class);
-        try {
-            context.getExecutionException().ifPresent(failure -> failure.addSuppressed(test.history()));
-            test.findCallWithoutEffect().ifPresent(problem -> {
-                throw problem;
-            });
-        } finally {
-            test.reset();
+        Use use = current(context);
+        if (use != null && use.shared) {
+            use.account.polyqueue().reset();
+        }
+    }
+
+    /** This is where an application that was started for the class is stopped. */
+    @Override
+    public void interceptAfterAllMethod(
+            Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        ManagedAccount account = store(context).get(context.getUniqueId(), ManagedAccount.class);
+        if (account == null) {
+            invocation.proceed();
+            return;
+        }
+        try (LongPollEnder ender = LongPollEnder.start(account.polyqueue())) {
+            invocation.proceed();
         }
     }
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        return parameter.getParameter().getType() == PolyqueueTest.class;
+        return parameter.getParameter().getType() == Polyqueue.class;
     }
 
     @Override
-    public PolyqueueTest resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        PolyqueueTest test = store(context).get(PolyqueueTest.class, PolyqueueTest.class);
-        if (test == null) {
-            throw new ParameterResolutionException(
-                    "Each test has its own PolyqueueTest. Only test methods and methods with"
-                            + " @BeforeEach or @AfterEach can have it as a parameter");
+    public Polyqueue resolveParameter(ParameterContext parameter, ExtensionContext context) {
+        if (context.getTestMethod().isEmpty() && scope(context) == AccountScope.TEST) {
+            throw new ParameterResolutionException("Each test has its own account, so there is none for "
+                    + parameter.getDeclaringExecutable().getName() + ". Use @PolyqueueTest(account = PER_CLASS)");
         }
-        return test;
+        return find(context).account.polyqueue();
     }
 
-    private URI url(ExtensionContext context) {
-        if (server != null) {
-            return server.get();
+    private static void attachReport(ExtensionContext context, Throwable failure) {
+        Use use = current(context);
+        if (use == null || failure instanceof CheckFailure || failure instanceof TestAbortedException) {
+            return;
         }
-        String environment = System.getenv("POLYQUEUE_URL");
-        return URI.create(context.getConfigurationParameter("polyqueue.url")
-                .orElse(environment == null || environment.isBlank() ? DEFAULT_URL : environment));
+        try {
+            Throwable report = new AssertionError(use.account.polyqueue().report());
+            report.setStackTrace(new StackTraceElement[0]);
+            failure.addSuppressed(report);
+        } catch (RuntimeException e) {
+            failure.addSuppressed(e);
+        }
     }
 
-    /** A random number, because other processes may use the same server. */
-    private static String newAccount() {
-        return Long.toString(ThreadLocalRandom.current().nextLong(100_000_000_000L, 1_000_000_000_000L));
+    private static void use(ExtensionContext context) {
+        Use use = find(context);
+        use.account.select();
+        store(context).put(Use.class, use);
     }
 
-    private Store store(ExtensionContext context) {
-        return context.getStore(Namespace.create(this));
+    /** Null if the test has got no account, or if its Spring context was closed. */
+    private static @Nullable Use current(ExtensionContext context) {
+        Use use = store(context).get(Use.class, Use.class);
+        return use == null || use.account.isClosed() ? null : use;
+    }
+
+    /** The account for a test or class, which is created if necessary. */
+    private static Use find(ExtensionContext context) {
+        if (scope(context) == AccountScope.SPRING_CONTEXT) {
+            return new Use(SpringAccount.of(context), true);
+        }
+        ExtensionContext classOwner = classOwner(context);
+        ExtensionContext owner = classOwner == null ? context : classOwner;
+        ManagedAccount account = store(owner).get(owner.getUniqueId(), ManagedAccount.class);
+        if (account == null) {
+            account = ManagedAccount.open(annotation(owner), owner.getRequiredTestClass());
+            store(owner).put(owner.getUniqueId(), account);
+        }
+        return new Use(account, classOwner != null);
+    }
+
+    private static AccountScope scope(ExtensionContext context) {
+        if (AccountScope.of(annotation(context), classes(context)) == AccountScope.SPRING_CONTEXT) {
+            return AccountScope.SPRING_CONTEXT;
+        }
+        return classOwner(context) == null ? AccountScope.TEST : AccountScope.CLASS;
+    }
+
+    /** The outermost class that needs an account for all its tests, up to the one with the annotation. */
+    private static @Nullable ExtensionContext classOwner(ExtensionContext context) {
+        PolyqueueTest annotation = annotation(context);
+        ExtensionContext owner = null;
+        for (ExtensionContext each : classContexts(context)) {
+            if (each.getTestInstanceLifecycle().orElse(null) == Lifecycle.PER_CLASS
+                    || AccountScope.of(annotation, classes(each)) == AccountScope.CLASS) {
+                owner = each;
+            }
+            if (AnnotationSupport.isAnnotated(each.getRequiredTestClass(), PolyqueueTest.class)) {
+                break;
+            }
+        }
+        return owner;
+    }
+
+    private static PolyqueueTest annotation(ExtensionContext context) {
+        return AccountScope.annotation(classes(context)).orElseThrow();
+    }
+
+    private static List<Class<?>> classes(ExtensionContext context) {
+        return classContexts(context).stream()
+                .<Class<?>>map(ExtensionContext::getRequiredTestClass)
+                .toList();
+    }
+
+    /** The innermost first. */
+    private static List<ExtensionContext> classContexts(ExtensionContext context) {
+        List<ExtensionContext> contexts = new ArrayList<>();
+        for (ExtensionContext each = context; each != null; each = each.getParent().orElse(null)) {
+            if (each.getTestClass().isPresent() && each.getTestMethod().isEmpty()) {
+                contexts.add(each);
+            }
+        }
+        return contexts;
+    }
+
+    private static Store store(ExtensionContext context) {
+        return context.getStore(NAMESPACE);
     }
 }

@@ -1,8 +1,9 @@
 package dev.polyqueue.junit;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.grack.nanojson.JsonObject;
+import com.grack.nanojson.JsonParser;
+import com.grack.nanojson.JsonParserException;
+import com.grack.nanojson.JsonWriter;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -11,78 +12,112 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** Sends requests about one account to the test tools of a server. {@code openapi/test-tools.yaml} describes them. */
-record TestTools(URI url, String account) {
+/**
+ * Sends requests to the test tools of a server. {@code openapi/test-tools.yaml} describes them.
+ *
+ * @param url may contain the name and password of a user
+ * @param account what the requests are about; null for those that name it in their path
+ */
+record TestTools(URI url, @Nullable String account) {
 
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
-    private static final JsonMapper JSON = new JsonMapper();
+    private static final Duration MAX_RESPONSE = Duration.ofMinutes(2);
 
-    /** The URL without the name and password of a user, which it has for a server with logins. */
+    /** More than the longest wait that the server allows. */
+    private static final Duration MAX_WAITING_RESPONSE = Duration.ofMinutes(15);
+
+    private static final HttpClient HTTP = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(Duration.ofSeconds(30))
+            .build();
+
+    /** The URL without a login, and without a slash at the end. */
     URI server() {
-        return url.getRawUserInfo() == null ? url : URI.create(url.toString().replace(url.getRawUserInfo() + "@", ""));
+        String text = url.toString().replaceFirst("/$", "");
+        return URI.create(url.getRawUserInfo() == null ? text : text.replace(url.getRawUserInfo() + "@", ""));
     }
 
-    JsonNode get(String path, Map<String, String> parameters) {
-        StringBuilder query = new StringBuilder();
-        parameters.forEach((name, value) ->
-                query.append('&').append(encode(name)).append('=').append(encode(value)));
-        return send(path, query.toString(), HttpRequest.newBuilder());
+    JsonObject get(String path, Map<String, ?> parameters) {
+        return send("GET", path, parameters, Map.of());
     }
 
-    JsonNode post(String path, Map<String, Object> body) {
-        return send(
-                path,
-                "",
-                HttpRequest.newBuilder()
-                        .header("Content-Type", "application/json")
-                        .POST(BodyPublishers.ofString(JSON.valueToTree(body).toString())));
+    JsonObject post(String path, Map<String, ?> body) {
+        return send("POST", path, Map.of(), body);
     }
 
-    void delete(String path) {
-        send(path, "", HttpRequest.newBuilder().DELETE());
+    JsonObject send(String method, String path, Map<String, ?> parameters, Map<String, ?> body) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(uri(path, parameters))
+                .timeout(parameters.containsKey("wait") || body.containsKey("wait") ? MAX_WAITING_RESPONSE : MAX_RESPONSE);
+        if (body.isEmpty()) {
+            request.method(method, BodyPublishers.noBody());
+        } else {
+            request.header("Content-Type", "application/json")
+                    .method(method, BodyPublishers.ofString(JsonWriter.string(body)));
+        }
+        if (url.getUserInfo() != null) {
+            byte[] login = url.getUserInfo().getBytes(StandardCharsets.UTF_8);
+            request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
+        }
+        return read(exchange(request.build()));
     }
 
     static String encode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
-    private JsonNode send(String path, String query, HttpRequest.Builder request) {
-        URI server = server();
-        URI uri = URI.create(
-                server.toString().replaceFirst("/$", "") + "/_polyqueue/" + path + "?account=" + account + query);
-        if (url.getUserInfo() != null) {
-            byte[] login = url.getUserInfo().getBytes(StandardCharsets.UTF_8);
-            request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
-        }
-        HttpResponse<String> response;
+    /** A copy of parameters or fields with one more. */
+    static Map<String, Object> with(Map<String, ?> values, String name, Object value) {
+        Map<String, Object> more = new LinkedHashMap<>(values);
+        more.put(name, value);
+        return more;
+    }
+
+    private URI uri(String path, Map<String, ?> parameters) {
+        Map<String, ?> all = account == null ? parameters : with(parameters, "account", account);
+        String query = all.entrySet().stream()
+                .map(each -> encode(each.getKey()) + "=" + encode(String.valueOf(each.getValue())))
+                .collect(Collectors.joining("&"));
+        return URI.create(server() + "/_polyqueue/" + path + (query.isEmpty() ? "" : "?" + query));
+    }
+
+    private HttpResponse<String> exchange(HttpRequest request) {
         try {
-            response = HTTP.send(request.uri(uri).build(), BodyHandlers.ofString());
+            return HTTP.send(request, BodyHandlers.ofString());
+        } catch (HttpTimeoutException e) {
+            throw new IllegalStateException("Polyqueue has not answered " + request.uri() + " in time", e);
         } catch (IOException e) {
             throw new IllegalStateException(
-                    "There is no Polyqueue at " + server + ". Start it, or set POLYQUEUE_URL to its address", e);
+                    "There is no Polyqueue at " + server() + ". If POLYQUEUE_URL is set, a server must run there", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("Interrupted while waiting for " + uri, e);
+            throw new IllegalStateException("Interrupted while waiting for " + request.uri(), e);
         }
-        JsonNode body = read(response.body());
-        String message = body.path("message").asText();
+    }
+
+    private static JsonObject read(HttpResponse<String> response) {
+        String status = response.uri() + " answered " + response.statusCode() + ": ";
+        JsonObject body;
+        try {
+            body = response.body().isEmpty()
+                    ? new JsonObject()
+                    : JsonParser.object().from(response.body());
+        } catch (JsonParserException e) {
+            throw new IllegalStateException(status + response.body(), e);
+        }
+        String message = body.getString("message", response.body());
         return switch (response.statusCode()) {
             case 200, 201, 204 -> body;
             case 400 -> throw new IllegalArgumentException(message);
-            case 408, 409 -> throw new AssertionError(message);
-            default -> throw new IllegalStateException(uri + " answered " + response.statusCode() + ": " + message);
+            case 408, 409 -> throw new CheckFailure(message);
+            default -> throw new IllegalStateException(status + message);
         };
-    }
-
-    private static JsonNode read(String body) {
-        try {
-            return JSON.readTree(body);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("The server has not answered with JSON, but with " + body, e);
-        }
     }
 }

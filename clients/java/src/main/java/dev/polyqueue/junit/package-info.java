@@ -1,6 +1,6 @@
 /**
- * Test tools for JUnit: {@link dev.polyqueue.junit.PolyqueueExtension} gives each test an account of its own and a
- * {@link dev.polyqueue.junit.PolyqueueTest}. Requires JUnit, but not the server's classes.
+ * Tests applications against Polyqueue with JUnit. Begin with {@link dev.polyqueue.junit.PolyqueueTest} and
+ * {@link dev.polyqueue.junit.Polyqueue}.
  */
 @NullMarked
 package dev.polyqueue.junit;

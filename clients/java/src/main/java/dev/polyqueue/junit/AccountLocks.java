@@ -1,0 +1,42 @@
+package dev.polyqueue.junit;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.parallel.ResourceLocksProvider;
+import org.junit.jupiter.api.parallel.Resources;
+
+/** Keeps tests that share an account or the system properties from running in parallel. */
+final class AccountLocks implements ResourceLocksProvider {
+
+    private static final String PREFIX = "dev.polyqueue.account.";
+
+    @Override
+    public Set<Lock> provideForClass(Class<?> testClass) {
+        return provideForNestedClass(List.of(), testClass);
+    }
+
+    @Override
+    public Set<Lock> provideForNestedClass(List<Class<?>> enclosingTypes, Class<?> testClass) {
+        List<Class<?>> classes = new ArrayList<>(enclosingTypes);
+        classes.add(testClass);
+        Collections.reverse(classes);
+        PolyqueueTest annotation = AccountScope.annotation(classes).orElseThrow();
+        Set<Lock> locks = new HashSet<>();
+        if (annotation.systemProperties()) {
+            locks.add(new Lock(Resources.SYSTEM_PROPERTIES));
+        }
+        if (TestSettings.usesDefaultAccounts(annotation)) {
+            locks.add(new Lock(PREFIX + "default"));
+        }
+        switch (AccountScope.of(annotation, classes)) {
+            // Classes can share a context only if their annotations are equal
+            case SPRING_CONTEXT -> locks.add(new Lock(PREFIX + "spring." + annotation.hashCode()));
+            case CLASS -> locks.add(new Lock(PREFIX + testClass.getName()));
+            case TEST -> {}
+        }
+        return locks;
+    }
+}

@@ -1,0 +1,39 @@
+package dev.polyqueue.junit;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.PropertySource;
+
+/**
+ * The account as Spring properties, to which a test can point the application's own:
+ * {@code billing.endpoint=${polyqueue.endpoint}}. Values are computed when they are asked for.
+ */
+final class AccountPropertySource extends PropertySource<Polyqueue> {
+
+    private static final String QUEUE_URL = "polyqueue.queue-url.";
+    private static final String QUEUE_ID = "polyqueue.queue-id.";
+
+    AccountPropertySource(Polyqueue account) {
+        super("polyqueue", account);
+    }
+
+    @Override
+    public @Nullable Object getProperty(String name) {
+        Polyqueue account = getSource();
+        if (name.startsWith(QUEUE_URL)) {
+            return account.queueUrl(name.substring(QUEUE_URL.length()));
+        }
+        if (name.startsWith(QUEUE_ID)) {
+            return account.queueId(name.substring(QUEUE_ID.length()));
+        }
+        return switch (name) {
+            case "polyqueue.endpoint", "spring.cloud.aws.sqs.endpoint" ->
+                account.endpoint().toString();
+            case "polyqueue.region", "spring.cloud.aws.sqs.region" -> account.region();
+            case "polyqueue.access-key-id" -> account.accessKeyId();
+            case "polyqueue.secret-access-key" -> account.secretAccessKey();
+            case "polyqueue.tenancy-id" -> account.tenancyId();
+            case "polyqueue.oci-config-file" -> account.ociConfigFile().toString();
+            default -> null;
+        };
+    }
+}

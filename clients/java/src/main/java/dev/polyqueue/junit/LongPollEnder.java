@@ -1,0 +1,57 @@
+package dev.polyqueue.junit;
+
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Ends the long polls of an account until it is closed, by advancing the clock. A consumer that stops waits for its
+ * current poll, which would add up to 30 seconds to a test run.
+ */
+final class LongPollEnder implements AutoCloseable {
+
+    private static final System.Logger log = System.getLogger(Polyqueue.class.getName());
+
+    /** The longest poll of the three APIs. */
+    private static final Duration LONGEST_POLL = Duration.ofSeconds(30);
+
+    private static final Duration INTERVAL = Duration.ofMillis(200);
+    private static final Duration MAX_CLOSE = Duration.ofSeconds(10);
+
+    private final Polyqueue account;
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private final Thread thread = new Thread(this::run, "polyqueue-long-polls");
+
+    private LongPollEnder(Polyqueue account) {
+        this.account = account;
+    }
+
+    static LongPollEnder start(Polyqueue account) {
+        LongPollEnder ender = new LongPollEnder(account);
+        ender.thread.setDaemon(true);
+        ender.thread.start();
+        return ender;
+    }
+
+    private void run() {
+        try {
+            while (!closed.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+                account.advance(LONGEST_POLL);
+            }
+        } catch (InterruptedException | RuntimeException e) {
+            log.log(Level.DEBUG, "Long polls are left to end by themselves", e);
+        }
+    }
+
+    /** Leaves the clock ahead. */
+    @Override
+    public void close() {
+        closed.countDown();
+        try {
+            thread.join(MAX_CLOSE.toMillis());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

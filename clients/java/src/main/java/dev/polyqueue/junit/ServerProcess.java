@@ -1,0 +1,137 @@
+package dev.polyqueue.junit;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
+
+/**
+ * The server as a child process. It ends when its standard input is closed, which the operating system does however
+ * this JVM ends.
+ */
+final class ServerProcess implements LocalServer {
+
+    private static final Duration MAX_START = Duration.ofSeconds(120);
+    private static final Duration MAX_STOP = Duration.ofSeconds(20);
+    private static final int MAX_LINES = 50;
+    private static final String READY = "POLYQUEUE_URL=";
+
+    /** Variables that are meant for the tests or the application, and that would configure the server too. */
+    private static final Pattern NOT_INHERITED =
+            Pattern.compile("(?!POLYQUEUE_QUEUES$)(POLYQUEUE|SPRING|SERVER|MANAGEMENT|LOGGING|OTEL)_.*");
+
+    private final Process process;
+    private final CompletableFuture<URI> url = new CompletableFuture<>();
+    private final Deque<String> latestOutput = new ArrayDeque<>();
+
+    private ServerProcess(Process process) {
+        this.process = process;
+    }
+
+    /** @throws IllegalStateException with the output of the server if it does not get ready */
+    static ServerProcess start(Path jar) {
+        ProcessBuilder builder = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
+                        "-jar",
+                        jar.toString(),
+                        "--polyqueue.ephemeral=true",
+                        // not the application.properties in the working directory, which is that of the application
+                        "--spring.config.location=classpath:/")
+                .redirectErrorStream(true);
+        builder.environment()
+                .keySet()
+                .removeIf(name ->
+                        NOT_INHERITED.matcher(name.toUpperCase(Locale.ROOT)).matches());
+        ServerProcess server;
+        try {
+            server = new ServerProcess(builder.start());
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot start Polyqueue: " + e.getMessage(), e);
+        }
+        Thread reader = new Thread(server::readOutput, "polyqueue-output");
+        reader.setDaemon(true);
+        reader.start();
+        server.awaitReady(jar);
+        return server;
+    }
+
+    private void readOutput() {
+        try (BufferedReader output = process.inputReader()) {
+            for (String line = output.readLine(); line != null; line = output.readLine()) {
+                remember(line);
+                if (line.startsWith(READY)) {
+                    url.complete(URI.create(line.substring(READY.length())));
+                }
+            }
+            url.completeExceptionally(new IOException("The process has ended"));
+        } catch (IOException e) {
+            url.completeExceptionally(e);
+        }
+    }
+
+    private synchronized void remember(String line) {
+        if (latestOutput.size() == MAX_LINES) {
+            latestOutput.removeFirst();
+        }
+        latestOutput.addLast(line);
+    }
+
+    private synchronized String latestOutput() {
+        return String.join("\n", latestOutput);
+    }
+
+    private void awaitReady(Path jar) {
+        String problem;
+        try {
+            url.get(MAX_START.toSeconds(), TimeUnit.SECONDS);
+            return;
+        } catch (ExecutionException e) {
+            problem = "has ended before it was ready";
+        } catch (TimeoutException e) {
+            problem = "was not ready after " + MAX_START.toSeconds() + " seconds";
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            problem = "was still starting when the test was interrupted";
+        }
+        String output = latestOutput();
+        process.destroy();
+        stop();
+        throw new IllegalStateException("Polyqueue (" + jar + ") " + problem + ". Its latest output:\n" + output);
+    }
+
+    @Override
+    public URI url() {
+        return url.join();
+    }
+
+    @Override
+    public void stop() {
+        try {
+            process.getOutputStream().close();
+            if (!process.waitFor(MAX_STOP.toSeconds(), TimeUnit.SECONDS)) {
+                kill();
+            }
+        } catch (IOException e) {
+            kill();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // the server ends without being waited for
+        }
+    }
+
+    private void kill() {
+        process.descendants().forEach(ProcessHandle::destroyForcibly);
+        process.destroyForcibly();
+    }
+}

@@ -1,0 +1,110 @@
+package dev.polyqueue.junit;
+
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ContextStoppedEvent;
+import org.springframework.test.context.junit.jupiter.SpringExtension;
+
+/**
+ * The bean that owns the account of an application context. It is defined before the application's beans and is in the
+ * last phase, so it is stopped before any listener, and destroyed after all of them.
+ */
+final class SpringAccount implements SmartLifecycle, ApplicationListener<ContextStoppedEvent>, DisposableBean {
+
+    static final String BEAN = SpringAccount.class.getName();
+
+    private final ConfigurableApplicationContext context;
+    private final ManagedAccount account;
+    private final AutoCloseable contextCloser;
+    private volatile boolean running;
+    private @Nullable LongPollEnder longPollEnder;
+
+    private SpringAccount(ConfigurableApplicationContext context, ManagedAccount account) {
+        this.context = context;
+        this.account = account;
+        this.contextCloser = context::close;
+        TestRun.closeAtExit(contextCloser);
+    }
+
+    static Polyqueue register(ConfigurableApplicationContext context, ManagedAccount account) {
+        RootBeanDefinition definition =
+                new RootBeanDefinition(SpringAccount.class, () -> new SpringAccount(context, account));
+        definition.setLazyInit(false);
+        ((BeanDefinitionRegistry) context.getBeanFactory()).registerBeanDefinition(BEAN, definition);
+        return account.polyqueue();
+    }
+
+    /** Loads the application context of a test if necessary. */
+    static ManagedAccount of(ExtensionContext test) {
+        return of(SpringExtension.getApplicationContext(test));
+    }
+
+    static ManagedAccount of(ApplicationContext context) {
+        if (!context.containsBean(BEAN)) {
+            throw new IllegalStateException("The application context has no Polyqueue account. A @Nested class that"
+                    + " overrides the Spring configuration of its enclosing class needs its own @PolyqueueTest");
+        }
+        return context.getBean(BEAN, SpringAccount.class).account;
+    }
+
+    @Override
+    public void start() {
+        listenersHaveStopped();
+        account.select();
+        running = true;
+    }
+
+    /** Spring stops a context when it closes it, and from version 7 also while tests use another one. */
+    @Override
+    public synchronized void stop() {
+        running = false;
+        if (longPollEnder == null) {
+            longPollEnder = LongPollEnder.start(account.polyqueue());
+        }
+    }
+
+    @Override
+    public boolean isRunning() {
+        return running;
+    }
+
+    @Override
+    public void onApplicationEvent(ContextStoppedEvent event) {
+        if (event.getApplicationContext() == context) {
+            listenersHaveStopped();
+        }
+    }
+
+    private void listenersHaveStopped() {
+        if (closeLongPollEnder()) {
+            account.polyqueue().reset(Duration.ZERO); // for the clock
+        }
+    }
+
+    @Override
+    public void destroy() {
+        closeLongPollEnder();
+        try {
+            account.close();
+        } finally {
+            TestRun.forget(contextCloser);
+        }
+    }
+
+    private synchronized boolean closeLongPollEnder() {
+        if (longPollEnder == null) {
+            return false;
+        }
+        longPollEnder.close();
+        longPollEnder = null;
+        return true;
+    }
+}

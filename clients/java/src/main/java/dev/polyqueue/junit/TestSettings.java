@@ -1,0 +1,61 @@
+package dev.polyqueue.junit;
+
+import dev.polyqueue.junit.PolyqueueTest.Account;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The settings that system properties, environment variables and the annotation make. */
+final class TestSettings {
+
+    private TestSettings() {}
+
+    /** @param name {@code reset-timeout} is {@code polyqueue.reset-timeout}, or else {@code POLYQUEUE_RESET_TIMEOUT} */
+    static Optional<String> find(String name) {
+        String variable = "POLYQUEUE_" + name.replace('-', '_').toUpperCase(Locale.ROOT);
+        return Optional.ofNullable(System.getProperty("polyqueue." + name, System.getenv(variable)))
+                .filter(value -> !value.isBlank());
+    }
+
+    static String timeout() {
+        return find("timeout").orElse("10s");
+    }
+
+    static String resetTimeout() {
+        return find("reset-timeout").orElse("3s");
+    }
+
+    static String resetTimeout(PolyqueueTest annotation) {
+        return annotation.resetTimeout().isEmpty() ? resetTimeout() : annotation.resetTimeout();
+    }
+
+    static boolean usesDefaultAccounts(PolyqueueTest annotation) {
+        return annotation.account() == Account.DEFAULT;
+    }
+
+    /** The text of the queue file; empty if there is none. */
+    static String queueFile(PolyqueueTest annotation, Class<?> testClass) {
+        String name = annotation.queues();
+        if (name.isEmpty()) {
+            return "";
+        }
+        try (InputStream resource = testClass.getResourceAsStream("/" + name.replaceFirst("^(classpath:)?/?", ""))) {
+            if (resource != null) {
+                return new String(resource.readAllBytes(), StandardCharsets.UTF_8);
+            }
+            Path file = Path.of(name.replaceFirst("^classpath:", "")).toAbsolutePath();
+            if (!Files.isRegularFile(file)) {
+                throw new IllegalArgumentException(
+                        "The queue file " + name + " is neither on the class path nor at " + file);
+            }
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot read the queue file " + name, e);
+        }
+    }
+}

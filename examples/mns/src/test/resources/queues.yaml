@@ -1,0 +1,5 @@
+mns:
+  queues:
+    - name: orders
+    - name: orders-dead
+    - name: invoices
