@@ -24,8 +24,7 @@ import com.oracle.bmc.queue.requests.PutMessagesRequest;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.oci.conformance.Clients;
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.junit.PolyqueueExtension;
-import dev.polyqueue.junit.PolyqueueTest;
+import dev.polyqueue.junit.Polyqueue;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.TestUsers;
 import java.io.IOException;
@@ -40,9 +39,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -206,18 +203,13 @@ class ReverseProxyIT {
                 .replace("//", "//" + user + ":" + URLEncoder.encode(TestUsers.PASSWORD, StandardCharsets.UTF_8) + "@");
     }
 
-    @Nested
-    class JUnitClient {
+    @Test
+    void theJavaClientLogsIn() {
+        Polyqueue polyqueue = Polyqueue.createAccount(URI.create(urlWithLogin(TestUsers.OPERATOR)));
+        polyqueue.advance(Duration.ofHours(1));
+        polyqueue.deleteAccount();
 
-        @RegisterExtension
-        final PolyqueueExtension extension = new PolyqueueExtension(urlWithLogin(TestUsers.OPERATOR));
-
-        @Test
-        void logsIn(PolyqueueTest polyqueue) {
-            polyqueue.advance(Duration.ofHours(1));
-
-            assertThat(polyqueue.endpoint()).hasToString(nginx.url());
-        }
+        assertThat(polyqueue.endpoint()).hasToString(nginx.url());
     }
 
     @Test

@@ -1,0 +1,365 @@
+package dev.polyqueue.clients;
+
+import static dev.polyqueue.junit.Events.deleted;
+import static dev.polyqueue.junit.Events.sent;
+import static dev.polyqueue.junit.FaultSpec.error;
+import static java.util.concurrent.TimeUnit.MINUTES;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import dev.polyqueue.junit.Polyqueue;
+import dev.polyqueue.junit.PolyqueueTest;
+import dev.polyqueue.junit.PolyqueueTest.Account;
+import io.awspring.cloud.autoconfigure.core.AwsAutoConfiguration;
+import io.awspring.cloud.autoconfigure.core.AwsConnectionDetails;
+import io.awspring.cloud.autoconfigure.core.CredentialsProviderAutoConfiguration;
+import io.awspring.cloud.autoconfigure.core.RegionProviderAutoConfiguration;
+import io.awspring.cloud.autoconfigure.sqs.SqsAutoConfiguration;
+import io.awspring.cloud.sqs.annotation.SqsListener;
+import io.awspring.cloud.sqs.operations.SqsTemplate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CyclicBarrier;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Disabled;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.EngineFilter;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.test.context.TestPropertySource;
+import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.services.sqs.SqsClient;
+import software.amazon.awssdk.services.sqs.SqsClientBuilder;
+
+/** Tests as users write them, which {@link JUnitExtensionIT} runs in a JVM of their own, classes in parallel. */
+final class ExtensionSamples {
+
+    private static final String QUEUES = "clients/queues.yaml";
+
+    /** Accounts that must have been deleted when the tests have ended. */
+    private static final Set<Polyqueue> finished = ConcurrentHashMap.newKeySet();
+
+    private ExtensionSamples() {}
+
+    /** Prints a line for each test, and for each class that fails. */
+    public static void main(String[] args) {
+        ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).setLevel(Level.WARN);
+        run(
+                PerTest.class,
+                Parallel.class,
+                PerClass.class,
+                OneInstance.class,
+                DefaultAccounts.class,
+                Failing.class,
+                WithoutQueueFile.class,
+                OtherEmulator.class);
+        System.out.println("access key afterwards: " + System.getProperty("aws.accessKeyId"));
+        run(FirstInContext.class, SecondInContext.class);
+        for (Polyqueue account : finished) {
+            try {
+                System.out.println("left: " + account.queueUrl("orders"));
+            } catch (RuntimeException | AssertionError deleted) {
+                System.out.println("deleted: " + account.account());
+            }
+        }
+        ProcessHandle.current().descendants().forEach(process -> System.out.println("process: " + process.pid()));
+        System.out.println("exiting");
+        System.exit(0);
+    }
+
+    private static void run(Class<?>... classes) {
+        TestExecutionListener printer = new TestExecutionListener() {
+            @Override
+            public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+                String name = test.getUniqueId().replaceAll(".*Samples\\$(\\w+)](.*method:(\\w+))?.*", "$1.$3");
+                if (result.getThrowable().isPresent()) {
+                    Throwable failure = result.getThrowable().get();
+                    String text = failure + " " + failure.getCause() + " " + List.of(failure.getSuppressed());
+                    System.out.println("failed: " + name + " " + text.replaceAll("\\R", " "));
+                } else if (test.isTest()) {
+                    System.out.println("passed: " + name);
+                }
+            }
+        };
+        LauncherFactory.create()
+                .execute(
+                        LauncherDiscoveryRequestBuilder.request()
+                                .selectors(DiscoverySelectors.selectClasses(classes))
+                                .filters(EngineFilter.includeEngines("junit-jupiter"))
+                                .configurationParameter("junit.jupiter.extensions.autodetection.enabled", "false")
+                                .configurationParameter("junit.jupiter.execution.parallel.enabled", "true")
+                                .configurationParameter(
+                                        "junit.jupiter.execution.parallel.config.fixed.max-pool-size", "20")
+                                .build(),
+                        printer);
+    }
+
+    /** Without an endpoint, a region or credentials. */
+    private static SqsClientBuilder withDefaults() {
+        return SqsClient.builder().httpClientBuilder(UrlConnectionHttpClient.builder());
+    }
+
+    /** Shows that the client is in the account, and that nothing is left of another test. */
+    private static void sendTheOnlyOrder(SqsClient sqs, Polyqueue polyqueue) {
+        String orders = sqs.getQueueUrl(queue -> queue.queueName("orders")).queueUrl();
+        sqs.sendMessage(send -> send.queueUrl(orders).messageBody("42"));
+        assertThat(polyqueue.events(sent("orders"))).hasSize(1);
+    }
+
+    @PolyqueueTest(queues = QUEUES)
+    @Execution(CONCURRENT)
+    static class PerTest {
+
+        final SqsClient sqs = withDefaults().build();
+        final Polyqueue ofConstructor;
+
+        PerTest(Polyqueue polyqueue) {
+            ofConstructor = polyqueue;
+            assertThat(finished.add(polyqueue)).isTrue();
+        }
+
+        @RepeatedTest(2)
+        void hasItsOwnAccount(Polyqueue polyqueue) {
+            assertThat(polyqueue).isSameAs(ofConstructor);
+            sendTheOnlyOrder(sqs, polyqueue);
+        }
+
+        @Test
+        @Disabled("its account must be deleted too")
+        void isDisabled() {}
+
+        @Nested
+        class Inner {
+
+            @Test
+            void hasItsOwnAccount(Polyqueue polyqueue) {
+                sendTheOnlyOrder(sqs, polyqueue);
+            }
+        }
+    }
+
+    @PolyqueueTest(queues = "src/test/resources/" + QUEUES, systemProperties = false)
+    @Execution(CONCURRENT)
+    static class Parallel {
+
+        static final CyclicBarrier BOTH = new CyclicBarrier(2);
+
+        @RepeatedTest(2)
+        void runsBesideAnother(Polyqueue polyqueue) throws Exception {
+            BOTH.await(2, MINUTES);
+            assertThat(System.getProperty("aws.accessKeyId")).isNotEqualTo(polyqueue.accessKeyId());
+            sendTheOnlyOrder(JUnitClientIT.client(polyqueue), polyqueue);
+        }
+    }
+
+    @PolyqueueTest(queues = QUEUES, systemProperties = false)
+    @Execution(CONCURRENT)
+    static class PerClass {
+
+        static SqsClient sqs;
+
+        @BeforeAll
+        static void start(Polyqueue polyqueue) {
+            sqs = JUnitClientIT.client(polyqueue);
+            finished.add(polyqueue);
+        }
+
+        @RepeatedTest(2)
+        void sharesAnAccount(Polyqueue polyqueue) {
+            sendTheOnlyOrder(sqs, polyqueue);
+        }
+
+        @Nested
+        class Inner {
+
+            @Test
+            void sharesAnAccount(Polyqueue polyqueue) {
+                sendTheOnlyOrder(sqs, polyqueue);
+            }
+        }
+
+        @AfterAll
+        static void longPollsAreEnded(Polyqueue polyqueue) {
+            await().atMost(1, MINUTES)
+                    .until(() -> polyqueue.now().isAfter(Instant.now().plusSeconds(20)));
+        }
+    }
+
+    @PolyqueueTest(queues = QUEUES)
+    @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+    static class OneInstance {
+
+        final SqsClient sqs = withDefaults().build();
+
+        @RepeatedTest(2)
+        void sharesAnAccount(Polyqueue polyqueue) {
+            sendTheOnlyOrder(sqs, polyqueue);
+        }
+    }
+
+    @PolyqueueTest(queues = QUEUES, account = Account.DEFAULT)
+    static class DefaultAccounts {
+
+        @RepeatedTest(2)
+        void seesAnyCredentials(Polyqueue polyqueue) {
+            sendTheOnlyOrder(withDefaults().credentialsProvider(fixedCredentials()).build(), polyqueue);
+        }
+    }
+
+    private static AwsCredentialsProvider fixedCredentials() {
+        return StaticCredentialsProvider.create(AwsBasicCredentials.create("fixed", "fixed"));
+    }
+
+    @PolyqueueTest(queues = QUEUES)
+    static class Failing {
+
+        @BeforeEach
+        void send(Polyqueue polyqueue) {
+            sendTheOnlyOrder(withDefaults().build(), polyqueue);
+            finished.add(polyqueue);
+        }
+
+        @Test
+        void faultWithoutHit(Polyqueue polyqueue) {
+            polyqueue.inject(error("PurgeQueue"));
+        }
+
+        @Test
+        void exception(Polyqueue polyqueue) {
+            polyqueue.inject(error("PurgeQueue"));
+            throw new IllegalStateException("a bug");
+        }
+
+        @Test
+        void check(Polyqueue polyqueue) {
+            polyqueue.expect(deleted("orders"), Duration.ofMillis(1));
+        }
+    }
+
+    @PolyqueueTest(queues = "missing.yaml")
+    static class WithoutQueueFile {
+
+        @Test
+        void test() {}
+    }
+
+    @ImportAutoConfiguration({
+        RegionProviderAutoConfiguration.class,
+        CredentialsProviderAutoConfiguration.class,
+        AwsAutoConfiguration.class,
+        SqsAutoConfiguration.class
+    })
+    static class SpringCloudAws {}
+
+    static class Billing implements DisposableBean {
+
+        @Autowired
+        SqsTemplate sqs;
+
+        @SqsListener("orders")
+        void bill(String order) {
+            sqs.send("invoices", order); // which caches the URL of the queue
+        }
+
+        @Override
+        public void destroy() {
+            sqs.send("invoices", "last");
+            System.out.println("the application has stopped before the server");
+        }
+    }
+
+    @SpringJUnitConfig({SpringCloudAws.class, Billing.class})
+    @PolyqueueTest(queues = QUEUES, systemProperties = false, resetTimeout = "1m")
+    @TestPropertySource(
+            properties = {
+                "spring.cloud.aws.sqs.endpoint=http://localhost:1",
+                "spring.cloud.aws.region.static=eu-north-1",
+                "spring.cloud.aws.credentials.access-key=production",
+                "spring.cloud.aws.credentials.secret-key=production"
+            })
+    @Execution(CONCURRENT)
+    abstract static class InContext {
+
+        static final Set<Polyqueue> ACCOUNTS = ConcurrentHashMap.newKeySet();
+
+        @Autowired
+        SqsTemplate sqs;
+
+        @Test
+        void sharesAnAccount(Polyqueue polyqueue, @Autowired AwsCredentialsProvider credentials) {
+            ACCOUNTS.add(polyqueue);
+            assertThat(ACCOUNTS).hasSize(1);
+            assertThat(credentials.resolveCredentials().accessKeyId()).isEqualTo(polyqueue.accessKeyId());
+
+            sqs.send("orders", "42");
+
+            assertThat(polyqueue.expect(sent("invoices"), Duration.ofMinutes(1)))
+                    .hasSize(1);
+            assertThat(polyqueue.events(sent("orders"))).hasSize(1);
+        }
+    }
+
+    static class FirstInContext extends InContext {}
+
+    static class SecondInContext extends InContext {}
+
+    static class OwnCredentials {
+
+        @Bean
+        AwsCredentialsProvider credentials() {
+            return fixedCredentials();
+        }
+    }
+
+    @PolyqueueTest(queues = QUEUES)
+    @SpringJUnitConfig({OwnCredentials.class, SpringCloudAws.class})
+    @TestPropertySource(
+            properties = {"spring.cloud.aws.s3.endpoint=http://localhost:1", "shop.orders=${polyqueue.queue-url.orders}"
+            })
+    @DirtiesContext(classMode = DirtiesContext.ClassMode.AFTER_EACH_TEST_METHOD)
+    static class OtherEmulator {
+
+        @RepeatedTest(2)
+        void keepsItsServices(
+                Polyqueue polyqueue,
+                ApplicationContext context,
+                @Autowired SqsTemplate sqs,
+                @Value("${shop.orders}") String orders) {
+            assertThat(finished.add(polyqueue)).isTrue();
+            assertThat(context.getBeansOfType(AwsConnectionDetails.class)).isEmpty();
+            assertThat(orders).isEqualTo(polyqueue.queueUrl("orders"));
+
+            sendTheOnlyOrder(withDefaults().build(), polyqueue);
+            sqs.send("invoices", "42");
+            polyqueue.expect(sent("invoices"));
+        }
+    }
+}

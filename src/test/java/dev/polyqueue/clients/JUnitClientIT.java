@@ -1,0 +1,323 @@
+package dev.polyqueue.clients;
+
+import static dev.polyqueue.junit.Events.deleted;
+import static dev.polyqueue.junit.Events.inQueue;
+import static dev.polyqueue.junit.Events.inTopic;
+import static dev.polyqueue.junit.Events.received;
+import static dev.polyqueue.junit.Events.sent;
+import static dev.polyqueue.junit.FaultSpec.delay;
+import static dev.polyqueue.junit.FaultSpec.dropRequest;
+import static dev.polyqueue.junit.FaultSpec.dropResponse;
+import static dev.polyqueue.junit.FaultSpec.duplicate;
+import static dev.polyqueue.junit.FaultSpec.error;
+import static dev.polyqueue.junit.FaultSpec.reorder;
+import static dev.polyqueue.junit.Requests.request;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.aliyun.mns.client.MNSClient;
+import com.aliyun.mns.client.MNSClientBuilder;
+import com.aliyun.mns.model.Base64TopicMessage;
+import com.oracle.bmc.auth.ConfigFileAuthenticationDetailsProvider;
+import com.oracle.bmc.queue.QueueClient;
+import com.oracle.bmc.queue.model.PutMessagesDetails;
+import com.oracle.bmc.queue.model.PutMessagesDetailsEntry;
+import com.oracle.bmc.queue.requests.PutMessagesRequest;
+import dev.polyqueue.junit.ApiRequest;
+import dev.polyqueue.junit.DeadLetter;
+import dev.polyqueue.junit.Events;
+import dev.polyqueue.junit.Fault;
+import dev.polyqueue.junit.MessageEvent;
+import dev.polyqueue.junit.Polyqueue;
+import dev.polyqueue.testing.TestServer;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
+import software.amazon.awssdk.core.exception.SdkClientException;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.sqs.SqsClient;
+import software.amazon.awssdk.services.sqs.model.Message;
+import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
+import software.amazon.awssdk.services.sqs.model.OverLimitException;
+import software.amazon.awssdk.services.sqs.model.SqsException;
+
+/** The methods of {@link Polyqueue}. {@link JUnitExtensionIT} tests the annotation. */
+class JUnitClientIT {
+
+    private static final Duration MOMENT = Duration.ofMillis(1);
+
+    private final Polyqueue polyqueue =
+            Polyqueue.createAccount(URI.create(TestServer.shared().url() + "/"), """
+            sqs:
+              queues:
+                - {name: orders, deadLetterQueue: {name: orders-dead, maxReceiveCount: 2}}
+                - {name: orders-dead}
+            oci:
+              queues:
+                - {displayName: bills, compartmentId: shop}
+            mns:
+              topics:
+                - {name: news}
+            """);
+    private final SqsClient sqs = client(polyqueue);
+    private final String orders = polyqueue.queueUrl("orders");
+
+    static SqsClient client(Polyqueue account) {
+        return SqsClient.builder()
+                .endpointOverride(account.endpoint())
+                .region(Region.of(account.region()))
+                .credentialsProvider(StaticCredentialsProvider.create(
+                        AwsBasicCredentials.create(account.accessKeyId(), account.secretAccessKey())))
+                .overrideConfiguration(configuration -> configuration.retryStrategy(AwsRetryStrategy.doNotRetry()))
+                .httpClientBuilder(UrlConnectionHttpClient.builder())
+                .build();
+    }
+
+    @AfterEach
+    void deleteAccount() {
+        polyqueue.deleteAccount();
+    }
+
+    private String send(String body) {
+        return sqs.sendMessage(send -> send.queueUrl(orders).messageBody(body)).messageId();
+    }
+
+    private List<Message> receive() {
+        return sqs.receiveMessage(receive -> receive.queueUrl(orders).waitTimeSeconds(20))
+                .messages();
+    }
+
+    private String receiveAndDelete() {
+        Message message = receive().get(0);
+        sqs.deleteMessage(delete -> delete.queueUrl(orders).receiptHandle(message.receiptHandle()));
+        return message.body();
+    }
+
+    @Test
+    void eventsAreSelectedAndRead() {
+        String body = "{\"id\":42,\"to\":{\"emails\":[\"a+b@c.example\"]},\"text\":\"\\\"\u00e9\\\" & \\\\\"}\n";
+        MessageAttributeValue red = MessageAttributeValue.builder()
+                .dataType("String")
+                .stringValue("red")
+                .build();
+        String id = sqs.sendMessage(send -> send.queueUrl(orders)
+                        .messageBody(body)
+                        .messageGroupId("shop")
+                        .messageAttributes(Map.of("color", red)))
+                .messageId();
+        receiveAndDelete();
+        send("other");
+
+        for (Events one : List.of(
+                sent("orders").field("id", 42).field("to.emails.0", "a+b@c.example"),
+                sent("orders").body(body),
+                sent("orders").bodyContains("\u00e9\\\" &"),
+                sent("orders").attribute("color", "red"),
+                sent("orders").messageGroup("shop"),
+                sent("orders").messageId(id))) {
+            assertThat(polyqueue.expect(one)).extracting(MessageEvent::messageId).containsExactly(id);
+        }
+        assertThat(polyqueue.events())
+                .extracting(MessageEvent::type)
+                .containsExactly("sent", "received", "deleted", "sent");
+        MessageEvent event = polyqueue.events(received("orders")).get(0);
+        assertThat(event)
+                .isEqualTo(new MessageEvent(
+                        "received",
+                        event.time(),
+                        "orders",
+                        null,
+                        null,
+                        null,
+                        id,
+                        "shop",
+                        body,
+                        body,
+                        Map.of("color", "red"),
+                        1));
+    }
+
+    @Test
+    void checksFailWithTheTextOfTheServer() {
+        send("1");
+        send("2");
+
+        polyqueue.expect(sent("orders").exactly(2));
+        polyqueue.expectNone(sent("orders-dead"));
+        polyqueue.expectNone(request("DeleteMessage"));
+        assertFails(() -> polyqueue.expect(sent("orders").exactly(1)), "exactly 1");
+        assertFails(() -> polyqueue.expect(sent("orders").atLeast(3), MOMENT), "at least 3");
+        assertFails(() -> polyqueue.expect(deleted("orders"), MOMENT), "/console/");
+        assertFails(() -> polyqueue.expectNone(sent("orders").settle(MOMENT)), "sent");
+        assertFails(() -> polyqueue.expectNone(sent("order")), "Did you mean orders?");
+        assertFails(() -> polyqueue.expect(request("DeleteMessage"), MOMENT), "SendMessage");
+        assertFails(() -> polyqueue.expectNone(request("SendMessage")), "SendMessage");
+        assertFails(() -> polyqueue.awaitIdle("orders", MOMENT), "2 visible");
+        assertFails(() -> polyqueue.inject(error("DeleteMessage")).awaitHits(1, MOMENT), "DeleteMessage");
+    }
+
+    private static void assertFails(Runnable check, String text) {
+        assertThatThrownBy(check::run).isInstanceOf(AssertionError.class).hasMessageContaining(text);
+    }
+
+    @Test
+    void wrongCallsAreRefused() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> polyqueue.inject(error("SendMesage")))
+                .withMessageContaining("Did you mean SendMessage?");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> polyqueue.queueUrl("bills"))
+                .withMessageContainingAll("no SQS queue bills", "orders-dead");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> polyqueue.events(inQueue("orders").exactly(1)))
+                .withMessageContaining("Use expect");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> polyqueue.expectNone(request("SendMessage").atLeast(1)))
+                .withMessageContaining("Use expect");
+        assertThatIllegalStateException()
+                .isThrownBy(() -> Polyqueue.createAccount(URI.create("http://user:secret@localhost:1")))
+                .withMessageContaining("There is no Polyqueue at http://localhost:1.");
+    }
+
+    @Test
+    void faultsHitRequests() {
+        Fault refusal = polyqueue.inject(
+                error("SendMessage", "OverLimit").queue("orders").times(2));
+        assertThatThrownBy(() -> send("1")).isInstanceOf(OverLimitException.class);
+        assertThatThrownBy(() -> send("2")).isInstanceOf(OverLimitException.class);
+        refusal.awaitHits(2);
+        polyqueue.inject(dropRequest("SendMessage"));
+        assertThatThrownBy(() -> send("3")).isInstanceOf(SdkClientException.class);
+        polyqueue.inject(dropResponse("SendMessage"));
+        assertThatThrownBy(() -> send("4")).isInstanceOf(SdkClientException.class);
+        Fault always = polyqueue.inject(error("SendMessage").probability(1, 7).expiresIn(Duration.ofHours(1)));
+        assertThatThrownBy(() -> send("5")).isInstanceOf(SqsException.class);
+        always.remove();
+        Fault slow = polyqueue.inject(delay("SendMessage", MOMENT));
+        send("6");
+        slow.awaitHit();
+        polyqueue.inject(error("SendMessage").entries(1));
+        sqs.sendMessageBatch(batch -> batch.queueUrl(orders)
+                .entries(entry -> entry.id("a").messageBody("7"), entry -> entry.id("b").messageBody("8")));
+
+        assertThat(polyqueue.events()).extracting(MessageEvent::body).containsExactly("4", "6", "8");
+        assertThat(polyqueue.expect(request("SendMessage").failed().atLeast(4)))
+                .last()
+                .extracting(ApiRequest::action, ApiRequest::entries, ApiRequest::failedEntries)
+                .containsExactly("SendMessageBatch", 2, 1);
+        assertThat(polyqueue.requests()).hasSize(7);
+        assertThat(polyqueue.requests(request("SendMessage").dropped())).hasSize(2);
+        assertThat(polyqueue.requests(request("SendMessage").succeeded())).hasSize(1);
+        assertThat(polyqueue.requests(request("SendMessage").queue("orders").failedWith("OverLimit")))
+                .isEqualTo(polyqueue.requests(request("SendMessage").hitBy(refusal)))
+                .extracting(ApiRequest::fault)
+                .containsExactly(refusal.id(), refusal.id());
+    }
+
+    @Test
+    void faultsHitMessages() {
+        polyqueue.inject(duplicate("orders").after(MOMENT));
+        send("twice");
+        assertThat(List.of(receiveAndDelete(), receiveAndDelete())).containsOnly("twice");
+        polyqueue.awaitIdle("orders");
+
+        polyqueue.inject(reorder("orders"));
+        send("first");
+        send("second");
+        assertThat(List.of(receiveAndDelete(), receiveAndDelete())).containsExactly("second", "first");
+    }
+
+    @Test
+    void theClockMovesUntilAMessageIsDeadLettered() {
+        polyqueue.freeze();
+        Instant start = polyqueue.now();
+        polyqueue.advance(Duration.ofHours(1));
+        assertThat(polyqueue.now()).isEqualTo(start.plus(Duration.ofHours(1)));
+        polyqueue.resume();
+
+        String id = send("poison");
+        CompletableFuture<Void> consumer = CompletableFuture.runAsync(
+                () -> {
+                    while (polyqueue.events(sent("orders-dead")).isEmpty()) {
+                        sqs.receiveMessage(receive -> receive.queueUrl(orders).waitTimeSeconds(1));
+                    }
+                },
+                task -> new Thread(task).start());
+        DeadLetter letter = polyqueue.advanceUntilDeadLettered("orders", MOMENT);
+        consumer.join();
+
+        assertThat(letter.deliveries()).isEqualTo(2);
+        assertThat(letter.event().messageId()).isEqualTo(id);
+    }
+
+    @Test
+    void snapshotsAndResetsKeepTheQueues() {
+        send("kept");
+        polyqueue.snapshot("full");
+        receiveAndDelete();
+        polyqueue.restore("full");
+        assertThat(receive()).extracting(Message::body).containsExactly("kept");
+
+        polyqueue.reset(Duration.ZERO);
+
+        assertThat(polyqueue.events()).isEmpty();
+        polyqueue.awaitIdle("orders");
+    }
+
+    @Test
+    void theOciConfigFileSelectsTheAccountAndEndsWithIt() throws IOException {
+        Polyqueue other = Polyqueue.createAccount(
+                polyqueue.endpoint(), "oci: {queues: [{displayName: bills, compartmentId: shop}]}");
+        Path config = other.ociConfigFile();
+        try (QueueClient oci = QueueClient.builder()
+                .endpoint(other.endpoint().toString())
+                .build(new ConfigFileAuthenticationDetailsProvider(config.toString(), "DEFAULT"))) {
+            oci.putMessages(PutMessagesRequest.builder()
+                    .queueId(other.queueId("bills"))
+                    .putMessagesDetails(PutMessagesDetails.builder()
+                            .messages(List.of(PutMessagesDetailsEntry.builder()
+                                    .content("lunch")
+                                    .build()))
+                            .build())
+                    .build());
+        }
+
+        other.expect(sent("bills").body("lunch"));
+        assertThat(polyqueue.events(sent("bills"))).isEmpty();
+        other.deleteAccount();
+        assertThat(config.getParent()).doesNotExist();
+    }
+
+    @Test
+    void topicsHaveEventsWithDecodedBodies() {
+        MNSClient mns = MNSClientBuilder.create()
+                .accountEndpoint(polyqueue.endpoint().toString())
+                .region(polyqueue.region())
+                .accessKeyId(polyqueue.accessKeyId())
+                .accessKeySecret(polyqueue.secretAccessKey())
+                .build();
+        Base64TopicMessage message = new Base64TopicMessage();
+        message.setMessageBody("{\"id\":42}");
+        mns.getTopicRef("news").publishMessage(message);
+        mns.close();
+
+        assertThat(polyqueue.expect(Events.published("news").field("id", 42)))
+                .isEqualTo(polyqueue.events(inTopic("news")))
+                .singleElement()
+                .extracting(MessageEvent::topic, MessageEvent::decodedBody)
+                .containsExactly("news", "{\"id\":42}");
+    }
+}

@@ -1,0 +1,4 @@
+sqs:
+  queues:
+    - name: orders
+    - name: invoices
