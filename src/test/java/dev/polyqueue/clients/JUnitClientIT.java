@@ -65,6 +65,7 @@ class JUnitClientIT {
               queues:
                 - {name: orders, deadLetterQueue: {name: orders-dead, maxReceiveCount: 2}}
                 - {name: orders-dead}
+                - {name: steps.fifo, FifoQueue: true, ContentBasedDeduplication: true}
             oci:
               queues:
                 - {displayName: bills, compartmentId: shop}
@@ -115,7 +116,6 @@ class JUnitClientIT {
                 .build();
         String id = sqs.sendMessage(send -> send.queueUrl(orders)
                         .messageBody(body)
-                        .messageGroupId("shop")
                         .messageAttributes(Map.of("color", red)))
                 .messageId();
         receiveAndDelete();
@@ -126,7 +126,6 @@ class JUnitClientIT {
                 sent("orders").body(body),
                 sent("orders").bodyContains("\u00e9\\\" &"),
                 sent("orders").attribute("color", "red"),
-                sent("orders").messageGroup("shop"),
                 sent("orders").messageId(id))) {
             assertThat(polyqueue.expect(one)).extracting(MessageEvent::messageId).containsExactly(id);
         }
@@ -143,11 +142,20 @@ class JUnitClientIT {
                         null,
                         null,
                         id,
-                        "shop",
+                        null,
                         body,
                         body,
                         Map.of("color", "red"),
                         1));
+
+        for (String messageGroup : List.of("a", "b")) {
+            sqs.sendMessage(send -> send.queueUrl(polyqueue.queueUrl("steps.fifo"))
+                    .messageBody("step of " + messageGroup)
+                    .messageGroupId(messageGroup));
+        }
+        assertThat(polyqueue.events(sent("steps.fifo").messageGroup("b")))
+                .extracting(MessageEvent::messageGroup)
+                .containsExactly("b");
     }
 
     @Test

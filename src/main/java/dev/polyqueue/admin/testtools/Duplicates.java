@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Messages that were received and will be received once more, even if they are deleted in between. Those that nobody has received
  * again when their fault is over are forgotten.
  */
-final class Duplicates {
+final class Duplicates implements AccountState {
 
     /**
      * A message before its second receive.
@@ -54,21 +55,53 @@ final class Duplicates {
      */
     private record InFlight(Waiting before, String account, long until) {}
 
+    /**
+     * The first receive of a message, until its consumer deletes or releases it.
+     *
+     * @param until as for {@link InFlight}
+     * @param overtaken whether the message is gone, because its duplicate was deleted
+     */
+    private record Original(String account, long until, boolean overtaken) {}
+
     private final Clocks clocks;
     private final List<Waiting> waiting = new CopyOnWriteArrayList<>();
     private final Map<Name, InFlight> inFlight = new ConcurrentHashMap<>();
+    private final Map<Name, Original> originals = new ConcurrentHashMap<>();
 
     Duplicates(Clocks clocks) {
         this.clocks = clocks;
     }
 
     boolean isEmpty() {
-        return waiting.isEmpty() && inFlight.isEmpty();
+        return waiting.isEmpty() && inFlight.isEmpty() && originals.isEmpty();
     }
 
-    synchronized void add(Fault fault, List<Delivery> deliveries) {
+    synchronized void add(Fault fault, String account, List<Delivery> deliveries) {
         long readyAt = System.nanoTime() + fault.delay().toNanos();
-        deliveries.forEach(delivery -> waiting.add(new Waiting(fault, delivery, readyAt)));
+        for (Delivery delivery : deliveries) {
+            Receipt receipt = delivery.receipt();
+            waiting.add(new Waiting(fault, delivery, readyAt));
+            originals.put(Name.of(receipt), new Original(account, receipt.visibleAt(), false));
+        }
+    }
+
+    /** Notes that a consumer is done with a message, in case that was its first receive. */
+    void settle(Receipt receipt) {
+        originals.remove(Name.of(receipt));
+    }
+
+    /** How many consumers are still working on a message that was deleted through its duplicate. */
+    long countOvertaken(int consumerGroupId) {
+        return originals.entrySet().stream()
+                .filter(each -> each.getKey().consumerGroupId == consumerGroupId && each.getValue().overtaken)
+                .count();
+    }
+
+    /** Those that are waiting end with their faults. */
+    @Override
+    public synchronized void reset(Set<String> accounts) {
+        inFlight.values().removeIf(each -> accounts.contains(each.account));
+        originals.values().removeIf(each -> accounts.contains(each.account));
     }
 
     /** Takes the next messages for the first receiver of a claim, all from one channel. */
@@ -121,7 +154,13 @@ final class Duplicates {
 
     /** Ends the second receive of a message. False if the receipt is not for one. */
     boolean delete(Receipt receipt) {
-        return inFlight.remove(Name.of(receipt)) != null;
+        InFlight again = inFlight.remove(Name.of(receipt));
+        if (again != null) {
+            originals.computeIfPresent(
+                    Name.of(again.before.delivery.receipt()),
+                    (name, original) -> new Original(original.account, original.until, true));
+        }
+        return again != null;
     }
 
     /** Changes the visibility of a message after its second receive. Null if the receipt is not for one. */
@@ -157,5 +196,6 @@ final class Duplicates {
     private void removeOld() {
         waiting.removeIf(each -> each.fault.isOver());
         inFlight.values().removeIf(each -> each.until <= clocks.now(each.account));
+        originals.values().removeIf(each -> each.until <= clocks.now(each.account));
     }
 }

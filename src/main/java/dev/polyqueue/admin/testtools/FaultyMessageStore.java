@@ -23,7 +23,6 @@ import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.message.VisibilityWindow;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.time.Clocks;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -52,10 +51,10 @@ final class FaultyMessageStore implements MessageStore {
     private final Supplier<Receivers> receivers;
 
     /** @param receivers called when there are some, because they need this store */
-    FaultyMessageStore(MessageStore store, Faults faults, Clocks clocks, Supplier<Receivers> receivers) {
+    FaultyMessageStore(MessageStore store, Faults faults, Duplicates duplicates, Supplier<Receivers> receivers) {
         this.store = store;
         this.faults = faults;
-        this.duplicates = new Duplicates(clocks);
+        this.duplicates = duplicates;
         this.late = new LateMessages(store, faults, this::wake);
         this.receivers = receivers;
     }
@@ -94,7 +93,7 @@ final class FaultyMessageStore implements MessageStore {
         for (List<Delivery> share : shares) {
             Fault fault = share.isEmpty() ? null : faults.hit(Effect.DUPLICATE, request.queue());
             if (fault != null) {
-                duplicates.add(fault, share);
+                duplicates.add(fault, request.queue().account(), share);
                 faults.delivered(fault, share);
                 wake(request.consumerGroup().id(), fault.delay());
             }
@@ -112,6 +111,9 @@ final class FaultyMessageStore implements MessageStore {
     @Override
     public CompletableFuture<List<Settled>> delete(
             Queue queue, List<Receipt> receipts, ReceiptRule rule, Consumer<List<Settled>> committed) {
+        if (!duplicates.isEmpty()) {
+            receipts.forEach(duplicates::settle);
+        }
         List<Receipt> first = duplicates.isEmpty()
                 ? List.of()
                 : receipts.stream()
@@ -162,6 +164,9 @@ final class FaultyMessageStore implements MessageStore {
         if (duplicates.isEmpty()) {
             return store.changeVisibility(queue, changes, rule, committed);
         }
+        changes.stream()
+                .filter(change -> change.timeoutMillis() == 0)
+                .forEach(change -> duplicates.settle(change.receipt()));
         List<Optional<Settled>> again = changes.stream()
                 .map(change -> Optional.ofNullable(duplicates.hide(change)))
                 .toList();
@@ -191,11 +196,13 @@ final class FaultyMessageStore implements MessageStore {
         return store.browse(queue, consumerGroup, browse);
     }
 
+    /** A reset waits for this, so it includes all that consumers have received and may still delete. */
     @Override
     public CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup consumerGroup) {
         return duplicates.isEmpty()
                 ? store.countInFlight(queue, consumerGroup)
-                : count(queue, consumerGroup, null).thenApply(MessageCounts::inFlight);
+                : count(queue, consumerGroup, null)
+                        .thenApply(counts -> counts.inFlight() + duplicates.countOvertaken(consumerGroup.id()));
     }
 
     @Override

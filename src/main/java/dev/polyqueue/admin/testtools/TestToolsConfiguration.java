@@ -45,15 +45,20 @@ class TestToolsConfiguration {
                 history, faults, clocks, SingletonSupplier.of(apis::getObject), settings.journalBytes());
     }
 
+    @Bean
+    Duplicates duplicates(Clocks clocks) {
+        return new Duplicates(clocks);
+    }
+
     /** What the engine keeps messages in. */
     @Bean
     @Primary
     MessageStore faultyMessageStore(
             @Qualifier("messageStore") MessageStore store,
             Faults faults,
-            Clocks clocks,
+            Duplicates duplicates,
             ObjectProvider<Receivers> receivers) {
-        return new FaultyMessageStore(store, faults, clocks, receivers::getObject);
+        return new FaultyMessageStore(store, faults, duplicates, receivers::getObject);
     }
 
     /** What the engine reports to. */

@@ -261,6 +261,26 @@ class FaultsIT {
     }
 
     @Test
+    void aResetWaitsForBothConsumersOfADuplicateAndThenForgetsThem() {
+        String queue = account.createQueue("orders");
+        fault("{'duplicate':true,'times':3}");
+        account.send(queue, "deleted by both");
+        Message original = receiveOne(queue);
+        account.delete(queue, receiveOne(queue));
+        account.delete(queue, original);
+        account.send(queue, "deleted by the second");
+        receiveOne(queue);
+        account.delete(queue, receiveOne(queue));
+        account.send(queue, "deleted by neither");
+        receiveOne(queue);
+        receiveOne(queue);
+
+        assertThat(account.post("reset?wait=0s", "").at("/inFlight").intValue()).isEqualTo(3);
+        assertThat(account.post("reset?wait=0s", "").at("/inFlight").intValue()).isZero();
+        assertThat(account.get("queues/orders/idle").status()).isEqualTo(200);
+    }
+
+    @Test
     void aDuplicateThatIsReleasedComesAgain() {
         String queue = account.createQueue("orders");
         fault("{'duplicate':true}");
