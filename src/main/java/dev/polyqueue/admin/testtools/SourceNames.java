@@ -8,7 +8,6 @@ import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -56,9 +55,9 @@ final class SourceNames {
         String compartment = source instanceof InQueue in && source.dialect() == Dialect.OCI
                 ? apis.of(in.queue()).attributes(in.queue()).get("compartmentId")
                 : null;
-        return Stream.of(source.dialect().name(), source.region(), compartment)
-                .filter(Objects::nonNull)
-                .toList();
+        return compartment == null
+                ? List.of(source.dialect().name(), source.region())
+                : List.of(source.dialect().name(), source.region(), compartment);
     }
 
     /** Whether a text is its name, its name with a qualifier, or its OCID. */
