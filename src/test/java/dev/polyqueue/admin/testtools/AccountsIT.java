@@ -16,8 +16,14 @@ import com.oracle.bmc.queue.requests.ListQueuesRequest;
 import com.oracle.bmc.queue.requests.ListWorkRequestsRequest;
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import dev.polyqueue.api.mns.conformance.Mns;
+import dev.polyqueue.api.oci.OciHttp;
+import dev.polyqueue.api.oci.Ocid;
 import dev.polyqueue.api.oci.conformance.Clients;
 import dev.polyqueue.testing.TestServer;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -148,6 +154,47 @@ class AccountsIT {
                         .hasMessageContaining("NotAuthorizedOrNotFound");
             }
         }
+    }
+
+    @Test
+    void consumerGroupsBelongToTheAccountAndSurviveItsReset() {
+        String queues = """
+                oci:
+                  queues:
+                    - displayName: jobs
+                      compartmentId: shop
+                      capabilities: [{type: CONSUMER_GROUPS, isPrimaryConsumerGroupEnabled: true}]
+                      consumerGroups: [{displayName: audit, isEnabled: true}]
+                """;
+        try (CreatedAccount one = CreatedAccount.with(queues);
+                CreatedAccount other = CreatedAccount.with(queues)) {
+            String jobs = one.ocid("jobs");
+            String audit = Ocid.deriveConsumerGroup(Ocid.queue(jobs), "audit").toString();
+            String messages = "/queues/" + jobs + "/messages?timeoutInSeconds=0&consumerGroupId=" + audit;
+            one.put(jobs, "before");
+
+            one.tools.post("reset", "");
+
+            one.put(jobs, "after");
+            assertThat(oci(other, "GET", messages).body()).doesNotContain("after");
+            assertThat(oci(other, "DELETE", "/consumerGroups/" + audit).statusCode())
+                    .isEqualTo(202);
+            assertThat(oci(other, "GET", messages).statusCode()).isEqualTo(404);
+            assertThat(oci(one, "GET", messages).body()).contains("after").doesNotContain("before");
+        }
+    }
+
+    /** The SDK on this class path is older than consumer groups. */
+    private HttpResponse<String> oci(CreatedAccount account, String method, String path) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(server.url() + OciHttp.VERSION + path))
+                .header(
+                        "Authorization",
+                        "Signature keyId=\"" + account.view.path("tenancyId").stringValue() + "/user/00\"")
+                .method(method, HttpRequest.BodyPublishers.noBody())
+                .build();
+        return HttpClient.newHttpClient()
+                .sendAsync(request, HttpResponse.BodyHandlers.ofString())
+                .join();
     }
 
     @Test
