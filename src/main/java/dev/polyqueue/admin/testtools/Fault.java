@@ -172,12 +172,16 @@ final class Fault {
         return names.stream().anyMatch(accounts::contains);
     }
 
-    /** Decides whether a call is hit, and records it if so. */
-    boolean hit(ApiCall call) {
+    /**
+     * Decides whether a call is hit, and records it if so.
+     *
+     * @param account that of the call, which takes time to find out
+     */
+    boolean hit(ApiCall call, String account) {
         boolean hit = !effect.isForMessages()
+                && accounts.contains(account)
                 && isOpen()
                 && matchesAction(call.dialect(), call.action())
-                && accounts.contains(call.account())
                 && (request.queue() == null || namesQueue(call))
                 && hit();
         if (hit) {

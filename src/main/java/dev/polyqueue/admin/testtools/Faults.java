@@ -136,8 +136,9 @@ final class Faults implements FaultInjector, AccountState {
     public <R> CompletableFuture<? extends R> run(
             ApiCall call, Executor worker, Supplier<CompletableFuture<? extends R>> action) {
         List<Fault> faults = all;
+        String account = faults.isEmpty() ? "" : call.account();
         for (Fault fault : faults) {
-            if (fault.hit(call)) {
+            if (fault.hit(call, account)) {
                 call.queueName(); // for the journal. The action may never look for the queue, and only this thread may
                 return after(fault, worker, () -> run(fault, call, action));
             }
@@ -219,8 +220,12 @@ final class Faults implements FaultInjector, AccountState {
         }
 
         void offer(Fault added) {
+            String account = call.account();
+            if (!added.isOf(Set.of(account)) || !call.request().isConnected()) {
+                return;
+            }
             synchronized (this) {
-                if (over || fault != null || !added.isOpen() || !call.request().isConnected() || !added.hit(call)) {
+                if (over || fault != null || !added.hit(call, account)) {
                     return;
                 }
                 fault = added;
