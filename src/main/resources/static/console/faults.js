@@ -8,7 +8,7 @@ const { button, code, datalist, h2, input, label, option, p, section, select, ta
 
 /** What can happen to a request: what the form says, what the list says, and the field that needs a value. */
 const EFFECTS = {
-  error: { choice: 'fails with', text: failure, value: 'any error', isOptional: true },
+  error: { choice: 'fails with', text: failureText, value: 'any error' },
   delay: { choice: 'takes longer by', text: ({ delay }) => `Takes ${delay} longer`, value: '2s' },
   before: { choice: 'gets no response', text: () => 'Gets no response and does nothing' },
   'after-commit': { choice: 'loses its response', text: () => 'Is done, but gets no response' },
@@ -56,28 +56,29 @@ export class FaultsSection extends Component {
 
   form({ actions, errors }) {
     const { effect } = this.state;
-    const { value, isOptional } = EFFECTS[effect];
+    const { value } = EFFECTS[effect];
     return h(Form, { kind: 'sentence', action: 'Add', submit: this.add },
       input({ name: 'action', list: 'actions', placeholder: 'Any request', 'aria-label': 'Action', autocomplete: 'off' }),
       datalist({ id: 'actions' }, actions.map(name => option({ value: name }))),
       label('on ', input({ name: 'queue', placeholder: 'any queue', 'aria-label': 'Queue', autocomplete: 'off' })),
       select({ 'aria-label': 'What happens', value: effect, onChange: event => this.setState({ effect: event.target.value }) },
         Object.entries(EFFECTS).map(([key, { choice }]) => option({ value: key }, choice))),
-      value && input({ name: 'value', class: 'long', key: effect, required: !isOptional, placeholder: value, 'aria-label': effect === 'error' ? 'Error' : 'Delay',
+      value && input({ name: 'value', class: 'long', key: effect, required: effect === 'delay', placeholder: value, 'aria-label': effect === 'error' ? 'Error' : 'Delay',
         autocomplete: 'off', ...effect === 'error' && { list: 'errors' } }),
       datalist({ id: 'errors' }, errors.map(name => option({ value: name }))),
-      effect === 'error' && label('in ', input({ name: 'entries', type: 'number', min: 1, placeholder: 'all', 'aria-label': 'Entries', class: 'few' }), ' entries,'),
+      effect === 'error' && label('in ', input({ name: 'entries', type: 'number', min: 1, placeholder: 'all', 'aria-label': 'Entries', class: 'few' }),
+        ' entries of a batch,'),
       label(input({ name: 'times', type: 'number', min: 1, required: true, defaultValue: 1, 'aria-label': 'Times', class: 'few' }), ' times'));
   }
 }
 
 /** @param {ToolSchemas['FaultView']} fault */
-function failure({ error, entries }) {
-  return [entries === undefined ? 'Fails' : entries === 1 ? 'Its first entry fails' : `Its first ${count(entries)} entries fail`,
-    ' with ', typeof error === 'string' ? code(error) : 'an error that SDKs do not retry'];
+function effectOf({ error, drop, duplicate, reorder }) {
+  return error ? 'error' : drop ?? (duplicate ? 'duplicate' : reorder ? 'reorder' : 'delay');
 }
 
 /** @param {ToolSchemas['FaultView']} fault */
-function effectOf({ error, drop, duplicate, reorder }) {
-  return error ? 'error' : drop ?? (duplicate ? 'duplicate' : reorder ? 'reorder' : 'delay');
+function failureText({ error, entries }) {
+  const subject = entries === undefined ? 'Fails' : entries === 1 ? 'The first entry fails' : `The first ${entries} entries fail`;
+  return [`${subject} with `, typeof error === 'string' ? code(error) : 'an error that is not retried'];
 }

@@ -3,6 +3,7 @@ package dev.polyqueue.admin.console;
 import dev.polyqueue.testing.TestServer;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.openqa.selenium.By;
 
 class ActivityBrowserIT {
 
@@ -15,6 +16,7 @@ class ActivityBrowserIT {
                 request -> request.queueUrl(queue).maxNumberOfMessages(10).visibilityTimeout(600));
         try (ConsolePages pages = new ConsolePages(TestServer.shared())) {
             pages.open("SQS/" + client.account + "/us-east-1/orders?view=activity");
+            pages.see(By.xpath("//button[.='Latest activity'][@aria-pressed='true']"));
             pages.seeText("Sent 3");
             pages.seeText("Received 3");
             pages.seeText("Deleted 0");
@@ -25,6 +27,8 @@ class ActivityBrowserIT {
             pages.seeText("127.0.0.1:");
             pages.picture("activity");
 
+            pages.press("Last hour");
+            pages.seeText("1 hr ago");
             client.send(queue, "four");
             pages.seeText("No consumer waits on this server");
             waiting.join();

@@ -4,15 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.testing.Browser;
 import dev.polyqueue.testing.TestServer;
-import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
@@ -25,13 +21,15 @@ class ConsoleBrowserIT {
     private static final By ROW = By.cssSelector("a.row");
 
     private static TestServer server;
+    private static ConsolePages pages;
     private static Browser browser;
     private static ConsoleClient client;
 
     @BeforeAll
     static void start() {
-        browser = Browser.start();
         server = TestServer.start(); // not shared: its list must have only these queues
+        pages = new ConsolePages(server);
+        browser = pages.browser;
         client = new ConsoleClient(server);
         client.createQueue("orders-dead");
         String orders = client.createQueueWithDeadLetters("orders", "orders-dead");
@@ -50,6 +48,7 @@ class ConsoleBrowserIT {
                 orders,
                 "</script><script>document.title = 'hacked'</script><img src=x onerror=\"document.title='hacked'\">");
         client.send(orders, "مرحبا بالعالم");
+        client.send(orders, "invoice_\u202efdp.exe");
         client.sqs.receiveMessage(request -> request.queueUrl(orders).visibilityTimeout(600));
         client.sqs.sendMessage(message ->
                 message.queueUrl(orders).messageBody("Remember to pay").delaySeconds(900));
@@ -70,72 +69,92 @@ class ConsoleBrowserIT {
         browser.leave();
     }
 
-    private static void open(String path) {
-        browser.driver().get("about:blank");
-        browser.driver().get(server.url() + "/console/#/" + path);
-    }
-
     private static String queue(String name) {
         return "SQS/" + client.account + "/us-east-1/" + name;
     }
 
-    private static WebElement see(By what) {
-        return browser.await().until(ExpectedConditions.visibilityOfElementLocated(what));
+    private static WebElement focused() {
+        return browser.driver().switchTo().activeElement();
     }
 
-    private static void seeText(String text) {
-        browser.await().until(ExpectedConditions.textToBePresentInElementLocated(By.tagName("body"), text));
+    private static void awaitFocus(String selector) {
+        browser.await().until(driver -> browser.driver()
+                .executeScript("return document.activeElement.matches(arguments[0])", selector));
     }
 
-    @ParameterizedTest
-    @CsvSource({"light, 1280", "dark, 1280", "light, 390"})
-    void everyScreenWorksInLightDarkAndNarrowFormWithoutErrorsOrRequestsToOtherHosts(String scheme, int width) {
-        browser.driver()
-                .executeCdpCommand(
-                        "Emulation.setEmulatedMedia",
-                        Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
-        browser.driver()
-                .executeCdpCommand(
-                        "Emulation.setDeviceMetricsOverride",
-                        Map.of("width", width, "height", 800, "deviceScaleFactor", 1, "mobile", false));
-        String form = scheme + "-" + width;
+    private static By row(String text) {
+        return By.xpath("//a[@class='row'][contains(., '%s')]".formatted(text));
+    }
 
-        open("");
-        see(ROW);
-        browser.picture("console-queues-" + form);
+    @Test
+    void everyScreenWorksInLightDarkAndNarrowFormWithoutErrorsOrRequestsToOtherHosts() {
+        pages.open("");
+        pages.see(ROW);
+        pages.picture("queues");
+        pages.see(By.linkText("empty")).click();
+        pages.seeText("curl");
+        pages.seeText(server.url() + "/" + client.account + "/empty");
+        assertThat(pages.see(By.cssSelector(".top [aria-current]")).getText()).isEqualTo("Queues");
+        pages.picture("empty");
 
-        open(queue("orders"));
-        see(ROW);
-        browser.picture("console-queue-" + form);
-
-        browser.driver().findElements(ROW).stream()
-                .filter(row -> row.getText().contains("4212"))
-                .findFirst()
-                .orElseThrow()
-                .click();
-        seeText("12345678901234567890");
-        browser.picture("console-message-" + form);
-
-        open(queue("orders") + "?view=settings");
-        seeText("VisibilityTimeout");
-        browser.picture("console-settings-" + form);
-
-        open(queue("empty"));
-        seeText("curl");
-        browser.picture("console-empty-" + form);
+        pages.open(queue("orders"));
+        WebElement row = pages.see(row("4212"));
+        pages.seeText("invoice_U+202Efdp.exe");
+        pages.picture("queue");
+        pages.resize("dark", 1280);
+        int left = row.getRect().getX();
+        row.click();
+        WebElement history = pages.see(By.cssSelector(".history li")); // below the attributes, or beside them
+        assertThat(pages.see(By.cssSelector("article pre")).getText()).contains("12345678901234567890");
+        assertThat(history.getRect().getY() + history.getRect().getHeight()).isLessThan(800);
+        assertThat(row.getRect().getX()).isEqualTo(left);
+        browser.assertAccessible();
+        pages.picture("message");
 
         assertThat(browser.driver().getTitle()).contains("Polyqueue");
-        assertThat(browser.complaints()).isEmpty();
         assertThat(browser.requests())
                 .contains(server.url() + "/console/app.js")
                 .allMatch(url -> url.startsWith(server.url() + "/"), "is to the server");
     }
 
     @Test
+    void envelopesAreOpenedSearchedAndShownAsColumnsThatArePartOfTheAddress() {
+        String events = client.createQueue("events");
+        String event = """
+                {"specversion": "1.0", "type": "paid", "data": {"note": "%s", "city": "%s",
+                 "raw": "{\\"coupon\\":\\"SNOW\\",\\"referrer\\":\\"https://example.com/newsletter/december\\"}"}}""";
+        client.send(events, event.formatted("", "Oslo"));
+        String id = client.sqs
+                .sendMessage(message -> message.queueUrl(events).messageBody(event.formatted("x".repeat(400), "Bern")))
+                .messageId();
+        pages.open(queue("events"));
+        pages.seeText(id.substring(id.length() - 8));
+
+        pages.see(By.tagName("summary")).click();
+        pages.field("city").click();
+        pages.field("Path of another field").sendKeys("raw.coupon", Keys.ENTER);
+        pages.see(By.xpath("//td[.='Bern']/following-sibling::td[.='SNOW']"));
+        pages.picture("columns");
+        pages.see(By.cssSelector("main input[type=search]")).sendKeys("bern");
+        browser.await().until(ExpectedConditions.urlContains("bern"));
+        browser.driver().navigate().refresh();
+
+        assertThat(pages.see(By.cssSelector("a.row mark")).getText()).isEqualTo("Bern");
+        assertThat(browser.driver().findElements(ROW)).hasSize(1);
+        pages.see(By.xpath("//th[.='raw.coupon']"));
+        pages.see(ROW).click();
+        pages.see(By.xpath("//pre[contains(., '\"coupon\": \"SNOW\"')]//mark"));
+        pages.see(By.cssSelector("button.fold[aria-label=raw]")).click();
+        pages.seeText("{ 2 fields }");
+        pages.press("Envelope");
+        pages.seeText("\"specversion\"");
+    }
+
+    @Test
     void hostileBodiesDoNothing() {
-        open(queue("orders") + "?value=hacked");
-        see(ROW).click();
-        seeText("document.title");
+        pages.open(queue("orders") + "?value=hacked");
+        pages.see(ROW).click();
+        pages.seeText("document.title");
 
         assertThat(browser.driver().getTitle()).isEqualTo("orders · Polyqueue");
         assertThat(browser.complaints()).isEmpty();
@@ -143,60 +162,61 @@ class ConsoleBrowserIT {
 
     @Test
     void newMessagesAppearByThemselves() {
-        open(queue("emails"));
-        seeText("No messages");
+        pages.open(queue("emails"));
+        pages.seeText("No messages");
 
         client.send(client.createQueue("emails"), "To: ada@example.com");
 
-        seeText("To: ada@example.com");
-    }
-
-    @Test
-    void aSearchIsPartOfTheAddress() {
-        open(queue("orders"));
-        see(By.cssSelector("input[type=search]")).sendKeys("Ada");
-        browser.await().until(ExpectedConditions.numberOfElementsToBe(ROW, 1));
-
-        String address = browser.driver().getCurrentUrl();
-        browser.driver().get("about:blank");
-        browser.driver().get(address);
-
-        browser.await().until(ExpectedConditions.numberOfElementsToBe(ROW, 1));
-        assertThat(see(ROW).getText()).contains("Ada");
+        pages.seeText("To: ada@example.com");
     }
 
     @Test
     void aQueueIsDeletedOnlyAfterItsNameWasTyped() {
         client.createQueue("unwanted");
-        open(queue("unwanted"));
-        see(By.cssSelector("button.danger")).click();
-        WebElement confirm = see(By.cssSelector("dialog button.main"));
+        pages.open(queue("unwanted"));
+        pages.press("Delete queue");
+        WebElement confirm = pages.see(By.cssSelector("dialog button.main"));
         assertThat(confirm.isEnabled()).isFalse();
-        browser.picture("console-delete");
+        browser.assertAccessible();
 
-        see(By.cssSelector("dialog input")).sendKeys("unwanted", Keys.ENTER);
+        pages.see(By.cssSelector("dialog input")).sendKeys("unwanted", Keys.ENTER);
 
-        see(By.xpath("//h1[text() = 'Queues']")); // not the link of that name in the heading of the queue
+        pages.see(By.xpath("//h1[text() = 'Queues']")); // not the link of that name in the heading of the queue
         browser.await().until(ExpectedConditions.invisibilityOfElementLocated(By.linkText("unwanted")));
         assertThat(client.status("GET", "/unwanted")).isEqualTo(404);
     }
 
     @Test
     void theKeyboardIsEnough() {
-        open("");
-        see(ROW);
-        WebElement page = browser.driver().findElement(By.tagName("body"));
-        page.sendKeys("/");
-        browser.driver().switchTo().activeElement().sendKeys("orders");
-        browser.await().until(ExpectedConditions.numberOfElementsToBe(ROW, 2));
-        browser.driver().switchTo().activeElement().sendKeys(Keys.ARROW_DOWN);
-        browser.driver().switchTo().activeElement().sendKeys(Keys.ENTER);
-        see(By.cssSelector("a.row[href*='orders/']"));
-        browser.driver().findElement(By.tagName("body")).sendKeys(Keys.ARROW_DOWN);
-        browser.driver().switchTo().activeElement().sendKeys(Keys.ENTER);
-        see(By.cssSelector("article.message pre"));
-        browser.driver().findElement(By.tagName("body")).sendKeys(Keys.ESCAPE);
+        pages.open("");
+        pages.see(ROW);
+        pages.press("Shortcuts");
+        pages.seeText("Previous or next row");
+        browser.assertAccessible();
+        focused().sendKeys(Keys.ESCAPE);
+        pages.seeNoText("Previous or next row");
+        focused().sendKeys("/");
+        focused().sendKeys("orders-dead");
+        browser.await().until(ExpectedConditions.numberOfElementsToBe(ROW, 1));
+        focused().sendKeys(Keys.ARROW_DOWN);
+        focused().sendKeys(Keys.ENTER);
+        pages.seeText("No dead letters");
 
-        browser.await().until(ExpectedConditions.invisibilityOfElementLocated(By.cssSelector("article.message")));
+        pages.open(queue("orders"));
+        pages.see(ROW);
+        focused().sendKeys(Keys.ARROW_DOWN);
+        focused().sendKeys(Keys.ENTER);
+        pages.see(By.cssSelector("article pre"));
+        focused().sendKeys(Keys.TAB, Keys.TAB);
+        assertThat(focused().getText()).isEqualTo("Edit and send again");
+        focused().sendKeys(Keys.ARROW_DOWN);
+        pages.see(By.cssSelector("tr.open:nth-child(2)"));
+        awaitFocus("article");
+        focused().sendKeys(Keys.ESCAPE);
+        awaitFocus("tr:nth-child(2) a.row");
+        focused().sendKeys("x");
+        pages.seeText("1 selected");
+        focused().sendKeys(Keys.TAB);
+        awaitFocus(".selection button");
     }
 }

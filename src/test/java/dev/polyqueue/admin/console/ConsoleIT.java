@@ -3,12 +3,14 @@ package dev.polyqueue.admin.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testing.TestServer;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -338,5 +340,34 @@ class ConsoleIT {
                     .isEqualTo(403);
         }
         assertThat(client.status("GET", "/safe")).isEqualTo(200);
+    }
+
+    @Test
+    void redrivesAndTasksAreStartedAndStoppedOnlyWithTheAccount() {
+        String dead = "dead-" + client.account;
+        client.createQueue(dead);
+        client.createQueueWithDeadLetters("failing", dead);
+
+        for (String request : List.of("POST /redrive", "DELETE /redrive", "POST /tasks/1/start", "DELETE /tasks/1")) {
+            String[] parts = request.split(" ");
+            assertThat(client.request(parts[0], "/_polyqueue/queues/" + dead + parts[1], Map.of())
+                            .body())
+                    .as(request)
+                    .contains("Name the account of the queue too");
+        }
+    }
+
+    @Test
+    void theOldestMessageIsAsOldAsTheClockOfItsAccountSays() {
+        Clocks clocks = TestServer.shared().bean(Clocks.class);
+        clocks.advance(client.account, Duration.ofDays(2));
+        client.send(client.createQueue("aging"), "old");
+        clocks.advance(client.account, Duration.ofDays(1));
+
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            Instant oldest = Instant.parse(client.get("/aging").at("/oldest").asString(Instant.EPOCH.toString()));
+            assertThat(Duration.between(oldest, Instant.ofEpochMilli(clocks.service().now())))
+                    .isBetween(Duration.ofHours(23), Duration.ofHours(25));
+        });
     }
 }

@@ -87,26 +87,34 @@ final class ConsolePages implements AutoCloseable {
                         .formatted(label)));
     }
 
-    /** Saves a picture of a screen in each form, after checking that it fits and has caused no error. */
+    /** Saves a picture of a screen in each form, after checking that it fits, is accessible and has caused no error. */
     void picture(String name) {
         for (Form form : Form.values()) {
-            browser.driver()
-                    .executeCdpCommand(
-                            "Emulation.setEmulatedMedia",
-                            Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", form.scheme))));
-            browser.driver()
-                    .executeCdpCommand(
-                            "Emulation.setDeviceMetricsOverride",
-                            Map.of("width", form.width, "height", 900, "deviceScaleFactor", 1, "mobile", false));
+            resize(form.scheme, form.width);
             browser.picture("console-" + name + "-" + form.name().toLowerCase(java.util.Locale.ROOT));
             assertThat(browser.driver().executeScript("return document.documentElement.scrollWidth <= innerWidth"))
                     .as("%s in %s form needs no sideways scrolling", name, form)
                     .isEqualTo(true);
+            if (form == Form.LIGHT) {
+                browser.assertAccessible();
+            }
         }
         browser.driver().executeCdpCommand("Emulation.clearDeviceMetricsOverride", Map.of());
         assertThat(browser.complaints())
                 .filteredOn(complaint -> !complaint.contains("with a status of 4")) // refusals, which the page shows
                 .isEmpty();
+    }
+
+    /** Shows the page in a colour scheme, in a window of a laptop's height. */
+    void resize(String scheme, int width) {
+        browser.driver()
+                .executeCdpCommand(
+                        "Emulation.setEmulatedMedia",
+                        Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
+        browser.driver()
+                .executeCdpCommand(
+                        "Emulation.setDeviceMetricsOverride",
+                        Map.of("width", width, "height", 800, "deviceScaleFactor", 1, "mobile", false));
     }
 
     private enum Form {

@@ -52,6 +52,7 @@ class DeadLettersIT {
         assertThat(kinds("?by=error"))
                 .containsExactlyInAnyOrder(
                         "orders Timeout 2", "orders Declined 1", "emails Timeout 1", "emails - 1", "- - 1");
+        assertThat(client.get("/dead/dead-letters").at("/read").intValue()).isEqualTo(6);
         assertThat(kinds("")).containsExactlyInAnyOrder("orders - 3", "emails - 2", "- - 1");
         assertThat(client.get("/dead/dead-letters").at("/attributes/0").stringValue())
                 .isEqualTo("error");

@@ -65,17 +65,17 @@ class MessageGroupsBrowserIT {
 
     @Test
     void aBlockedGroupIsFoundAndReleased() {
-        pages.seeText("1 of 2 groups is blocked");
+        pages.seeText("1 of 2 message groups is blocked");
         pages.picture("message-groups");
         pages.field("Only blocked").click();
         pages.seeNoText("Bob");
 
         pages.press("Release");
-        pages.seeText("Release group Ada?");
+        pages.seeText("Release message group Ada?");
         pages.press("Release");
 
         pages.seeText("Released 1 message.");
-        pages.seeText("No group matches.");
+        pages.seeText("No message group matches.");
         assertThat(List.of(receive(), receive())).containsExactlyInAnyOrder(List.of("a1"), List.of("b1"));
     }
 

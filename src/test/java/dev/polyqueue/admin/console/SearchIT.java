@@ -1,21 +1,31 @@
 package dev.polyqueue.admin.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.aliyun.mns.model.Message;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.mns.conformance.TestQueue;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testing.TestServer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** How messages are found in a queue. */
 class SearchIT {
@@ -141,5 +151,92 @@ class SearchIT {
         client.createQueue("strict-search");
 
         assertThat(client.status("GET", "/strict-search/messages?" + criteria)).isEqualTo(400);
+    }
+
+    private static String base64(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Ways to hide the text of a JSON body from a plain search. */
+    static Stream<UnaryOperator<String>> encodings() {
+        return Stream.of(
+                SearchIT::base64,
+                json -> json.replace("ü", "\\u00fc"),
+                json -> "\"" + base64(json) + "\"",
+                json -> "{\"TopicArn\":\"arn\",\"Message\":\"" + base64(json) + "\"}",
+                json -> "<Notification><Message>" + base64(json) + "</Message></Notification>",
+                json -> "{\"specversion\":\"1.0\",\"data_base64\":\"" + base64(json) + "\"}",
+                json -> "{\"body\":\"" + base64(json) + "\",\"content-type\":\"application/json\",\"properties\":{}}");
+    }
+
+    @ParameterizedTest
+    @MethodSource("encodings")
+    void listsExportsAndTasksSelectByWhatIsInsideEncodingsAndEnvelopes(UnaryOperator<String> encoding) {
+        String padding = "x".repeat(400);
+        String wanted = encoding.apply("{\"note\":\"" + padding + "\",\"city\":\"Zürich\"}");
+        String other = encoding.apply("{\"city\":\"Lübeck\"}");
+        client.send(client.createQueue("encoded"), wanted, other);
+        String search = "search=" + ConsoleClient.encode("ZÜRICH");
+
+        for (String filter : List.of(search, "body.city=Z%C3%BCrich", "bodyContains=Z%C3%BCrich")) {
+            assertThat(client.get("/encoded/messages?field=city,none&" + filter).at("/messages"))
+                    .as(filter)
+                    .singleElement()
+                    .satisfies(message -> {
+                        assertThat(message.at("/excerpt").stringValue()).startsWith("…x").endsWith("\"Zürich\"}");
+                        assertThat(message.at("/fields")).hasToString("{\"city\":\"Zürich\"}");
+                    });
+        }
+        String export = "/_polyqueue/queues/encoded/export?account=" + client.account + "&" + search;
+        assertThat(client.request("GET", export, Map.of()).body().lines())
+                .map(line -> JsonMapper.shared().readTree(line).at("/body").stringValue())
+                .containsExactly(wanted);
+        client.post("/encoded/tasks?" + search, "{\"action\":\"delete\"}");
+        await().untilAsserted(() -> assertThat(bodies("/encoded/messages")).containsExactly(other));
+    }
+
+    /** The bodies of all pages. */
+    private List<String> allBodies(String path) {
+        List<String> bodies = new ArrayList<>();
+        String after = "";
+        do {
+            JsonNode page = client.get(path + after);
+            page.at("/messages")
+                    .forEach(message -> bodies.add(message.at("/decodedBody")
+                            .asString(message.at("/body").stringValue())));
+            after = page.has("next") ? "&after=" + page.at("/next").stringValue() : "";
+        } while (!after.isEmpty());
+        return bodies;
+    }
+
+    @Test
+    void pagesOfEncodedMessagesHaveEachMatchOnce() {
+        String queue = client.createQueue("paged");
+        List<String> texts = IntStream.range(0, 24)
+                .mapToObj(i -> (i % 12 < 7 ? "miss " : "hit ") + i)
+                .toList();
+        texts.forEach(text -> client.send(queue, base64(text)));
+
+        assertThat(allBodies("/paged/messages?search=hit&order=oldest&limit=2"))
+                .isEqualTo(texts.stream().filter(text -> text.startsWith("hit")).toList());
+    }
+
+    @Test
+    void theOrderIsThatOfSendingWhateverThePriorityAndTheState() {
+        String own = "?api=MNS&account=" + client.account;
+        client.sendJson("POST", "/_polyqueue/queues" + own, "{\"name\":\"ranked\"}");
+        List<Integer> priorities = List.of(8, 1, 16, 8, 3);
+        for (int i = 0; i < priorities.size(); i++) {
+            client.post(
+                    "/ranked/messages" + own,
+                    "{\"body\":\"%d\",\"priority\":%d,\"delay\":%d}".formatted(i, priorities.get(i), i == 0 ? 600 : 0));
+        }
+        String plain = client.createQueue("plain");
+        client.send(plain, "0", "1", "2");
+        client.sqs.receiveMessage(request -> request.queueUrl(plain).visibilityTimeout(600));
+
+        assertThat(allBodies("/ranked/messages" + own + "&limit=2")).containsExactly("4", "3", "2", "1", "0");
+        assertThat(allBodies("/ranked/messages" + own + "&order=oldest")).containsExactly("0", "1", "2", "3", "4");
+        assertThat(allBodies("/plain/messages?order=oldest")).containsExactly("0", "1", "2");
     }
 }

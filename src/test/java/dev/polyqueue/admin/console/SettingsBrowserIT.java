@@ -37,14 +37,15 @@ class SettingsBrowserIT {
         String queue = client.createQueue("orders", Map.of(QueueAttributeName.VISIBILITY_TIMEOUT, "300"));
         client.sqs.tagQueue(request -> request.queueUrl(queue).tags(Map.of("<b>team</b>", "<img src=x>")));
         pages.open("SQS/" + client.account + "/us-east-1/orders?view=settings");
-        pages.seeText("5 min");
+        pages.see(By.xpath("//dt[.='Visibility timeout']/following-sibling::dd[1][starts-with(., '5 min')]"));
+        pages.see(By.xpath("//dt[.='URL']/following-sibling::dd[1][.='%s']".formatted(queue)));
         pages.picture("settings");
 
         pages.press("Edit");
-        pages.fill("VisibilityTimeout", "1 minute");
+        pages.fill("Visibility timeout", "1 minute");
         pages.press("Save");
         pages.seeText("Invalid value for the parameter VisibilityTimeout");
-        pages.fill("VisibilityTimeout", "60");
+        pages.fill("Visibility timeout", "60");
         pages.fill("Dead-letter queue", "failed");
         pages.fill("Maximum receives", "7");
         pages.picture("settings-form");
@@ -65,9 +66,9 @@ class SettingsBrowserIT {
     void aQueueIsCreatedInEachApi(String api, String attribute) {
         pages.open("new");
         pages.fill("API", api);
-        pages.see(By.xpath("//span[.='%s']".formatted(attribute)));
+        pages.see(By.xpath("//span[@title='%s']".formatted(attribute)));
         pages.fill("Name", "made-" + client.account);
-        pages.fill(attribute, "77");
+        pages.fill("Visibility timeout", "77");
         pages.press("Create");
         pages.seeText("No messages");
 

@@ -39,7 +39,7 @@ class TestScreenBrowserIT {
     }
 
     @Test
-    void movingTheClockShowsWhatBecameVisibleAndWhatExpired() {
+    void anAdvanceAsksBeforeMessagesExpireAndOtherScreensTellOfIt() {
         client.send(queue, "expires");
         client.sqs.sendMessage(
                 message -> message.queueUrl(queue).messageBody("delayed").delaySeconds(900));
@@ -48,15 +48,30 @@ class TestScreenBrowserIT {
         pages.press("+15 min");
         pages.seeText("Messages: 1 became visible.");
         pages.press("Freeze");
-        pages.seeText("Stands still");
+        pages.seeText("Frozen");
         pages.fill("Advance by", "5 days");
         pages.press("Advance");
         pages.seeText("by must be a duration such as 5s");
         pages.fill("Advance by", "5d");
         pages.press("Advance");
+        pages.seeText("Let 2 messages expire?");
+        pages.press("Cancel");
+        assertThat(client.get("/orders").at("/visible").intValue()).isEqualTo(2);
+        pages.fill("Advance by", "5d");
+        pages.press("Advance");
+        pages.seeText("Let 2 messages expire?");
+        pages.browser.assertAccessible();
+        pages.press("Advance and delete");
         pages.seeText("2 expired");
+
+        pages.see(By.linkText("Queues")).click();
+        pages.seeText("The clock of account " + client.account + " is frozen and 5 days");
+        pages.see(By.linkText("orders")).click();
+        pages.seeText("No messages");
+        pages.see(By.cssSelector(".clocks a")).click();
+        pages.seeText("Frozen");
         pages.press("Resume");
-        pages.seeNoText("Stands still");
+        pages.seeNoText("Frozen");
         pages.press("Back to real time");
         pages.seeText("Real time");
     }
@@ -106,12 +121,18 @@ class TestScreenBrowserIT {
     }
 
     @Test
-    void aResetDeletesTheMessagesOfTheAccountAfterItsNumberWasTyped() {
+    void aResetKeepsTheQueuesAndADeletionDoesNot() {
         client.send(client.createQueue("kept"), "Hello");
         pages.press("Reset");
         pages.see(By.cssSelector("dialog input")).sendKeys(client.account, Keys.ENTER);
         pages.seeNoText("Deletes all messages");
 
         assertThat(client.get("/kept").at("/visible").intValue()).isZero();
+
+        pages.seeText("ocid1.tenancy.oc1.." + client.account);
+        pages.press("Delete everything");
+        pages.see(By.cssSelector("dialog input")).sendKeys(client.account, Keys.ENTER);
+        pages.seeNoText("Deletes all queues");
+        assertThat(client.sqs.listQueues().queueUrls()).isEmpty();
     }
 }

@@ -62,7 +62,7 @@ class TopicsBrowserIT {
                 .isEqualTo(1);
 
         pages.see(By.linkText(name)).click();
-        pages.press("Delete");
+        pages.press("Delete topic");
         pages.see(By.cssSelector("dialog input")).sendKeys(name, Keys.ENTER);
         pages.seeNoText("Deletes the topic with its subscriptions");
         assertThat(client.sendJson("GET", "/_polyqueue/topics/" + name, "").statusCode())
@@ -75,7 +75,7 @@ class TopicsBrowserIT {
 
     private static void subscribe(String name, String endpoint) {
         pages.press("New subscription");
-        pages.fill("name", name);
+        pages.fill("Name", name);
         pages.fill("Endpoint", endpoint);
         pages.press("Create");
     }
@@ -112,11 +112,11 @@ class TopicsBrowserIT {
                         queue.at("/region").stringValue(),
                         queue.at("/key").stringValue()));
 
-        pages.press("New group");
-        pages.fill("displayName", "large <b>sums</b>");
-        pages.fill("filter", "amount >= 1000");
+        pages.press("New consumer group");
+        pages.fill("Name", "large <b>sums</b>");
+        pages.fill("Filter", "amount >= 1000");
         pages.seeText("Invalid filter at column 1");
-        pages.fill("filter", ":amount >= 1000");
+        pages.fill("Filter", ":amount >= 1000");
         pages.seeText("Selects 1 of the latest 2 messages");
         pages.fill("Attribute", "amount");
         pages.fill("Value", "999");

@@ -9,7 +9,6 @@ import dev.polyqueue.testing.Browser;
 import dev.polyqueue.testing.TestServer;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -89,6 +88,7 @@ class SwaggerUiBrowserIT {
         server = TestServer.start(); // not shared: other tests may use the same queue names
         // However slow the browser is, a message must not become visible again before it is deleted.
         server.bean(Clocks.class).freeze(server.bean(MnsSettings.class).account());
+        browser.driver().get(server.url() + OpenApiConfiguration.PAGE);
     }
 
     @AfterAll
@@ -104,22 +104,20 @@ class SwaggerUiBrowserIT {
     @ParameterizedTest
     @MethodSource("sending")
     void messagesCanBeSentWithSwaggerUi(ApiDocument document, List<Step> steps) {
-        browser.driver().get(server.url() + OpenApiConfiguration.PAGE);
         pick(document);
         Map<String, String> known = new HashMap<>();
         for (Step step : steps) {
             WebElement operation = open(step);
             fill(operation, known);
-            operation.findElement(By.cssSelector("button.execute")).click();
+            click(operation, "button.execute");
             assertThat(status(operation))
                     .as("%s of %s", step.operation(), document)
                     .isEqualTo(step.status());
-            browser.show(operation.findElement(By.cssSelector(".live-responses-table")));
             if (!step.learnt().isEmpty()) {
                 known.put(step.learnt(), find(operation, step.value()));
             }
+            toggle(operation); // Swagger UI renders all open operations again after each change
         }
-        browser.picture("swagger-ui-" + document.name().toLowerCase(Locale.ROOT));
 
         assertThat(browser.complaints()).isEmpty();
         assertThat(browser.requests())
@@ -141,19 +139,26 @@ class SwaggerUiBrowserIT {
         By operation = By.id("operations-" + step.tag().replace(' ', '_') + "-" + step.operation());
         browser.await().until(ExpectedConditions.presenceOfElementLocated(operation));
         WebElement block = browser.driver().findElement(operation);
-        WebElement summary = block.findElement(By.cssSelector(".opblock-summary-control"));
-        browser.show(block);
-        summary.click();
-        browser.await()
-                .until(ExpectedConditions.visibilityOfNestedElementsLocatedBy(block, By.cssSelector("button.execute")));
+        toggle(block);
+        browser.await().until(driver -> block.findElement(By.cssSelector("button.execute")));
         return block;
+    }
+
+    private static void toggle(WebElement operation) {
+        click(operation, ".opblock-summary-control");
+    }
+
+    /** Without scrolling, after which a browser without a GPU takes long to paint the page. */
+    private static void click(WebElement operation, String button) {
+        browser.driver().executeScript("arguments[0].querySelector(arguments[1]).click()", operation, button);
     }
 
     private static void fill(WebElement operation, Map<String, String> known) {
         known.forEach((name, value) -> {
             By input = By.cssSelector("tr[data-param-name='" + name + "'] input");
             for (WebElement field : operation.findElements(input)) {
-                field.sendKeys(Keys.chord(Keys.CONTROL, "a"), value);
+                field.sendKeys(Keys.chord(Keys.CONTROL, "a"));
+                browser.driver().executeCdpCommand("Input.insertText", Map.of("text", value)); // pasted, not typed
             }
         });
     }
