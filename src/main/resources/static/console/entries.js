@@ -1,0 +1,106 @@
+/** Events and requests in words, the same wherever they are shown. */
+
+import { mark, tags } from './elements.js';
+import { count, messages } from './format.js';
+import { address } from './route.js';
+
+const { code, p, span, time } = tags;
+
+/** @typedef {Schemas['TailEntry']} Entry */
+
+/** The name of each type of event, and the state that it leads to. */
+const EVENTS = {
+  sent: ['Sent', 'visible'],
+  deduplicated: ['Deduplicated', 'gone'],
+  dropped: ['Dropped', 'dead'],
+  received: ['Received', 'inFlight'],
+  extended: ['Extended', 'inFlight'],
+  released: ['Released', 'visible'],
+  deadLettered: ['Dead-lettered', 'dead'],
+  redriven: ['Redriven', 'gone'],
+  deleted: ['Deleted', 'done'],
+  expired: ['Expired', 'dead'],
+  purged: ['Purged', 'gone'],
+  published: ['Published', 'visible'],
+  pushed: ['Pushed', 'done'],
+  pushFailed: ['Push failed', 'dead'],
+  pushAbandoned: ['Push abandoned', 'dead'],
+};
+
+const TIME = new Intl.DateTimeFormat(undefined, { hour: '2-digit', minute: '2-digit', second: '2-digit', fractionalSecondDigits: 3, hourCycle: 'h23' });
+
+/** A time of day to the millisecond, with its date when pointed at. */
+export function moment(date) {
+  return time({ datetime: date, title: new Date(date).toLocaleString() }, TIME.format(new Date(date)));
+}
+
+/**
+ * Identifies an entry. Repeated empty receives keep theirs, and the messages of a purge share a number.
+ *
+ * @param {Entry} entry
+ */
+export function keyOf({ number, event, request, messageId }) {
+  return event?.type === 'purged' ? `${number}.${messageId}` : String(request?.firstNumber ?? number);
+}
+
+/**
+ * What has happened, with its mark.
+ *
+ * @param {Schemas['EventView']} event
+ */
+export function eventName({ type, receiveCount, attempt }) {
+  const [name, state] = EVENTS[type];
+  const times = type === 'received' ? receiveCount : attempt;
+  return span({ class: `happening ${state}` }, mark(state), name, times > 1 && span({ class: 'times' }, ` ×${count(times)}`));
+}
+
+/**
+ * Where it has happened.
+ *
+ * @param {Schemas['EventView'] | Schemas['RequestView']} source
+ */
+export function sourceName(source) {
+  const part = 'type' in source && (source.subscription ?? (source.consumerGroup === PRIMARY ? undefined : source.consumerGroup));
+  return [source.queue ?? source.topic, part && span({ class: 'note' }, ` › ${part}`)];
+}
+
+/** What OCI Queue calls the consumer group that every queue has, unless its owner has named it. */
+const PRIMARY = 'Primary Consumer Group';
+
+/** @param {Schemas['RequestView']} request */
+export function isEmptyReceive({ outcome, entries }) {
+  return outcome === 'succeeded' && entries === 0;
+}
+
+/**
+ * How a request has ended.
+ *
+ * @param {Schemas['RequestView']} request
+ */
+export function result(request) {
+  const { outcome, status, error, entries, failedEntries, count: times } = request;
+  if (outcome === 'dropped') {
+    return 'No response';
+  }
+  if (outcome === 'failed') {
+    return failedEntries && status < 400 ? `${count(failedEntries)} of ${count(entries)} entries failed: ${error}` : `${status} ${error ?? ''}`;
+  }
+  if (isEmptyReceive(request)) {
+    return times > 1 ? `No message, ${count(times)} times` : 'No message';
+  }
+  return entries === undefined ? String(status) : `${status} · ${messages(entries)}`;
+}
+
+/**
+ * The address of all that has happened to the message of an event, with that event open.
+ *
+ * @param {Entry} entry
+ */
+export function addressInTail(entry) {
+  return address({ screen: 'tail', filters: { value: entry.messageId, event: keyOf(entry) } });
+}
+
+/** Says how to get a history. */
+export function howToRemember() {
+  return p('The server remembers messages and requests only while its test tools are on. To turn them on, set ', code('POLYQUEUE_TEST_TOOLS=true'), '.');
+}

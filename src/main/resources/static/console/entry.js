@@ -1,0 +1,107 @@
+import { Component, h } from './preact.module.js';
+import { get } from './api.js';
+import { Body } from './body.js';
+import { copyButton, tags } from './elements.js';
+import { eventName, moment, result, sourceName } from './entries.js';
+import { count } from './format.js';
+import { address } from './route.js';
+
+const { a, article, dd, div, dl, dt, h2, header, li, ol, p, span } = tags;
+
+/** @typedef {{ message?: Schemas['PastMessage'], failure?: string }} EntryState */
+
+/**
+ * Everything about an event or a request of the tail.
+ *
+ * @extends {Component<{ entry: Schemas['TailEntry'], filters: Filters, latest: number }, EntryState>}
+ */
+export class EntryPanel extends Component {
+  /** @type {EntryState} */
+  state = {};
+
+  componentDidMount() {
+    this.load();
+  }
+
+  /** `latest` is the number of the latest event of the same message. */
+  componentDidUpdate({ latest }) {
+    if (latest !== this.props.latest) {
+      this.load();
+    }
+  }
+
+  async load() {
+    const { event, messageId } = this.props.entry;
+    if (messageId) {
+      try {
+        this.setState({ message: await get('/tail/message', { id: messageId, account: event.account }), failure: undefined });
+      } catch (failure) {
+        this.setState({ failure: failure.message });
+      }
+    }
+  }
+
+  render() {
+    const { entry: { event, request }, filters } = this.props;
+    return article({ class: 'message entry', 'aria-label': event ? 'Event' : 'Request' },
+      header(
+        h2(event ? eventName(event) : request.action, span({ class: 'note' }, moment((event ?? request).time))),
+        a({ class: 'close quiet', 'data-close': true, 'aria-label': 'Close', title: 'Close',
+          href: address({ screen: 'tail', filters: { ...filters, event: '' } }) }, '×')),
+      event ? this.event(event) : describe(request));
+  }
+
+  /** @param {Schemas['EventView']} event */
+  event(event) {
+    const { entry: { messageId, number }, filters } = this.props;
+    const { message, failure } = this.state;
+    const { api, account, region, queue, queueKey, topic, visibleAt, time } = event;
+    const attributes = Object.entries(message?.attributes ?? {});
+    return [
+      messageId && p({ class: 'note id' }, messageId, copyButton(messageId, 'Copy the ID')),
+      failure && p({ class: 'note', role: 'alert' }, failure),
+      message && (message.body === undefined
+        ? p({ class: 'note' }, 'Its body is not known: it was sent before what the server remembers.')
+        : h(Body, { body: message.body, decodedBody: message.decodedBody, searched: filters.value === messageId ? undefined : filters.value })),
+      facts([
+        ['Queue', queue && a({ href: address({ queue: { api, account, region, key: queueKey } }) }, queue)],
+        ['Topic', topic && a({ href: address({ topic: { account, region, name: topic } }) }, topic)],
+        ['Subscription', event.subscription],
+        ['Reason', event.reason && span({ class: 'alarm' }, event.reason)],
+        ['Consumer group', event.consumerGroup ?? event.consumerGroups?.join(', ')],
+        ['Message group', message?.messageGroup],
+        ['Moved to', event.deadLetterQueue],
+        ['Received by', event.client],
+        ['Hidden until', Date.parse(visibleAt) > Date.parse(time) && new Date(visibleAt).toLocaleString()],
+        ['Account', `${account} · ${region} · ${api}`],
+      ]),
+      attributes.length > 0 && [h2('Attributes'), facts(attributes)],
+      message && [
+        h2('History', filters.value !== messageId && a({ class: 'note', href: address({ screen: 'tail', filters: { value: messageId } }) }, 'Show only this message')),
+        ol({ class: 'life' }, message.history.map(each => li({ key: each.number, 'aria-current': each.number === number ? 'step' : undefined },
+          moment(each.time), eventName(each), div(sourceName(each)))))],
+    ];
+  }
+}
+
+/** @param {Schemas['RequestView']} request */
+function describe(request) {
+  const { outcome, errorMessage, fault, queue, topic, account, api, caller, durationMillis } = request;
+  return [
+    facts([
+      ['Result', span({ class: outcome === 'succeeded' ? '' : 'alarm' }, result(request))],
+      ['Error message', errorMessage],
+      ['Fault', fault && `Hit by fault ${fault}`],
+      ['Queue', queue],
+      ['Topic', topic],
+      ['Caller', caller],
+      ['Duration', `${count(durationMillis)} ms`],
+      ['Account', `${account} · ${api.toUpperCase()}`],
+    ]),
+    p({ class: 'note' }, 'Bodies, credentials and receipt handles of requests are not kept.'),
+  ];
+}
+
+function facts(pairs) {
+  return dl(pairs.filter(([, value]) => value || value === '').map(([name, value]) => [dt(name), dd({ dir: 'auto' }, value)]));
+}

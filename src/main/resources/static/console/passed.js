@@ -1,0 +1,89 @@
+import { Component } from './preact.module.js';
+import { get, Live, server } from './api.js';
+import { columnCells, columnHeads, columnsOf } from './columns.js';
+import { tags } from './elements.js';
+import { addressInTail, eventName, howToRemember, keyOf, moment } from './entries.js';
+import { count, messages } from './format.js';
+import { address } from './route.js';
+import { excerpt } from './text.js';
+
+const { a, div, h2, p, section, table, tbody, td, th, thead, tr } = tags;
+
+const SHOWN = 50;
+
+/** @typedef {{ entries?: Schemas['TailEntry'][], hasMore?: boolean }} PassedState */
+
+/**
+ * The latest messages that have left a queue, or its children if there are none.
+ *
+ * @extends {Component<Pick<QueueProps, 'queue' | 'group'> & { filters: Filters, children?: import('./preact.module.js').ComponentChildren }, PassedState>}
+ */
+export class PassedThrough extends Component {
+  /** @type {PassedState} */
+  state = { entries: server.testTools ? undefined : [] };
+  /** Everything up to this number has been read. */
+  cursor = 0;
+
+  componentDidMount() {
+    if (server.testTools) {
+      this.live = new Live(() => this.load());
+    }
+  }
+
+  componentWillUnmount() {
+    this.live?.stop();
+  }
+
+  async load() {
+    const { queue, group, filters } = this.props;
+    const { api, account, region, name, key, groups } = queue;
+    const owners = groups.filter(each => !each.deadLettersOf);
+    const owner = owners.find(each => each.name === (group.deadLettersOf ?? group.name));
+    try {
+      const page = await get('/tail', { show: 'departures', api, account, region, queue: key, consumerGroup: owners.length > 1 ? owner.displayName : undefined,
+        ...selection(filters), messageGroup: filters.messageGroup, field: columnsOf(filters).join(), after: this.cursor, limit: SHOWN });
+      const own = page.entries.filter(({ event }) => event.queue && (event.queue !== name) === Boolean(group.deadLettersOf));
+      const all = [...own.reverse(), ...page.next === undefined && this.state.entries || []];
+      this.cursor = page.cursor < this.cursor ? 0 : page.cursor; // numbers begin again after a restart
+      this.setState({ entries: all.slice(0, SHOWN), hasMore: this.state.hasMore || page.next !== undefined || all.length > SHOWN });
+    } catch {
+      this.setState({ entries: this.state.entries ?? [] }); // the top of the page says so if the server does not respond
+    }
+  }
+
+  render() {
+    const { queue, group, filters, children } = this.props;
+    const { entries, hasMore } = this.state;
+    const isSearch = Boolean(filters.value || filters.messageGroup);
+    if (!server.testTools && children && !isSearch && !group.deadLettersOf && queue.deleted > 0) {
+      return div({ class: 'empty' }, h2('All messages were consumed'),
+        p(`Since this server's start, the queue got ${messages(queue.sent)}, and consumers deleted ${count(queue.deleted)}.`), howToRemember());
+    }
+    if (!entries?.length) {
+      return entries && children;
+    }
+    const columns = columnsOf(filters);
+    return section({ class: 'passed', 'aria-label': 'Passed through' },
+      div({ class: 'title' },
+        h2('Passed through'),
+        p({ class: 'note' }, children && (isSearch ? 'No message in the queue matches. ' : 'The queue is empty now. '),
+          `${hasMore ? 'The latest ' : ''}${messages(entries.length)}${hasMore ? ' that' : ''} left it.`),
+        a({ href: address({ screen: 'tail', filters: { account: queue.account, queue: queue.name } }) }, 'Open the tail')),
+      table({ class: 'entries' },
+        thead(tr(th({ class: 'time' }, 'Time'), th({ class: 'what' }, 'Outcome'), columnHeads(columns), th('Body'))),
+        tbody(entries.map(entry => tr({ key: keyOf(entry), class: 'event' },
+          td({ class: 'time' }, moment(entry.event.time)),
+          td({ class: 'what' }, a({ class: 'row', href: addressInTail(entry) }, eventName(entry.event))),
+          columnCells(columns, path => entry.fields?.[path], filters.value),
+          td({ class: 'body', dir: 'auto' }, excerpt(entry.excerpt ?? '', filters.value)))))));
+  }
+}
+
+/**
+ * The text, JSON field or attribute that an address searches for, as the server names it.
+ *
+ * @param {Filters} filters
+ */
+export function selection({ by, name, value }) {
+  return !value ? {} : !by ? { search: value } : name ? { [`${by}.${name}`]: value } : {};
+}

@@ -1,0 +1,203 @@
+import { Component, h } from './preact.module.js';
+import { get, server } from './api.js';
+import { columnCells, ColumnChooser, columnHeads, columnsOf } from './columns.js';
+import { mark, SearchField, tags } from './elements.js';
+import { addressInTail, eventName, howToRemember, keyOf, sourceName } from './entries.js';
+import { count, duration } from './format.js';
+import { selection } from './passed.js';
+import { address, filter } from './route.js';
+import { STATE_NAMES } from './states.js';
+import { excerpt } from './text.js';
+
+const { a, button, div, form, h1, h2, input, option, p, section, select, small, span, table, tbody, td, th, thead, time, tr } = tags;
+
+const PAGE = 50;
+const MAX_RESULTS = 1000;
+/** After so many milliseconds, a search asks whether to go on. */
+const PATIENCE = 10_000;
+
+const KINDS = [['', 'Text or ID'], ['body', 'JSON field'], ['attribute', 'Attribute']];
+
+/**
+ * A message that was found, in a queue or in the history.
+ *
+ * @typedef {object} Found
+ * @property {string} key
+ * @property {string} href
+ * @property {import('./preact.module.js').ComponentChildren} state
+ * @property {import('./preact.module.js').ComponentChildren} source
+ * @property {string} api
+ * @property {string} account
+ * @property {string} text
+ * @property {Record<string, string>} [fields]
+ * @property {string} date
+ * @property {string} when
+ */
+
+/** @typedef {{ found: Found[], next?: string | number, progress?: string, isForgotten?: boolean }} Step */
+
+/** @returns {Promise<Step>} */
+async function stored(parameters, after, limit) {
+  const { results, queues, remaining, next } = await get('/search', { ...parameters, after, limit });
+  return {
+    next,
+    progress: `${count(queues - remaining)} of ${count(queues)} ${queues === 1 ? 'queue' : 'queues'} searched`,
+    found: results.map(({ api, account, region, queue, key, group, consumerGroup, dead, now, message }) => ({
+      key: [api, account, region, key, group, message.id].join(' '),
+      href: address({ queue: { api, account, region, key }, message: message.key, filters: { group } }),
+      state: span({ class: `happening ${dead ? 'dead' : ''}` }, mark(dead ? 'dead' : message.state), dead ? 'Dead letter' : STATE_NAMES[message.state]),
+      source: [queue, consumerGroup && span({ class: 'note' }, ` › ${consumerGroup}`)],
+      api,
+      account,
+      text: message.excerpt ?? message.decodedBody ?? message.body,
+      fields: message.fields,
+      date: message.sent,
+      when: `${duration((Date.parse(now) - Date.parse(message.sent)) / 1000)} ago`,
+    })),
+  };
+}
+
+/** @returns {Promise<Step>} */
+async function departed(parameters, before, limit) {
+  const { entries, next, forgotten } = await get('/tail', { ...parameters, show: 'departures', before, limit });
+  return {
+    next,
+    isForgotten: forgotten,
+    found: entries.reverse().map(entry => ({
+      key: keyOf(entry),
+      href: addressInTail(entry),
+      state: eventName(entry.event),
+      source: sourceName(entry.event),
+      api: entry.event.api,
+      account: entry.event.account,
+      text: entry.excerpt ?? '',
+      fields: entry.fields,
+      date: entry.event.time,
+      when: new Date(entry.event.time).toLocaleTimeString(undefined, { hourCycle: 'h23' }),
+    })),
+  };
+}
+
+/**
+ * Searches the messages that are in any queue, and those that have left one.
+ *
+ * @extends {Component<{ filters: Filters }, { bodies?: Record<string, string[]> }>}
+ */
+export class SearchScreen extends Component {
+  state = { bodies: {} };
+
+  componentDidMount() {
+    document.title = 'Search · Polyqueue';
+    /** @type {HTMLInputElement} */ (document.querySelector('main input[type=search]')).focus();
+  }
+
+  render() {
+    const { filters } = this.props;
+    const { by = '', name = '', value = '' } = filters;
+    const parameters = { ...selection(filters), account: filters.account, field: columnsOf(filters).join() };
+    const results = (title, timeTitle, step) => h(Results, { key: title + JSON.stringify(parameters), title, timeTitle, filters,
+      step: (next, limit) => step(parameters, next, limit), found: texts => this.setState(({ bodies }) => ({ bodies: { ...bodies, [title]: texts } })) });
+    return [
+      div({ class: 'heading' }, h1('Search')),
+      form({ class: 'filters everywhere', role: 'search', onSubmit: event => event.preventDefault() },
+        select({ 'aria-label': 'Search in', value: by, onChange: event => filter({ by: event.target.value }) },
+          KINDS.map(([key, title]) => option({ value: key }, title))),
+        by && input({ type: 'text', class: 'short', 'aria-label': 'Name', value: name, onChange: event => filter({ name: event.target.value }),
+          placeholder: by === 'body' ? 'customer.id' : 'name' }),
+        h(SearchField, { key: 'text', placeholder: by ? 'is exactly' : 'Search all queues', label: 'Text to search for', value, search: text => filter({ value: text }) }),
+        h(ColumnChooser, { filters, bodies: Object.values(this.state.bodies).flat() })),
+      Object.keys(selection(filters)).length === 0
+        ? div({ class: 'empty' },
+          h2('Where is my message?'),
+          p(`Search ${filters.account ? 'all queues of the selected account' : 'the queues of all accounts'} for a text, an ID, a JSON field or an attribute.`,
+            ' Base64 and envelopes are opened, and no message is received.'),
+          server.testTools ? p('Messages that were already consumed are found too.') : howToRemember())
+        : [
+          results('In queues', 'Sent', stored),
+          server.testTools ? results('Passed through', 'Time', departed)
+            : section({ class: 'results' }, h2('Passed through'), div({ class: 'note' }, howToRemember())),
+        ],
+    ];
+  }
+}
+
+/** @typedef {Step & { isSearching?: boolean, isDone?: boolean, failure?: string }} ResultsState */
+
+/**
+ * The results of a search that the server answers in steps.
+ *
+ * @extends {Component<{ title: string, timeTitle: string, filters: Filters, step: (next: Step['next'], limit: number) => Promise<Step>,
+ *   found: (texts: string[]) => void }, ResultsState>}
+ */
+class Results extends Component {
+  /** @type {ResultsState} */
+  state = { found: [], isSearching: true };
+
+  componentDidMount() {
+    this.more();
+  }
+
+  componentWillUnmount() {
+    this.run = undefined;
+  }
+
+  more = async () => {
+    const run = this.run = {};
+    const end = performance.now() + PATIENCE;
+    let { found, next } = this.state;
+    const wanted = found.length + PAGE;
+    this.setState({ isSearching: true, failure: undefined });
+    try {
+      do {
+        const step = await this.props.step(next, wanted - found.length);
+        if (run !== this.run) {
+          return;
+        }
+        const known = new Set(found.map(({ key }) => key));
+        found = [...found, ...step.found.filter(({ key }) => !known.has(key))];
+        next = step.next;
+        this.setState({ ...step, found, isDone: next === undefined });
+      } while (next !== undefined && found.length < wanted && performance.now() < end);
+      this.props.found(found.map(({ text }) => text));
+    } catch (failure) {
+      this.setState({ failure: failure.message });
+    }
+    run === this.run && this.setState({ isSearching: false });
+  };
+
+  stop = () => {
+    this.run = undefined;
+    this.setState({ isSearching: false });
+  };
+
+  render() {
+    const { found, progress, isSearching, isDone, isForgotten, failure } = this.state;
+    return section({ class: 'results', 'aria-label': this.props.title },
+      h2(this.props.title, small({ role: 'status' }, `${count(found.length)} found${isDone ? '' : ' so far'}`, progress && ` · ${progress}`)),
+      found.length > 0 && this.table(found),
+      failure && p({ class: 'alarm', role: 'alert' }, failure),
+      isDone && found.length === 0 && p({ class: 'note' }, 'No message matches.'),
+      isDone && isForgotten && p({ class: 'note' }, 'This may be incomplete: the server keeps only the latest messages, and has forgotten earlier ones.'),
+      !isDone && p({ class: 'progress' }, isSearching
+        ? ['Searching…', button({ type: 'button', onClick: this.stop }, 'Stop')]
+        : ['The search is incomplete.', found.length < MAX_RESULTS
+          ? button({ type: 'button', onClick: this.more }, 'Search on') : ' Narrow it to see the rest.']));
+  }
+
+  /** @param {Found[]} found */
+  table(found) {
+    const { filters, timeTitle } = this.props;
+    const columns = columnsOf(filters);
+    const showsAccount = !/^[0-9]/.test(filters.account ?? '');
+    return table({ class: 'entries' },
+      thead(tr(th({ class: 'what' }, 'State'), th({ class: 'where' }, 'Queue or topic'), showsAccount && th({ class: 'owner' }, 'Account'),
+        columnHeads(columns), th('Body'), th({ class: 'time number' }, timeTitle))),
+      tbody(found.map(({ key, href, state, source, api, account, text, fields, date, when }) => tr({ key, class: 'event' },
+        td({ class: 'what' }, a({ class: 'row', href }, state)),
+        td({ class: 'where' }, source),
+        showsAccount && td({ class: 'owner', title: api }, account),
+        columnCells(columns, path => fields?.[path], filters.value),
+        td({ class: 'body', dir: 'auto' }, excerpt(text, filters.value)),
+        td({ class: 'time number' }, time({ datetime: date, title: new Date(date).toLocaleString() }, when))))));
+  }
+}
