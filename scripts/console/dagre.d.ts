@@ -9,8 +9,8 @@ declare namespace dagre {
       setNode(id: string, size: Size): void;
       setEdge(from: string, to: string, label: Size & { labelpos: 'c' }): void;
       graph(): Size;
-      node(id: string): Point;
-      edge(from: string, to: string): Point & { points: Point[] };
+      node(id: string): Point & Size;
+      edge(from: string, to: string): Point & Size & { points: Point[] };
     }
   }
 

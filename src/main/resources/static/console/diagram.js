@@ -2,7 +2,7 @@ import { Component, h } from './preact.module.js';
 import { get, Live } from './api.js';
 import { mark, SearchField, tags } from './elements.js';
 import { count, rate, Rates } from './format.js';
-import { components, layout, loadLayout, NODE } from './layout.js';
+import { components, layout, loadLayout } from './layout.js';
 import { address, filter } from './route.js';
 
 const { a, defs, div, h1, h2, li, marker, p, path, section, small, span, svg, ul } = tags;
@@ -111,17 +111,16 @@ export class DiagramScreen extends Component {
    * @param {boolean} showsOwner
    */
   graph({ nodes, edges }, before, showsOwner) {
-    const ids = nodes.map(({ id }) => id);
-    const shape = JSON.stringify([ids, edges.map(({ from, to, label }) => [from, to, label]), NARROW.matches]);
-    const arranged = before.get(shape) ?? layout(ids, edges, NARROW.matches);
+    const shape = JSON.stringify([nodes.map(({ id, name }) => [id, name]), edges.map(({ from, to, label }) => [from, to, label]), NARROW.matches]);
+    const arranged = before.get(shape) ?? layout(nodes, edges, NARROW.matches);
     this.layouts.set(shape, arranged);
-    const { width, height } = arranged;
+    const { width, height, size } = arranged;
     const byId = new Map(nodes.map(node => [node.id, node]));
     const [along, across] = NARROW.matches ? ['y', 'x'] : ['x', 'y'];
     const inReadingOrder = nodes.map((node, i) => ({ node, center: arranged.nodes[i] }))
       .sort((first, second) => first.center[along] - second.center[along] || first.center[across] - second.center[across]);
     const [{ node: first }] = inReadingOrder;
-    return div({ key: ids[0], class: 'graph', role: 'group', 'aria-label': `${first.name} and what it is connected with` },
+    return div({ key: nodes[0].id, class: 'graph', role: 'group', 'aria-label': `${first.name} and what it is connected with` },
       showsOwner && small(owner(first)),
       div({ class: 'canvas', style: { width: `${width}px`, height: `${height}px` } },
         svg({ width, height, 'aria-hidden': 'true' }, edges.map((edge, i) => {
@@ -131,7 +130,7 @@ export class DiagramScreen extends Component {
         edges.map((edge, i) => edge.label && span({ class: `label ${edge.failure ? 'alarm' : ''}`, title: edge.failure ?? edge.label, 'aria-hidden': 'true',
           style: { left: `${arranged.edges[i].x}px`, top: `${arranged.edges[i].y}px` } }, edge.label)),
         inReadingOrder.map(({ node, center }) => div({ key: node.id, class: 'spot',
-          style: { left: `${center.x - NODE.width / 2}px`, top: `${center.y - NODE.height / 2}px`, width: `${NODE.width}px`, height: `${NODE.height}px` } },
+          style: { left: `${center.x - size.width / 2}px`, top: `${center.y - size.height / 2}px`, width: `${size.width}px` } },
         this.node(node, edges.find(edge => edge.to === node.id && edge.failure)?.failure,
           edges.filter(edge => edge.from === node.id).map(edge => described(edge, byId.get(edge.to))))))));
   }
@@ -163,14 +162,14 @@ export class DiagramScreen extends Component {
       return span({ class: node.waiting ? '' : 'zero' }, `${count(node.waiting)} waiting`);
     }
     const { visible, inFlight, delayed } = node.queue ?? node.counts ?? {};
-    const figure = (state, name, value) => span({ class: `${state} ${value ? '' : 'zero'}`, title: name },
+    const counted = (state, name, value) => span({ class: `${state} ${value ? '' : 'zero'}`, title: name },
       mark(state), count(value), span({ class: 'unseen' }, ` ${name},`));
     const blocked = node.queue?.blockedMessageGroups;
     const speed = node.queue ? this.rates.of(node.id) : 0;
-    return node.kind === 'deadLetterQueue' ? figure('dead', 'dead letters', total(node)) : [
-      figure('visible', 'visible', visible),
-      figure('inFlight', 'in flight', inFlight),
-      delayed > 0 && figure('delayed', 'delayed', delayed),
+    return node.kind === 'deadLetterQueue' ? counted('dead', 'dead letters', total(node)) : [
+      counted('visible', 'visible', visible),
+      counted('inFlight', 'in flight', inFlight),
+      delayed > 0 && counted('delayed', 'delayed', delayed),
       blocked > 0 ? span({ class: 'aside blocked', title: 'Blocked message groups' }, `${count(blocked)} blocked`)
         : speed > 0 ? span({ class: 'aside', title: 'Sent per second on this server' }, `${rate(speed)}/s`)
         : node.queue?.sent > 0 && span({ class: 'aside', title: 'Since the start of this server' }, `${count(node.queue.sent)} sent`),
@@ -236,7 +235,7 @@ function moveToNeighbor(event) {
       const { x, y } = node.getBoundingClientRect();
       return { node, ahead: (x - from.x) * dx + (y - from.y) * dy, aside: Math.abs((x - from.x) * dy + (y - from.y) * dx) };
     })
-    .filter(({ ahead }) => ahead > NODE.height / 4)
+    .filter(({ ahead }) => ahead > from.height / 4)
     .sort((first, second) => first.ahead + 3 * first.aside - second.ahead - 3 * second.aside);
   nearest?.node.focus();
 }

@@ -1,7 +1,9 @@
 /* global dagre */
 
-/** The size of every node, in pixels. */
-export const NODE = { width: 216, height: 74 };
+/** In pixels. The nodes of a graph are as wide as the longest name needs. */
+const NODE = { characterWidth: 8, padding: 24, minWidth: 184, maxWidth: 300, height: 74 };
+/** Two fit side by side on a phone. */
+const NARROW_WIDTH = 156;
 
 const LABEL = { characterWidth: 6.6, padding: 14, maxWidth: 150, height: 20 };
 
@@ -47,38 +49,45 @@ export function components(nodes, edges) {
 /**
  * Arranges a graph so that its edges lead from left to right, or from top to bottom.
  *
- * @param {string[]} ids of the nodes
+ * @param {{ id: string, name: string }[]} nodes
  * @param {{ from: string, to: string, label: string }[]} edges at most one from one node to another
  * @param {boolean} isVertical
- * @returns its size, the centers of the nodes, and the paths of the edges with the centers of their labels, in the given order
+ * @returns its size, the size and the centers of the nodes, and the paths of the edges with the centers of their labels, in the given order
  */
-export function layout(ids, edges, isVertical) {
+export function layout(nodes, edges, isVertical) {
+  const ids = nodes.map(({ id }) => id);
+  const needed = Math.max(...nodes.map(({ name }) => name.length)) * NODE.characterWidth + NODE.padding;
+  const size = { width: isVertical ? NARROW_WIDTH : Math.min(NODE.maxWidth, Math.max(NODE.minWidth, needed)), height: NODE.height };
   const graph = new dagre.graphlib.Graph();
   const key = id => `n${ids.indexOf(id)}`; // the library uses them as names of properties
-  graph.setGraph({ rankdir: isVertical ? 'TB' : 'LR', nodesep: 14, ranksep: isVertical ? 44 : 64, edgesep: 12, marginx: 4, marginy: 4 });
-  ids.forEach(id => graph.setNode(key(id), { ...NODE }));
+  graph.setGraph({ rankdir: isVertical ? 'TB' : 'LR', nodesep: 12, ranksep: isVertical ? 48 : 76, edgesep: 12, marginx: 4, marginy: 4 });
+  ids.forEach(id => graph.setNode(key(id), { ...size }));
   edges.forEach(({ from, to, label }) => graph.setEdge(key(from), key(to), {
     width: Math.min(LABEL.maxWidth, label.length * LABEL.characterWidth + LABEL.padding), height: LABEL.height, labelpos: 'c',
   }));
   dagre.layout(graph);
   return {
     ...graph.graph(),
+    size,
     nodes: ids.map(id => graph.node(key(id))),
     edges: edges.map(({ from, to }) => {
-      const { x, y, points } = graph.edge(key(from), key(to));
-      return { x, y, path: curve(graph.node(key(from)), points, graph.node(key(to)), isVertical) };
+      const edge = graph.edge(key(from), key(to));
+      return { x: edge.x, y: edge.y, path: curve(graph.node(key(from)), edge, graph.node(key(to)), isVertical) };
     }),
   };
 }
 
-/** A smooth line from the middle of one side to that of another. An edge that closes a cycle keeps the library's corners. */
-function curve(from, points, to, isVertical) {
-  const [axis, half] = isVertical ? ['y', NODE.height / 2] : ['x', NODE.width / 2];
+/** A smooth line from side to side, straight behind its label. An edge that closes a cycle keeps the library's corners. */
+function curve(from, { points, ...label }, to, isVertical) {
+  const [axis, extent] = isVertical ? ['y', 'height'] : ['x', 'width'];
+  const half = from[extent] / 2;
   if (to[axis] <= from[axis]) {
     return points.map(({ x, y }, i) => `${i ? 'L' : 'M'}${x} ${y}`).join('');
   }
   const end = { ...to, [axis]: to[axis] - half };
-  const all = [{ ...from, [axis]: from[axis] + half }, ...points.slice(1, -1), { ...end, [axis]: end[axis] - 8 }, end];
+  const between = points.slice(1, -1).flatMap(point => point[axis] === label[axis]
+    ? [-1, 1].map(side => ({ ...point, [axis]: point[axis] + side * label[extent] / 2 })) : [point]);
+  const all = [{ ...from, [axis]: from[axis] + half }, ...between, { ...end, [axis]: end[axis] - 8 }, end];
   return all.map((point, i) => {
     if (i === 0) {
       return `M${point.x} ${point.y}`;

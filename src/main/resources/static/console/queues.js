@@ -125,9 +125,11 @@ export class QueuesScreen extends Component {
     for (const { api, account, region } of queues) {
       owners.set(api, (owners.get(api) ?? new Set()).add(`${account} ${region}`));
     }
+    const showsOwner = [...owners.values()].some(({ size }) => size > 1);
     return table({ class: 'queues' },
       thead(tr(
         this.sortable('name', 'Name'),
+        showsOwner && th({ class: 'wide' }, 'Account'),
         th({ class: 'wide' }, 'API'),
         this.sortable('visible', 'Visible', 'number'),
         this.sortable('inFlight', 'In flight', 'number'),
@@ -135,7 +137,7 @@ export class QueuesScreen extends Component {
         th({ class: 'number wide', title: 'Messages per second on this server' }, 'Sent/s'),
         th({ class: 'number wide', title: 'Messages per second on this server' }, 'Deleted/s'),
         this.sortable('oldest', 'Oldest', 'number'))),
-      tbody(queues.map(queue => this.row(queue, owners.get(queue.api).size > 1))));
+      tbody(queues.map(queue => this.row(queue, showsOwner))));
   }
 
   /**
@@ -158,7 +160,8 @@ export class QueuesScreen extends Component {
           deadLetterQueue && span('dead-letter queue ', a({ href: sibling(deadLetterQueue) }, deadLetterQueue)),
           sources.length > 0 && span('dead letters of ', sources.slice(0, 3).map((source, i) =>
             [i > 0 && ', ', a({ href: sibling(source) }, source)]), sources.length > 3 && ` and ${sources.length - 3} more`),
-          showsOwner && span(`${account} · ${region}`))),
+          showsOwner && span({ class: 'narrow' }, `${account} · ${region}`))),
+      showsOwner && td({ class: 'wide owner' }, `${account} · ${region}`),
       td({ class: 'wide api' }, api, queue.fifo && span({ class: 'tag' }, 'FIFO')),
       number(visible, isAlarming ? 'alarm' : ''),
       number(inFlight),

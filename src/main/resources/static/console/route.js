@@ -5,7 +5,7 @@ export const IMPORT = 'import';
 /** Instead of an account: those of all clients whose credentials name none. */
 export const DEFAULT_ACCOUNTS = 'default';
 
-const SCREENS = ['new', 'topics', 'diagram', 'server', 'test'];
+const SCREENS = ['new', 'topics', 'diagram', 'tail', 'search', 'server', 'test'];
 
 /**
  * What the address shows: `#/`, another screen such as `#/test`, `#/topics/account/region/topic`, `#/SQS/account/region/queue` or

@@ -127,4 +127,39 @@ final class ConsoleClient {
     static String encode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
+
+    /** Creates the queues and topics of a queue file in the account. */
+    void declare(String queueFile) {
+        String body = JsonMapper.shared().writeValueAsString(Map.of("queues", queueFile));
+        HttpResponse<String> response = sendJson("PUT", "/_polyqueue/accounts/" + account, body);
+        if (response.statusCode() >= 300) {
+            throw new AssertionError(response.body());
+        }
+    }
+
+    /** @param path below {@code /_polyqueue}, with the query; gets the account */
+    JsonNode read(String path) {
+        String query = (path.contains("?") ? "&" : "?") + "account=" + account;
+        HttpResponse<String> response = request("GET", "/_polyqueue" + path + query, Map.of());
+        if (response.statusCode() != 200) {
+            throw new AssertionError(response.statusCode() + " " + response.body());
+        }
+        return JsonMapper.shared().readTree(response.body());
+    }
+
+    /** Sends messages, and receives and deletes each at once. */
+    void passThrough(String queue, String... bodies) {
+        for (String body : bodies) {
+            send(queue, body);
+            String receipt = sqs.receiveMessage(request -> request.queueUrl(queue).waitTimeSeconds(20))
+                    .messages()
+                    .get(0)
+                    .receiptHandle();
+            sqs.deleteMessage(request -> request.queueUrl(queue).receiptHandle(receipt));
+        }
+    }
+
+    String urlOf(String queue) {
+        return sqs.getQueueUrl(request -> request.queueName(queue)).queueUrl();
+    }
 }

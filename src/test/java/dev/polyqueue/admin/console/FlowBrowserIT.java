@@ -1,0 +1,185 @@
+package dev.polyqueue.admin.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.polyqueue.testing.TestServer;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.support.ui.Select;
+import software.amazon.awssdk.services.sqs.model.QueueDoesNotExistException;
+import software.amazon.awssdk.services.sqs.model.SendMessageBatchRequestEntry;
+
+/** The screens that span queues, in a browser: tail, search, diagram, and the list with the account selector. */
+class FlowBrowserIT {
+
+    private static ConsolePages pages;
+
+    private final ConsoleClient client = new ConsoleClient(TestServer.shared());
+
+    @BeforeAll
+    static void start() {
+        pages = new ConsolePages(TestServer.shared());
+    }
+
+    @AfterAll
+    static void stop() {
+        if (pages != null) {
+            pages.close();
+        }
+    }
+
+    private static String base64(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Reads them all at once, since the page may change between two requests to the browser. */
+    private static List<String> texts(String selector) {
+        String script = "return [...document.querySelectorAll(arguments[0])].map(each => each.textContent)";
+        List<?> texts = (List<?>) Objects.requireNonNull(pages.browser.driver().executeScript(script, selector));
+        return texts.stream().map(String::valueOf).toList();
+    }
+
+    private static void seeTexts(String selector, String... expected) {
+        pages.browser.await()
+                .withMessage(() -> selector + " has " + texts(selector))
+                .until(driver -> texts(selector).equals(List.of(expected)));
+    }
+
+    private static WebElement focused() {
+        return pages.browser.driver().switchTo().activeElement();
+    }
+
+    @Test
+    void theLinkOfAFailedTestShowsWhatHappenedAndTheTailGoesOn() {
+        String queue = client.createQueue("orders");
+        client.passThrough(queue, "from an earlier test");
+        long after = client.read("/tail").at("/cursor").longValue();
+        client.passThrough(queue, base64("{\"order\":4711}"));
+        assertThatThrownBy(() -> client.urlOf("order")).isInstanceOf(QueueDoesNotExistException.class);
+        client.request("POST", "/_polyqueue/reset?account=" + client.account, Map.of());
+
+        pages.open("tail?account=%s&after=%d".formatted(client.account, after));
+        seeTexts(".event .what", "Sent", "Received", "Deleted");
+        seeTexts(".request.failed .what", "GetQueueUrl");
+        assertThat(texts(".event .body")).containsOnly("{\"order\":4711}");
+
+        pages.see(By.linkText("Received")).click();
+        seeTexts(".life .happening", "Sent", "Received", "Deleted");
+        pages.picture("tail");
+        focused().sendKeys(Keys.ESCAPE);
+        seeTexts(".life");
+
+        pages.press("Pause");
+        pages.seeText("Paused");
+        client.send(queue, "during the pause");
+        pages.browser.requests();
+        pages.browser.await().until(driver -> { // the account selector asks less often than the tail would
+            assertThat(texts(".event .body")).doesNotContain("during the pause");
+            return pages.browser.requests().stream().anyMatch(url -> url.contains("/accounts"));
+        });
+        pages.press("Resume");
+        pages.seeText("during the pause");
+
+        pages.fill("Show", "Problems");
+        seeTexts(".entries td.what", "GetQueueUrl");
+    }
+
+    @Test
+    void aLongTailIsBoundedAndCanBeReadFromEitherEnd() {
+        String queue = client.createQueue("busy");
+        long after = client.read("/tail").at("/cursor").longValue();
+        for (int batch = 0; batch < 105; batch++) {
+            List<SendMessageBatchRequestEntry> entries = IntStream.range(10 * batch, 10 * batch + 10)
+                    .mapToObj(i -> SendMessageBatchRequestEntry.builder().id("m" + i).messageBody("n" + i).build())
+                    .toList();
+            client.sqs.sendMessageBatch(request -> request.queueUrl(queue).entries(entries));
+        }
+
+        pages.open("tail?show=events&account=%s&after=%d".formatted(client.account, after));
+        seeTexts(".event .body", bodies(0, 1000));
+        pages.press("Follow the latest");
+        seeTexts(".event .body", bodies(50, 1050));
+        pages.press("Show earlier");
+        seeTexts(".event .body", bodies(0, 1000));
+        client.request("DELETE", "/_polyqueue/accounts/" + client.account, Map.of());
+    }
+
+    private static String[] bodies(int from, int until) {
+        return IntStream.range(from, until).mapToObj(i -> "n" + i).toArray(String[]::new);
+    }
+
+    @Test
+    void consumedMessagesAreShownInTheirQueueAndFoundBesideStoredOnes() {
+        client.passThrough(client.createQueue("orders"), "{\"order\":1}", base64("{\"order\":4711}"));
+        client.send(client.createQueue("invoices"), base64("{\"invoice\":9,\"order\":4711}"), "another");
+
+        pages.open("SQS/" + client.account + "/us-east-1/orders");
+        seeTexts(".passed .body", "{\"order\":4711}", "{\"order\":1}");
+        pages.seeNoText("No messages");
+        pages.picture("passed-through");
+        pages.fill("Text to search for", "4711");
+        seeTexts(".passed .body", "{\"order\":4711}");
+
+        pages.open("search?columns=invoice&account=" + client.account);
+        pages.fill("Text to search for", "4711");
+        seeTexts(".results td:is(.what, .where, .field)", "Visible", "invoices", "9", "Deleted", "orders", "");
+        assertThat(texts(".results mark")).containsExactly("4711", "4711");
+        pages.seeText("2 of 2 queues searched");
+        pages.picture("search");
+        pages.see(By.linkText("Deleted")).click();
+        seeTexts(".life .happening", "Sent", "Received", "Deleted");
+    }
+
+    @Test
+    void theSelectedAccountAppliesToTheListAndTheDiagramWhichLeadsToItsQueues() {
+        client.declare("""
+                sqs:
+                  queues:
+                    - {name: orders, deadLetterQueue: {name: z-dead, maxReceiveCount: 3}}
+                    - {name: payments.fifo, FifoQueue: true, ContentBasedDeduplication: true}
+                    - {name: z-dead}
+                mns:
+                  queues: [{name: mails}]
+                  topics:
+                    - name: news
+                      subscriptions: [{name: all, Endpoint: "acs:mns:cn-local:1234567890123456:queues/mails"}]
+                """);
+        client.send(client.urlOf("z-dead"), "poison");
+        String fifo = client.urlOf("payments.fifo");
+        client.sqs.sendMessage(message -> message.queueUrl(fifo).messageBody("pay").messageGroupId("a"));
+        client.sqs.receiveMessage(request -> request.queueUrl(fifo).visibilityTimeout(900));
+
+        pages.open("");
+        pages.browser.await().until(driver -> driver.findElement(By.cssSelector("option[value='" + client.account + "']")));
+        new Select(pages.field("Selected account")).selectByValue(client.account);
+        seeTexts("a.row", "z-dead", "payments.fifo", "mails", "orders");
+        pages.seeText("1 blocked message group");
+        pages.picture("worst-first");
+        pages.press("Name");
+        seeTexts("a.row", "mails", "orders", "payments.fifo", "z-dead");
+
+        pages.see(By.linkText("Topics")).click();
+        seeTexts("a.row", "news");
+
+        pages.see(By.linkText("Diagram")).click();
+        seeTexts(".node .name", "news", "mails", "orders", "z-dead", "payments.fifo");
+        seeTexts(".node.alarming .counts", "1 dead letters,");
+        pages.picture("diagram");
+        pages.see(By.cssSelector(".node[title=orders]")).sendKeys(Keys.ARROW_RIGHT);
+        focused().sendKeys(Keys.ENTER);
+        pages.seeText("poison");
+        assertThat(pages.field("Selected account").getDomProperty("value")).isEqualTo(client.account);
+    }
+}
