@@ -9,14 +9,18 @@ import { NewQueueScreen } from './new-queue.js';
 import { QueueScreen } from './queue.js';
 import { QueuesScreen } from './queues.js';
 import { address, current } from './route.js';
+import { SearchScreen } from './search-all.js';
 import { ServerScreen } from './server.js';
 import { logOut } from './session.js';
+import { TailScreen } from './tail.js';
 import { TestScreen } from './testing.js';
 import { TopicScreen, TopicsScreen } from './topics.js';
 
 const { a, button, header, main, nav, p, span } = tags;
 
-const SCREENS = { new: NewQueueScreen, topics: TopicsScreen, diagram: DiagramScreen, server: ServerScreen, test: TestScreen };
+const SCREENS = {
+  new: NewQueueScreen, topics: TopicsScreen, diagram: DiagramScreen, tail: TailScreen, search: SearchScreen, server: ServerScreen, test: TestScreen,
+};
 
 class App extends Component {
   state = { route: current(), lost: false };
@@ -39,6 +43,8 @@ class App extends Component {
           link({}, 'Queues'),
           link({ screen: 'topics' }, 'Topics'),
           link({ screen: 'diagram' }, 'Diagram'),
+          link({ screen: 'tail' }, 'Tail'),
+          link({ screen: 'search' }, 'Search'),
           link({ screen: 'test', filters: { account } }, 'Test'),
           link({ screen: 'server' }, 'Server')),
         server.readOnly && server.user?.role !== 'viewer' && span({ class: 'tag', title: 'POLYQUEUE_CONSOLE=read-only' }, 'Read-only'),

@@ -7,6 +7,7 @@ import { queueAddress } from './command.js';
 import { copyable, named, tags, when } from './elements.js';
 import { count, size } from './format.js';
 import { focusPanel } from './keys.js';
+import { PassedThrough } from './passed.js';
 import { address, NEW } from './route.js';
 import { criteria, described, isSearch, searchedText, SearchForm } from './search.js';
 import { STATE_NAMES } from './states.js';
@@ -189,10 +190,11 @@ export class MessageList extends Component {
     const { queue, route, groups } = this.props;
     const { visible, inFlight, delayed } = this.props.group;
     return section({ 'aria-label': 'Messages', class: 'messages', ref: this.list },
-      (this.isSearch() || groups.length > 1 || visible + inFlight + delayed !== 0)
+      (this.isSearch() || groups.length > 1 || visible + inFlight + delayed !== 0 || server.testTools && queue.deleted > 0)
         && h(SearchForm, { filters: route.filters, groups, isOrdered: !queue.fifo,
           bodies: [...this.state.messages.map(({ decodedBody }) => decodedBody), ...this.state.messages.map(({ body }) => body)] }),
       this.messages(),
+      this.below(),
       this.state.chosen.size > 0 && this.actions());
   }
 
@@ -218,7 +220,6 @@ export class MessageList extends Component {
           divided && th({ class: 'part' }, divided), th({ class: 'short-id' }, 'ID'),
           th({ class: 'number receives' }, 'Received'), th({ class: 'number sent' }, 'Sent'))),
         tbody(messages.map(message => this.row(message, { columns, divided, isTabStop: message === tabStop })))),
-      !searching && done && messages.length === 0 && !problem && this.nothing(),
       isSearching && (searching || !done) && p({ class: 'progress', role: 'status' },
         `Searched ${count(read)} of ${count(Number.isFinite(total) ? Math.max(read, total) : total)} messages`,
         searching
@@ -295,6 +296,20 @@ export class MessageList extends Component {
         changed(result);
       }, action === 'redrive' && redriveQuestion(queue, keys.length));
     }
+  }
+
+  /** What has left the queue, if it is empty or searched. It then stays, or a busy queue would show it and hide it in turn. */
+  below() {
+    const { queue, group, route: { filters } } = this.props;
+    const { messages, searching, done, problem } = this.state;
+    const isComplete = done && !searching && !problem;
+    const nothing = isComplete && messages.length === 0 && this.nothing();
+    const { state, sent, source, withoutAttribute, withoutSource, by, name, value, messageGroup, columns } = filters;
+    this.wasEmpty ||= Boolean(nothing) && !this.isSearch() && !state;
+    const isOfStoredOnly = state || sent || source || withoutAttribute || withoutSource;
+    return !isOfStoredOnly && isComplete && (this.wasEmpty || this.isSearch())
+      ? h(PassedThrough, { key: JSON.stringify([group.name, by, name, value, messageGroup, columns]), queue, group, filters }, nothing)
+      : nothing;
   }
 
   nothing() {

@@ -150,7 +150,7 @@ record MessageFilter(
         return attribute == null ? null : attribute.textOrBase64();
     }
 
-    private static List<String> fields(String paths) {
+    static List<String> fields(String paths) {
         List<String> fields = paths.isEmpty() ? List.of() : List.of(paths.split(","));
         if (fields.size() > MAX_FIELDS) {
             throw new InvalidRequest("field must have at most " + MAX_FIELDS + " paths, not " + fields.size());

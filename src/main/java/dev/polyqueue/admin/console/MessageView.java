@@ -93,12 +93,7 @@ record MessageView(
     /** With the excerpt and the fields that a filter asks for. */
     static MessageView inList(String id, FoundMessage found, long now, MessageFilter filter) {
         byte[] body = found.message().body();
-        Map<String, String> fields = new TreeMap<>();
-        for (String path : filter.fields()) {
-            MessageBodies.fields(body, path).stream()
-                    .findFirst()
-                    .ifPresent(value -> fields.put(path, cut(value, PREVIEW)));
-        }
+        Map<String, String> fields = fields(body, filter.fields());
         TextSearch searched = filter.searched();
         String excerpt = searched == null ? null : searched.excerpt(body);
         return of(id, found, now, PREVIEW, decodedPreview(body), excerpt, filter.fields().isEmpty() ? null : fields, null, null, null);
@@ -125,6 +120,17 @@ record MessageView(
     static MessageView exported(String id, FoundMessage found, long now) {
         Message message = found.message();
         return of(id, found, now, Integer.MAX_VALUE, null, null, null, attributes(message), systemAttributes(message), null);
+    }
+
+    /** The beginnings of the values of those JSON fields that a body has. */
+    static Map<String, String> fields(byte[] body, List<String> paths) {
+        Map<String, String> fields = new TreeMap<>();
+        for (String path : paths) {
+            MessageBodies.fields(body, path).stream()
+                    .findFirst()
+                    .ifPresent(value -> fields.put(path, cut(value, PREVIEW)));
+        }
+        return fields;
     }
 
     private static List<AttributeView> attributes(Message message) {

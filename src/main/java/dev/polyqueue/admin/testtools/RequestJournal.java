@@ -150,12 +150,30 @@ public final class RequestJournal implements CallListener, AccountState {
     }
 
     /**
-     * The requests with higher numbers than the given one, in their order, whether or not there was a reset since.
+     * The requests with higher numbers than the given one, in their order, whether or not there was a reset since. An entry
+     * for several empty receives counts all of them.
      *
      * @param accounts null for all
      */
     public synchronized List<RequestView> after(long number, @Nullable Set<String> accounts) {
-        return accounts == null ? log.after(number) : select(accounts, number).requests;
+        List<RequestView> found = new ArrayList<>();
+        log.forEach(number, (request, owner) -> {
+            if (accounts == null || accounts.contains(request.account()) || accounts.contains(owner)) {
+                found.add(request);
+            }
+        });
+        return found;
+    }
+
+    /**
+     * Whether requests with higher numbers than the given one were dropped, because there was no memory for them.
+     *
+     * @param accounts null for all
+     */
+    public synchronized boolean isIncomplete(long number, @Nullable Set<String> accounts) {
+        return accounts == null
+                ? log.droppedUntil() > number
+                : log.usages(accounts).anyMatch(usage -> usage.droppedUntil > number);
     }
 
     /**

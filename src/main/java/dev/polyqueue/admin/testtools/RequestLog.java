@@ -86,6 +86,7 @@ final class RequestLog {
     private final Map<String, Long> marks = latestAccounts();
 
     private long bytes;
+    private long droppedUntil;
 
     RequestLog(long maxBytes) {
         this.maxBytes = maxBytes;
@@ -124,6 +125,7 @@ final class RequestLog {
 
     private void drop(Entry oldest) {
         bytes -= oldest.bytes();
+        droppedUntil = oldest.request.number();
         emptyReceives.remove(QueueName.of(oldest.request), oldest);
         for (String account : List.of(oldest.request.account(), oldest.owner)) {
             Usage usage = usages.get(account);
@@ -131,6 +133,11 @@ final class RequestLog {
                 usage.droppedUntil = oldest.request.number();
             }
         }
+    }
+
+    /** The number of the latest request that was dropped for lack of memory; 0 if none was. */
+    long droppedUntil() {
+        return droppedUntil;
     }
 
     /** Notes that a client uses an account now. */

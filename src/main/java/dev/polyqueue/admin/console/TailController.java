@@ -1,0 +1,180 @@
+package dev.polyqueue.admin.console;
+
+import dev.polyqueue.api.ApiNames;
+import java.util.ArrayList;
+import java.util.Comparator;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import org.springframework.web.bind.annotation.GetMapping;
+import dev.polyqueue.platform.web.InvalidRequest;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.TreeMap;
+import java.util.NavigableMap;
+import java.util.function.Supplier;
+import org.springframework.beans.factory.ObjectProvider;
+import dev.polyqueue.admin.testtools.EventView;
+import dev.polyqueue.admin.testtools.MessageHistory;
+import dev.polyqueue.admin.testtools.RequestJournal;
+import dev.polyqueue.admin.testtools.RequestView;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.tags.Tag;
+
+/** Shows what has passed through this server: the events of messages, and the requests that caused them. */
+@Tag(name = "Messages")
+@RestController
+@ConditionalOnConsole
+@RequestMapping("/_polyqueue/tail")
+class TailController {
+
+    private static final int MAX_PAGE = 500;
+    /** A response is sent after searching for this time. The client then asks for the rest. */
+    private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private final ObjectProvider<MessageHistory> history;
+    private final ObjectProvider<RequestJournal> journal;
+    private final ApiNames apis;
+
+    TailController(ObjectProvider<MessageHistory> history, ObjectProvider<RequestJournal> journal, ApiNames apis) {
+        this.history = history;
+        this.journal = journal;
+        this.apis = apis;
+    }
+
+    /**
+     * A part of the tail. It may have fewer entries than asked for, even none, although there are more.
+     *
+     * @param entries the oldest first, in either order
+     * @param cursor everything that happens later has a higher number
+     * @param next continues in the same order: as {@code before} if that is {@code newest}, else as {@code after}. Absent
+     *     if nothing is left to read
+     * @param forgotten whether entries that were asked for may have been dropped, because there was no memory for them
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record TailPage(
+            List<TailEntry> entries, long cursor, @Nullable Long next, boolean forgotten) {}
+
+    /**
+     * Lists events of messages and requests, merged by their numbers. Needs the test tools. Includes what came before the
+     * reset or the deletion of an account.
+     *
+     * <p>{@code show} is {@code all}, {@code events}, {@code requests}, {@code problems}, or {@code departures} for
+     * the events with which a message has left a queue or was published. {@code queue} is the name of a queue or a topic.
+     * {@code search} is a message ID, or a text in the decoded body, the action or the error. {@code api},
+     * {@code region}, {@code consumerGroup}, {@code messageGroup}, {@code body.<path>} and {@code attribute.<name>}
+     * select too, and {@code field=customer.id,total} returns the values of up to 10 fields.
+     *
+     * @param account an account, or {@code default} for the default accounts. By default, all
+     * @param after selects higher numbers
+     * @param before selects lower numbers
+     * @param order {@code newest} or {@code oldest}: at which end to begin
+     * @param limit how many to list at most, from 1 to 500
+     */
+    @GetMapping
+    TailPage listTail(
+            @Parameter(hidden = true) @RequestParam Map<String, String> parameters,
+            @RequestParam(required = false) @Nullable String account,
+            @RequestParam(defaultValue = "0") long after,
+            @RequestParam(required = false) @Nullable Long before,
+            @RequestParam(defaultValue = "newest") String order,
+            @RequestParam(defaultValue = "200") int limit) {
+        if (limit < 1 || limit > MAX_PAGE) {
+            throw new InvalidRequest("limit must be from 1 to " + MAX_PAGE + ", not " + limit);
+        }
+        if (!order.equals("newest") && !order.equals("oldest")) {
+            throw new InvalidRequest("order must be newest or oldest, not " + order);
+        }
+        TailFilter filter = TailFilter.of(parameters);
+        Set<String> accounts = AccountFilter.of(account, apis).names();
+        MessageHistory events = history();
+        long cursor = events.lastNumber(); // first, so that nothing up to it is missing from the lists
+        long until = before == null ? cursor : Math.min(cursor, before - 1);
+        NavigableMap<Long, List<Supplier<Optional<TailEntry>>>> candidates = new TreeMap<>();
+        if (filter.hasEvents()) {
+            events.forEachAfter(after, accounts, (event, number) -> candidates
+                    .computeIfAbsent(number, none -> new ArrayList<>(1))
+                    .add(() -> Optional.of(event.get()).filter(filter.events()).map(view -> TailEntry.of(view, filter))));
+        }
+        for (RequestView request : journal.getObject().after(after, accounts)) {
+            if (filter.requests().test(request)) {
+                candidates.put(request.number(), List.of(() -> Optional.of(TailEntry.of(request))));
+            }
+        }
+        var wanted = candidates.headMap(until, true);
+        List<TailEntry> entries = new ArrayList<>();
+        Long next = read(order.equals("newest") ? wanted.descendingMap() : wanted, limit, entries);
+        entries.sort(Comparator.comparingLong(TailEntry::number));
+        boolean forgotten = filter.hasEvents() && events.isIncomplete(after, accounts)
+                || filter.hasRequests() && journal.getObject().isIncomplete(after, accounts);
+        return new TailPage(entries, cursor, next, forgotten);
+    }
+
+    /** Adds entries until there are enough or the time is over. Returns the last number read, or null if it read all. */
+    private static @Nullable Long read(
+            Map<Long, List<Supplier<Optional<TailEntry>>>> candidates, int limit, List<TailEntry> entries) {
+        long start = System.nanoTime();
+        Long last = null;
+        for (var candidate : candidates.entrySet()) {
+            if (last != null && (entries.size() >= limit || System.nanoTime() - start > MAX_NANOS)) {
+                return last;
+            }
+            candidate.getValue().stream()
+                    .flatMap(entry -> entry.get().stream())
+                    .limit(limit - entries.size())
+                    .forEachOrdered(entries::add);
+            last = candidate.getKey();
+        }
+        return null;
+    }
+
+    /**
+     * A message as the history knows it.
+     *
+     * @param body absent if it was sent before the server's start, or so long ago that it is forgotten
+     * @param decodedBody what is inside the body, if that is Base64 or an envelope
+     * @param attributes by name, in Base64 if they are binary
+     * @param history its latest events in all queues, at most 500
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record PastMessage(
+            @Nullable String body,
+            @Nullable String decodedBody,
+            @Nullable String messageGroup,
+            @Nullable Map<String, String> attributes,
+            List<EventView> history) {}
+
+    /**
+     * Shows a message of the tail with its whole body, whether or not it is still in a queue. Needs the test tools.
+     *
+     * @param id as its API shows it
+     * @param account that of its queue or topic
+     */
+    @GetMapping("/message")
+    PastMessage showPastMessage(@RequestParam String id, @RequestParam String account) {
+        List<EventView> events = history().of(account, id, MAX_PAGE);
+        if (events.isEmpty()) {
+            throw InvalidRequest.notFound("The server no longer remembers message " + id);
+        }
+        EventView content =
+                events.stream().filter(event -> event.body() != null).findFirst().orElse(events.get(0));
+        return new PastMessage(
+                content.body(),
+                content.decodedBody(),
+                content.messageGroup(),
+                content.attributes(),
+                events.stream().map(EventView::withoutMessage).toList());
+    }
+
+    private MessageHistory history() {
+        return history.getIfAvailable(() -> {
+            throw InvalidRequest.notFound("The test tools are off. To turn them on, set POLYQUEUE_TEST_TOOLS=true");
+        });
+    }
+}
