@@ -4,6 +4,7 @@ import { Body } from './body.js';
 import { copyButton, tags } from './elements.js';
 import { eventName, moment, result, sourceName } from './entries.js';
 import { count } from './format.js';
+import { focusPanel } from './keys.js';
 import { address } from './route.js';
 
 const { a, article, dd, div, dl, dt, h2, header, li, ol, p, span } = tags;
@@ -21,6 +22,7 @@ export class EntryPanel extends Component {
 
   componentDidMount() {
     this.load();
+    focusPanel();
   }
 
   /** `latest` is the number of the latest event of the same message. */
@@ -43,7 +45,7 @@ export class EntryPanel extends Component {
 
   render() {
     const { entry: { event, request }, filters } = this.props;
-    return article({ class: 'message entry', 'aria-label': event ? 'Event' : 'Request' },
+    return article({ class: 'message entry', 'aria-label': event ? 'Event' : 'Request', tabindex: -1 },
       header(
         h2(event ? eventName(event) : request.action, span({ class: 'note' }, moment((event ?? request).time))),
         a({ class: 'close quiet', 'data-close': true, 'aria-label': 'Close', title: 'Close',

@@ -67,7 +67,7 @@ export class PassedThrough extends Component {
       div({ class: 'title' },
         h2('Passed through'),
         p({ class: 'note' }, children && (isSearch ? 'No message in the queue matches. ' : 'The queue is empty now. '),
-          `${hasMore ? 'The latest ' : ''}${messages(entries.length)}${hasMore ? ' that' : ''} left it.`),
+          hasMore ? `These are the latest ${messages(entries.length)} that have left it.` : `${messages(entries.length)} ${entries.length === 1 ? 'has' : 'have'} left it.`),
         a({ href: address({ screen: 'tail', filters: { account: queue.account, queue: queue.name } }) }, 'Open the tail')),
       table({ class: 'entries' },
         thead(tr(th({ class: 'time' }, 'Time'), th({ class: 'what' }, 'Outcome'), columnHeads(columns), th('Body'))),

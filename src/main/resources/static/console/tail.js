@@ -5,6 +5,7 @@ import { SearchField, tags } from './elements.js';
 import { eventName, howToRemember, isEmptyReceive, keyOf, moment, result, sourceName } from './entries.js';
 import { EntryPanel } from './entry.js';
 import { count } from './format.js';
+import { focusPanel } from './keys.js';
 import { address, filter } from './route.js';
 import { excerpt, highlighted } from './text.js';
 
@@ -17,7 +18,7 @@ const INTERVAL = 1000;
 /** So many times as long as a response took passes before the next request, which spares a busy server. */
 const COST_FACTOR = 4;
 
-const KINDS = [['', 'Messages and requests'], ['events', 'Messages'], ['requests', 'Requests'], ['problems', 'Problems']];
+const KINDS = [['', 'Everything'], ['events', 'Messages'], ['requests', 'Requests'], ['problems', 'Problems']];
 
 /** @typedef {Schemas['TailEntry']} Entry */
 /**
@@ -43,6 +44,8 @@ export class TailScreen extends Component {
   /** @type {TailState} */
   state = {};
   log = createRef();
+  /** @type {HTMLElement | undefined} */
+  openRow;
   /** Everything up to this number has been read. */
   cursor = 0;
   notBefore = 0;
@@ -53,10 +56,14 @@ export class TailScreen extends Component {
       this.begin(!this.props.filters.after);
       this.live = new Live(() => this.state.isPaused || this.run.isBusy || performance.now() < this.notBefore || this.readOn(), INTERVAL);
       this.loadNames();
+      addEventListener('resize', this.resized);
     }
   }
 
+  resized = () => this.forceUpdate();
+
   componentWillUnmount() {
+    removeEventListener('resize', this.resized);
     this.live?.stop();
   }
 
@@ -74,6 +81,12 @@ export class TailScreen extends Component {
     if (log && this.isFollowing()) {
       log.scrollTop = log.scrollHeight;
     }
+    if (filters.event && !this.props.filters.event && document.activeElement === document.body) {
+      this.openRow?.focus({ preventScroll: true }); // the panel that had the focus is closed
+    }
+    const openRow = log?.querySelector('a.row[aria-current]');
+    openRow !== this.openRow && openRow?.scrollIntoView({ block: 'nearest' });
+    this.openRow = openRow;
     this.anchor?.row.isConnected && log.scrollBy(0, this.anchor.row.getBoundingClientRect().top - this.anchor.top);
     this.anchor = undefined;
   }
@@ -186,7 +199,7 @@ export class TailScreen extends Component {
   /** Scrolling up ends the following, and scrolling to the end begins it. */
   scrolled = ({ currentTarget: { scrollTop, scrollHeight, clientHeight } }) => {
     const isAtEnd = scrollHeight - scrollTop - clientHeight < 8;
-    const isFollowing = isAtEnd ? !this.state.hasLater : this.state.isFollowing && scrollTop >= this.scrollTop;
+    const isFollowing = isAtEnd ? this.state.isFollowing || !this.state.hasLater : this.state.isFollowing && scrollTop >= this.scrollTop;
     this.scrollTop = scrollTop;
     if (isFollowing !== this.state.isFollowing) {
       this.setState({ isFollowing });
@@ -250,20 +263,19 @@ export class TailScreen extends Component {
     const sources = entries.map(({ event, request }) => event ?? request);
     const showsAccount = new Set(sources.map(({ api, account }) => `${api.toUpperCase()} ${account}`)).size
       > new Set(sources.map(({ api }) => api.toUpperCase())).size;
+    const tabStop = entries.includes(open) ? open : entries.at(this.state.isFollowing ? -1 : 0);
     return table({ class: 'entries' },
       thead(tr(
         th({ class: 'time' }, 'Time'), th({ class: 'what' }, 'Event or request'), th({ class: 'where' }, 'Queue or topic'),
         showsAccount && th({ class: 'owner' }, 'Account'), columnHeads(columns), th('Body or result'))),
-      tbody(entries.map(entry => this.row(entry, open, columns, showsAccount))));
+      tbody(entries.map(entry => this.row(entry, { open, columns, showsAccount, isTabStop: entry === tabStop }))));
   }
 
   /**
    * @param {Entry} entry
-   * @param {Entry | undefined} open
-   * @param {string[]} columns
-   * @param {boolean} showsAccount
+   * @param {{ open?: Entry, columns: string[], showsAccount: boolean, isTabStop: boolean }} options
    */
-  row(entry, open, columns, showsAccount) {
+  row(entry, { open, columns, showsAccount, isTabStop }) {
     const { filters } = this.props;
     const { event, request, messageId, fields } = entry;
     const source = event ?? request;
@@ -273,16 +285,18 @@ export class TailScreen extends Component {
     return tr({ key, class: `${kind} ${isOpen ? 'open' : ''} ${messageId && messageId === open?.messageId ? 'related' : ''}` },
       td({ class: 'time' }, moment(source.time)),
       td({ class: 'what' },
-        a({ class: 'row', href: address({ screen: 'tail', filters: { ...filters, event: key } }), 'aria-current': isOpen ? 'true' : undefined },
+        a({ class: 'row', href: address({ screen: 'tail', filters: { ...filters, event: key } }), 'aria-current': isOpen ? 'true' : undefined,
+          tabindex: isTabStop ? 0 : -1, onClick: focusPanel },
           event ? eventName(event) : highlighted(request.action, filters.value))),
       td({ class: 'where' }, sourceName(source)),
       showsAccount && td({ class: 'owner' }, source.account),
       columnCells(columns, path => fields?.[path], filters.value),
       event
         ? td({ class: 'body' }, event.reason && span({ class: 'alarm' }, `${event.reason} `), span({ dir: 'auto' }, excerpt(entry.excerpt ?? '', filters.value)))
-        : td({ class: 'result' }, highlighted(result(request), filters.value), request.fault && span({ class: 'tag warn' }, 'Fault'),
+        : td({ class: 'result' }, highlighted(result(request), filters.value),
           span({ class: 'note' }, request.outcome === 'failed' && !request.fault && request.errorMessage
-            ? [' · ', highlighted(request.errorMessage, filters.value)] : !isEmptyReceive(request) && ` · ${count(request.durationMillis)} ms`)));
+            ? [' · ', highlighted(request.errorMessage, filters.value)] : !isEmptyReceive(request) && ` · ${count(request.durationMillis)} ms`),
+          request.fault && span({ class: 'tag warn' }, 'Fault')));
   }
 
   nothing() {

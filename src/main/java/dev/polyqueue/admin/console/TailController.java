@@ -16,12 +16,12 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.TreeMap;
-import java.util.NavigableMap;
-import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.ObjectProvider;
 import dev.polyqueue.admin.testtools.EventView;
 import dev.polyqueue.admin.testtools.MessageHistory;
+import dev.polyqueue.admin.testtools.MessageHistory.NumberedEvent;
 import dev.polyqueue.admin.testtools.RequestJournal;
 import dev.polyqueue.admin.testtools.RequestView;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -35,6 +35,8 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 class TailController {
 
     private static final int MAX_PAGE = 500;
+    /** So many of the latest events are tried first, since reading the whole history takes long. */
+    private static final int LATEST = 1_000;
     /** A response is sent after searching for this time. The client then asks for the rest. */
     private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -96,42 +98,62 @@ class TailController {
         MessageHistory events = history();
         long cursor = events.lastNumber(); // first, so that nothing up to it is missing from the lists
         long until = before == null ? cursor : Math.min(cursor, before - 1);
-        NavigableMap<Long, List<Supplier<Optional<TailEntry>>>> candidates = new TreeMap<>();
-        if (filter.hasEvents()) {
-            events.forEachAfter(after, accounts, (event, number) -> candidates
-                    .computeIfAbsent(number, none -> new ArrayList<>(1))
-                    .add(() -> Optional.of(event.get()).filter(filter.events()).map(view -> TailEntry.of(view, filter))));
+        Reading reading = new Reading(filter, until, order.equals("newest"), limit);
+        List<RequestView> requests = journal.getObject().after(after, accounts);
+        List<NumberedEvent> latest = filter.hasEvents() ? events.after(after, accounts, LATEST) : List.of();
+        Part part = reading.read(latest, requests);
+        if (latest.size() == LATEST && !reading.endsAfter(part, latest.get(0).number())) {
+            part = reading.read(events.after(after, accounts, Integer.MAX_VALUE), requests);
         }
-        for (RequestView request : journal.getObject().after(after, accounts)) {
-            if (filter.requests().test(request)) {
-                candidates.put(request.number(), List.of(() -> Optional.of(TailEntry.of(request))));
-            }
-        }
-        var wanted = candidates.headMap(until, true);
-        List<TailEntry> entries = new ArrayList<>();
-        Long next = read(order.equals("newest") ? wanted.descendingMap() : wanted, limit, entries);
-        entries.sort(Comparator.comparingLong(TailEntry::number));
         boolean forgotten = filter.hasEvents() && events.isIncomplete(after, accounts)
                 || filter.hasRequests() && journal.getObject().isIncomplete(after, accounts);
-        return new TailPage(entries, cursor, next, forgotten);
+        return new TailPage(part.entries(), cursor, part.last(), forgotten);
     }
 
-    /** Adds entries until there are enough or the time is over. Returns the last number read, or null if it read all. */
-    private static @Nullable Long read(
-            Map<Long, List<Supplier<Optional<TailEntry>>>> candidates, int limit, List<TailEntry> entries) {
-        long start = System.nanoTime();
-        Long last = null;
-        for (var candidate : candidates.entrySet()) {
-            if (last != null && (entries.size() >= limit || System.nanoTime() - start > MAX_NANOS)) {
-                return last;
+    /**
+     * Selected entries, the oldest first.
+     *
+     * @param last the number that was read last; null if nothing is left to read
+     */
+    private record Part(List<TailEntry> entries, @Nullable Long last) {}
+
+    /** @param until the highest number to read */
+    private record Reading(TailFilter filter, long until, boolean newestFirst, int limit) {
+
+        /** Selects entries until there are enough or the time is over. */
+        Part read(List<NumberedEvent> events, List<RequestView> requests) {
+            Map<Long, List<NumberedEvent>> eventsByNumber =
+                    events.stream().collect(Collectors.groupingBy(NumberedEvent::number));
+            Map<Long, RequestView> requestsByNumber = requests.stream()
+                    .filter(filter.requests())
+                    .collect(Collectors.toMap(RequestView::number, request -> request));
+            List<Long> numbers = Stream.concat(eventsByNumber.keySet().stream(), requestsByNumber.keySet().stream())
+                    .filter(number -> number <= until)
+                    .sorted(newestFirst ? Comparator.<Long>reverseOrder() : Comparator.<Long>naturalOrder())
+                    .toList();
+            List<TailEntry> entries = new ArrayList<>();
+            long start = System.nanoTime();
+            int read = 0;
+            while (read < numbers.size()
+                    && entries.size() < limit
+                    && (read == 0 || System.nanoTime() - start < MAX_NANOS)) {
+                long number = numbers.get(read++);
+                Optional.ofNullable(requestsByNumber.get(number)).map(TailEntry::of).ifPresent(entries::add);
+                eventsByNumber.getOrDefault(number, List.of()).stream()
+                        .map(event -> event.view().get())
+                        .filter(filter.events())
+                        .limit(limit - entries.size())
+                        .forEachOrdered(event -> entries.add(TailEntry.of(event, filter)));
             }
-            candidate.getValue().stream()
-                    .flatMap(entry -> entry.get().stream())
-                    .limit(limit - entries.size())
-                    .forEachOrdered(entries::add);
-            last = candidate.getKey();
+            entries.sort(Comparator.comparingLong(TailEntry::number));
+            return new Part(entries, read == numbers.size() ? null : numbers.get(read - 1));
         }
-        return null;
+
+        /** Whether a part was complete before anything up to a number was needed. */
+        boolean endsAfter(Part part, long number) {
+            Long last = part.last();
+            return newestFirst && last != null && last > number;
+        }
     }
 
     /**

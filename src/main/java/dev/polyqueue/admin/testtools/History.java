@@ -151,6 +151,11 @@ final class History implements AccountState {
         return account != null && account.log.droppedUntil() > number;
     }
 
+    /** Whether that is so in any account. */
+    synchronized boolean isIncomplete(long number) {
+        return accounts.values().stream().anyMatch(account -> account.log.droppedUntil() > number);
+    }
+
     /** The events of a message in their order. */
     List<MessageEvent> of(String name, long messageId) {
         return read(name, 0).stream()

@@ -4,6 +4,7 @@ import dev.polyqueue.engine.queue.Queue;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -49,12 +50,45 @@ public final class MessageHistory {
     }
 
     /**
+     * An event that is described only on demand, since that decodes its body.
+     *
+     * @param number its position among all events and requests
+     */
+    public record NumberedEvent(long number, Supplier<EventView> view) {}
+
+    /**
      * The latest events with higher numbers than the given one, the oldest first, whether before or after a reset.
      *
      * @param accounts null for all
      */
-    public List<EventView> after(long number, @Nullable Set<String> accounts, int limit) {
+    public List<NumberedEvent> after(long number, @Nullable Set<String> accounts, int limit) {
         return history.latest(number, accounts, limit).stream()
+                .map(event -> new NumberedEvent(event.number(), () -> EventView.of(event, names)))
+                .toList();
+    }
+
+    /**
+     * Whether events with higher numbers than the given one were dropped, because there was no memory for them.
+     *
+     * @param accounts null for all
+     */
+    public boolean isIncomplete(long number, @Nullable Set<String> accounts) {
+        return accounts == null
+                ? history.isIncomplete(number)
+                : accounts.stream().anyMatch(account -> history.isIncomplete(account, number));
+    }
+
+    /**
+     * The latest events of a message in their order.
+     *
+     * @param messageId as its API shows it
+     */
+    public List<EventView> of(String account, String messageId, int limit) {
+        List<MessageEvent> events = history.after(0, Set.of(account)).stream()
+                .filter(event -> messageId.equals(names.messageId(event)))
+                .toList();
+        return events.stream()
+                .skip(Math.max(0, events.size() - limit))
                 .map(event -> EventView.of(event, names))
                 .toList();
     }

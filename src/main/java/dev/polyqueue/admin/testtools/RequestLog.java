@@ -161,12 +161,6 @@ final class RequestLog {
         return marks.getOrDefault(account, 0L);
     }
 
-    /** The requests of all accounts with higher numbers than the given one, in their order. */
-    List<RequestView> after(long number) {
-        return entries.tailMap(number, false).values().stream()
-                .map(entry -> entry.request)
-                .toList();
-    }
 
     /** Passes each request with a higher number than the given one to a consumer, with the account of its queue. */
     void forEach(long after, BiConsumer<RequestView, String> consumer) {

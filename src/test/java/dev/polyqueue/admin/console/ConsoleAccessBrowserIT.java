@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.TestUsers;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
@@ -27,9 +29,19 @@ class ConsoleAccessBrowserIT {
             pages.press("Purge");
             pages.see(By.cssSelector("dialog input")).sendKeys("guarded", Keys.ENTER);
             pages.seeText("No messages");
+            client.passThrough(client.urlOf("guarded"), "Hello again");
+            pages.seeText("All messages were consumed");
             pages.press("Delete queue");
             pages.see(By.cssSelector("dialog input")).sendKeys("guarded", Keys.ENTER);
             pages.seeText("No queues yet");
+
+            pages.open("tail");
+            pages.seeText("POLYQUEUE_TEST_TOOLS=true");
+            for (String path : List.of("tail", "tail/message?id=1&account=1", "search?search=Hello", "diagram")) {
+                assertThat(client.request("GET", "/_polyqueue/" + path, Map.of()).statusCode())
+                        .as(path)
+                        .isEqualTo(401);
+            }
 
             pages.open("test");
             pages.seeText("The test tools are off");

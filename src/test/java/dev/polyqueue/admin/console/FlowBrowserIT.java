@@ -80,6 +80,7 @@ class FlowBrowserIT {
         pages.picture("tail");
         focused().sendKeys(Keys.ESCAPE);
         seeTexts(".life");
+        assertThat(focused().getText()).isEqualTo("Received");
 
         pages.press("Pause");
         pages.seeText("Paused");
@@ -111,6 +112,7 @@ class FlowBrowserIT {
         seeTexts(".event .body", bodies(0, 1000));
         pages.press("Follow the latest");
         seeTexts(".event .body", bodies(50, 1050));
+        pages.browser.show(pages.see(By.cssSelector(".log .more")));
         pages.press("Show earlier");
         seeTexts(".event .body", bodies(0, 1000));
         client.request("DELETE", "/_polyqueue/accounts/" + client.account, Map.of());

@@ -21,7 +21,7 @@ class RequestLogTest {
             add("b", "%256d".formatted(i), i % 2 == 0);
         }
 
-        assertThat(log.after(0)).hasSizeBetween(1, MAX_BYTES / 512).last().extracting(RequestView::number).isEqualTo(number);
+        assertThat(log.after(Map.of("a", 0L, "b", 0L))).hasSizeBetween(1, MAX_BYTES / 512).last().extracting(RequestView::number).isEqualTo(number);
         assertThat(log.usages(Set.of("a")).map(usage -> usage.droppedUntil)).containsExactly(1L);
     }
 
@@ -32,7 +32,7 @@ class RequestLogTest {
             add("a", "queue " + i % 2, true);
         }
 
-        assertThat(log.after(0)).extracting(RequestView::count).containsExactly(1L, 5_000L, 5_000L);
+        assertThat(log.after(Map.of("a", 0L, "b", 0L))).extracting(RequestView::count).containsExactly(1L, 5_000L, 5_000L);
         assertThat(log.after(Map.of("a", number - 20))).extracting(RequestView::count).containsExactly(10L, 10L);
     }
 
@@ -44,7 +44,7 @@ class RequestLogTest {
         log.mark(Set.of("a"), number);
         add("a", "orders", true);
 
-        assertThat(log.after(0)).hasSize(4);
+        assertThat(log.after(Map.of("a", 0L, "b", 0L))).hasSize(4);
     }
 
     @Test
