@@ -37,6 +37,7 @@ export class MessageList extends Component {
   /** @type {MessageListState} */
   state = { messages: [], read: 0, waiting: 0, chosen: new Map() };
   list = createRef();
+  wasEmpty = false;
 
   componentDidMount() {
     this.live = new Live(() => this.refresh());

@@ -84,7 +84,7 @@ public final class MessageHistory {
      * @param messageId as its API shows it
      */
     public List<EventView> of(String account, String messageId, int limit) {
-        List<MessageEvent> events = history.after(0, Set.of(account)).stream()
+        List<MessageEvent> events = history.read(Set.of(account), name -> 0).stream()
                 .filter(event -> messageId.equals(names.messageId(event)))
                 .toList();
         return events.stream()
