@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.testing.TestServer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -86,10 +87,12 @@ class FlowBrowserIT {
         pages.seeText("Paused");
         client.send(queue, "during the pause");
         pages.browser.requests();
-        pages.browser.await().until(driver -> { // the account selector asks less often than the tail would
-            assertThat(texts(".event .body")).doesNotContain("during the pause");
-            return pages.browser.requests().stream().anyMatch(url -> url.contains("/accounts"));
+        List<String> requests = new ArrayList<>();
+        pages.browser.await().until(driver -> { // the page asks for the clocks half as often as the tail would ask
+            requests.addAll(pages.browser.requests());
+            return requests.stream().filter(url -> url.contains("/clocks")).count() >= 2;
         });
+        assertThat(texts(".event .body")).doesNotContain("during the pause");
         pages.press("Resume");
         pages.seeText("during the pause");
 
