@@ -1,108 +1,275 @@
-/** Seconds, or text such as '200ms', '15m', '14d' and 'PT15M'. */
-export type Duration = number | string;
+/**
+ * Gives the tests of a file an account on a Polyqueue server. Call it once, at the top of the file, under Jest, Vitest or
+ * node:test.
+ *
+ * When it returns, the server is running and the AWS_* variables point at the account, so load the application after it. After
+ * each test, it fails the test if a fault has hit nothing, or adds the latest events and requests to a failure, and resets the
+ * account. After the file, it deletes the account and restores the variables. It raises the runner's timeout to a minute.
+ */
+export function usePolyqueue(options?: AccountOptions): Polyqueue;
+
+/** Creates an account without hooks or variables, for concurrent tests and other runners. Close it when you are done. */
+export function createAccount(options?: AccountOptions): Polyqueue;
+
+/** A check has failed. The message says what happened instead, and links to the console. */
+export class CheckFailed extends Error {}
+
+/** With a unit, such as '300ms', '30s', '15m', '14d' or 'PT15M'. */
+export type Duration = string;
+
+export interface AccountOptions {
+  /** A file that declares queues: a path relative to the working directory, or a file URL. */
+  queues?: string | { readonly href: string };
+  /** The accounts of all credentials that name no account, for an application whose credentials cannot be changed. */
+  account?: 'default';
+  /** How long a reset waits for messages in flight: by default POLYQUEUE_RESET_TIMEOUT, or else 3 seconds. */
+  resetTimeout?: Duration;
+  /** The server, with name:password@ of an operator if it has logins. By default POLYQUEUE_URL; without that, one is started. */
+  url?: string;
+}
+
+/**
+ * An account on a Polyqueue server.
+ *
+ * No check receives or changes a message. Checks see what has happened since the last reset, and reject with CheckFailed. A
+ * wrong call rejects with a TypeError.
+ */
+export interface Polyqueue {
+  /** Twelve digits, or 'default'. */
+  readonly account: string;
+  /** The URL for the clients of all three APIs. */
+  readonly endpoint: string;
+  readonly region: string;
+  /** For SQS and MNS. */
+  readonly accessKeyId: string;
+  readonly secretAccessKey: string;
+  /** For OCI. */
+  readonly tenancyId: string;
+  /** The variables that point AWS SDKs at this account and hide the user's own credentials. */
+  readonly environment: Record<string, string>;
+  /** The same as options: new SQSClient(polyqueue.aws) */
+  readonly aws: { endpoint: string; region: string; credentials: { accessKeyId: string; secretAccessKey: string } };
+
+  /** Returns the URL of an SQS queue that exists. */
+  queueUrl(name: string): string;
+  /** Returns the OCID of an OCI queue that exists. */
+  queueId(name: string): string;
+
+  /**
+   * Waits until something has happened, and returns the events. The type is 'sent' by default, or 'published' for a topic.
+   * @example await polyqueue.expect('invoices', 'sent', { fields: { orderId: '42' }, exactly: 1 })
+   */
+  expect(source: Source, type?: EventType, options?: EventCriteria & Count): Promise<QueueEvent[]>;
+  expect(source: Source, options: EventCriteria & Count): Promise<QueueEvent[]>;
+
+  /** Checks that something, by default a send, has not happened by the time the account is quiet. */
+  expectNone(source: Source, type?: EventType, options?: EventCriteria & Pick<Count, 'settle'>): Promise<void>;
+  expectNone(source: Source, options: EventCriteria & Pick<Count, 'settle'>): Promise<void>;
+
+  /** Returns what has happened so far, oldest first. */
+  events(source?: Source, type?: EventType, options?: EventCriteria): Promise<QueueEvent[]>;
+  events(source: Source, options: EventCriteria): Promise<QueueEvent[]>;
+
+  /**
+   * Waits until requests have been answered, and returns them. An action covers its batch form.
+   * @example await polyqueue.expectRequest('DeleteMessage', { queue: 'orders', outcome: 'failed' })
+   */
+  expectRequest(action: string, options?: RequestCriteria & Count): Promise<LoggedRequest[]>;
+  expectRequest(options: RequestCriteria & Count): Promise<LoggedRequest[]>;
+
+  /** Returns the requests so far, refused ones too, oldest first. */
+  requests(action?: string, options?: RequestCriteria): Promise<LoggedRequest[]>;
+  requests(options: RequestCriteria): Promise<LoggedRequest[]>;
+
+  /** Waits until no message of a queue is visible, delayed or in flight. */
+  awaitIdle(queue: string, options?: Wait): Promise<void>;
+
+  /**
+   * Makes the next matching request go wrong. An action covers its batch form. The test fails if the fault hits nothing.
+   * @example await polyqueue.inject('DeleteMessage', { queue: 'orders', error: true })
+   * @example await polyqueue.inject({ queue: 'orders', duplicate: true })
+   */
+  inject(action: string, options: FaultOptions): Promise<Fault>;
+  inject(options: FaultOptions): Promise<Fault>;
+
+  /** Fails if a fault has hit no request. usePolyqueue calls this after a test that has not failed. */
+  verifyFaults(): Promise<void>;
+
+  /** Returns the time of the account. */
+  now(): Promise<Date>;
+
+  /**
+   * Moves the server's clock for this account, but no timer of the application. Resolves when everything that is due by then
+   * has happened, with the numbers of messages that became visible and have expired.
+   */
+  advance(by: Duration): Promise<{ now: string; visible: number; expired: number }>;
+
+  /**
+   * Lets one visibility timeout after the other pass, each after a delivery, until a message is dead-lettered. Fails if the
+   * message is deleted or nobody receives it. The option wait applies to each delivery.
+   */
+  advanceUntilDeadLettered(
+    queue: string,
+    options?: Wait & {
+      /** Of an OCI queue. */
+      consumerGroup?: string;
+      /** The real time that the consumer gets to delete the message, 1.5 seconds by default. */
+      processingTime?: Duration;
+    },
+  ): Promise<{ deliveries: number; event: QueueEvent }>;
+
+  /** Stops the clock. It can still be advanced. */
+  freeze(): Promise<void>;
+  /** Lets the clock continue from the time that it shows. */
+  resume(): Promise<void>;
+
+  /** Saves all queues, topics and messages, until the next reset. */
+  snapshot(name: string): Promise<void>;
+  /** Returns to a snapshot. Clients stay connected. */
+  restore(name: string): Promise<void>;
+
+  /**
+   * Waits until no message is in flight, removes messages, faults and snapshots, and returns to real time. Queues stay.
+   * Resolves to the number of messages that were still in flight when it gave up waiting.
+   */
+  reset(): Promise<number>;
+
+  /** Returns the latest events and requests, and a link to the console. A failed test shows this. */
+  report(): Promise<string>;
+
+  /** Deletes the account, or resets the default accounts. usePolyqueue calls this after the file. */
+  close(): void;
+}
+
+/** The name of a queue, or a topic. */
+export type Source = string | { queue: string } | { topic: string };
 
 export type EventType =
   | 'sent' | 'deduplicated' | 'dropped' | 'received' | 'extended' | 'released'
-  | 'deadLettered' | 'redriven' | 'deleted' | 'expired' | 'purged';
+  | 'deadLettered' | 'redriven' | 'deleted' | 'expired' | 'purged'
+  | 'published' | 'pushed' | 'pushFailed' | 'pushAbandoned';
 
-/** Something that has happened to a message. */
-export interface MessageEvent {
-  type: EventType;
-  /** By the clock of the account. */
-  time: string;
-  queue: string;
+export interface Wait {
+  /** The longest time to wait: by default POLYQUEUE_TIMEOUT, or else 10 seconds. */
+  wait?: Duration;
+}
+
+export interface Count extends Wait {
+  /** How many there must be, 1 by default. */
+  atLeast?: number;
+  /** Instead, counts when the account has become quiet, so that one too many is noticed. */
+  exactly?: number;
+  /** How long exactly waits for the account to become quiet, 3 seconds by default. */
+  settle?: Duration;
+}
+
+/** Bodies also match inside Base64 and envelopes. */
+export interface EventCriteria {
+  /** Values in a JSON body by path, such as { orderId: '42', 'customer.emails.0': 'a@b.example' }. */
+  fields?: Record<string, unknown>;
+  attributes?: Record<string, string | number>;
+  body?: string;
+  bodyContains?: string;
   messageId?: string;
   messageGroup?: string;
-  /** Absent if the message was sent before the start of the server. */
+  consumerGroup?: string;
+  subscription?: string;
+  /** Only what came after the event or request with this number. */
+  after?: number;
+}
+
+/** Something that has happened to a message. */
+export interface QueueEvent {
+  number: number;
+  type: EventType;
+  /** By the clock of the account, in ISO 8601. */
+  time: string;
+  account: string;
+  api: string;
+  /** Absent in the events of topics. */
+  queue?: string;
+  consumerGroup?: string;
+  topic?: string;
+  subscription?: string;
+  messageId?: string;
+  messageGroup?: string;
+  /** Absent if the message was sent before the server's start. */
   body?: string;
+  /** What is inside Base64 or an envelope. */
+  decodedBody?: string;
   attributes?: Record<string, string>;
   visibleAt?: string;
   receiveCount?: number;
   /** The address of the client that received the message. */
   client?: string;
   deadLetterQueue?: string;
+  reason?: string;
+}
+
+/** A request has also failed if only some entries of its batch have. */
+export type Outcome = 'succeeded' | 'failed' | 'dropped';
+
+export interface RequestCriteria {
+  queue?: string;
+  outcome?: Outcome;
+  /** The code of an error. */
+  error?: string;
+  /** Only requests that this fault has hit. */
+  fault?: Fault;
+  /** Only what came after the event or request with this number. */
+  after?: number;
+}
+
+/** A request to a queue API. */
+export interface LoggedRequest {
+  number: number;
+  time: string;
+  account: string;
+  api: string;
+  action: string;
+  queue?: string;
+  caller: string;
+  status?: number;
+  outcome: Outcome;
+  error?: string;
+  errorMessage?: string;
+  /** The ID of the fault that has hit it. */
+  fault?: string;
+  entries?: number;
+  failedEntries?: number;
+  durationMillis: number;
 }
 
 /** One of error, drop, duplicate and reorder, a delay, or both. */
-export interface Fault {
-  /** As the API calls it, such as 'SendMessage'. */
-  action?: string;
+export interface FaultOptions {
+  /** By default, all. */
   queue?: string;
-  /** An error of the API, such as 'RequestThrottled'. */
-  error?: string;
+  /** A code of the API, such as 'RequestThrottled', or true for one that its SDKs do not retry. */
+  error?: string | true;
+  /** With an error, fails only that many entries of a batch. */
+  entries?: number;
+  /** Makes the request take longer. */
   delay?: Duration;
   /** Closes the connection before the work is done, or after it. */
   drop?: 'before' | 'after-commit';
+  /** Delivers a received message again, even if it is deleted. */
   duplicate?: boolean;
+  /** Delivers the next message after the one that follows it. */
   reorder?: boolean;
   /** How many requests it hits, 1 by default. */
   times?: number;
-  /** Instead of times: from 0 to 1, with a seed that selects the same requests each time. */
+  /** Instead of times, from 0 to 1. */
   probability?: number;
+  /** Selects the same requests each time. */
   seed?: number;
-  /** 1 minute by default. */
+  /** 10 minutes by default. A reset ends it too. */
   expiresIn?: Duration;
 }
 
-/** Values in a body of JSON by path, such as { id: '42', 'customer.emails.0': 'a@b.example' }. */
-export type Fields = Record<string, unknown>;
-
-/** Other criteria, such as { bodyContains: 'x', 'attribute.color': 'red', messageGroup: 'a' }. */
-export type Where = Record<string, string>;
-
-/**
- * An account on a running Polyqueue server, with tools that move its time, inject faults and check what happened to its messages.
- * Use a new one in each test.
- *
- * No check receives or changes a message. One that fails throws an AssertionError that says what happened instead. Mistakes in
- * arguments are TypeErrors.
- */
-export class Polyqueue {
-  /**
-   * @param options.url POLYQUEUE_URL or http://localhost:9324 by default
-   * @param options.account for code that has credentials of its own: '000000000000' is the account of all access keys that are no
-   *     account number
-   */
-  constructor(options?: { url?: string; account?: string });
-
-  readonly url: string;
-  readonly account: string;
-
-  /** What AWS clients need: new SQSClient(polyqueue.aws) */
-  readonly aws: { endpoint: string; region: string; credentials: { accessKeyId: string; secretAccessKey: string } };
-
-  /** Moves the time of the account. Ends when everything that is due by then has happened. */
-  advance(duration: Duration): Promise<{ now: string; visible: number; expired: number }>;
-
-  /** Stops the time of the account. It can still be advanced. */
-  freeze(): Promise<{ now: string }>;
-
-  /** Lets the time of the account go on from where it is. */
-  resume(): Promise<{ now: string }>;
-
-  /** Lets requests fail, such as { action: 'SendMessage', error: 'RequestThrottled', times: 2 }. */
-  fault(fault: Fault): Promise<Fault & { id: string }>;
-
-  /** Waits until something has happened in a queue, and returns the events. */
-  expect(
-    queue: string, type: EventType, fields?: Fields, options?: { wait?: Duration; count?: number; where?: Where },
-  ): Promise<MessageEvent[]>;
-
-  /** Checks that something, by default a send, has not happened in a queue, nor does while it waits: 200 ms by default. */
-  expectNone(queue: string, type?: EventType, fields?: Fields, options?: { wait?: Duration; where?: Where }): Promise<void>;
-
-  /** What has happened so far. */
-  events(queue?: string, type?: EventType, fields?: Fields, options?: { where?: Where }): Promise<MessageEvent[]>;
-
-  /** Waits until no message of a queue is visible, delayed or in flight, 5 seconds by default. */
-  idle(queue: string, options?: { wait?: Duration }): Promise<void>;
-
-  /** Saves all queues and messages of the account. */
-  snapshot(name: string): Promise<{ name: string; queues: number; messages: number }>;
-
-  /** Brings back the queues and messages of a snapshot. Clients stay connected. */
-  restore(name: string): Promise<{ name: string; queues: number; messages: number }>;
-
-  /** Removes everything from the account: queues, messages, faults, history and snapshots. */
-  reset(): Promise<{ queues: number }>;
+export interface Fault {
+  readonly id: string;
+  /** Waits until the fault has hit that many requests, 1 by default, and they have been answered. */
+  awaitHit(options?: Wait & { hits?: number }): Promise<void>;
+  /** Ends the fault. */
+  remove(): Promise<void>;
 }

@@ -1,96 +1,63 @@
-import { AssertionError } from 'node:assert';
-import { randomInt } from 'node:crypto';
+'use strict';
+// index.d.ts documents what is exported.
 
-/** An account on a running Polyqueue server. index.d.ts describes the methods. */
-export class Polyqueue {
-  #login;
+const { CheckFailed, Polyqueue, unfinishedCalls } = require('./lib/client');
+const { pointAt } = require('./lib/environment');
+const { shared, mainProcess } = require('./lib/main-context');
+const { detectRunner } = require('./lib/runners');
 
-  constructor({ url = process.env.POLYQUEUE_URL || 'http://localhost:9324', account = newAccount() } = {}) {
-    const { username, password } = new URL(url);
-    this.#login = username && { Authorization: `Basic ${Buffer.from(decodeURIComponent(`${username}:${password}`)).toString('base64')}` };
-    this.url = url.replace(/\/\/[^/]*@/, '//').replace(/\/$/, '');
-    this.account = account;
-  }
+/** Long enough for several checks and their explanations. */
+const TEST_TIMEOUT_MILLIS = 60_000;
 
-  get aws() {
-    return {
-      endpoint: this.url,
-      region: 'us-east-1',
-      credentials: { accessKeyId: this.account, secretAccessKey: 'secret' },
-    };
-  }
+function createAccount(options) {
+  return new Polyqueue(options);
+}
 
-  advance(duration) {
-    return this.#request('POST', 'clock/advance', {}, { by: String(duration) });
-  }
+function usePolyqueue(options) {
+  const runner = detectRunner();
+  // Jest runs no hook of a file that fails to load or whose tests are all skipped, so the last file may be open still
+  shared.endFile?.();
+  const polyqueue = new Polyqueue(options);
+  const restoreEnvironment = pointAt(polyqueue);
 
-  freeze() {
-    return this.#request('POST', 'clock/freeze');
-  }
-
-  resume() {
-    return this.#request('POST', 'clock/resume');
-  }
-
-  fault(fault) {
-    return this.#request('POST', 'faults', {}, fault);
-  }
-
-  expect(queue, type, fields, { wait = '5s', count = 1, where } = {}) {
-    return this.#events(queue, type, fields, where, { wait, count });
-  }
-
-  async expectNone(queue, type = 'sent', fields, { wait = '200ms', where } = {}) {
-    await this.#events(queue, type, fields, where, { wait, none: true });
-  }
-
-  events(queue, type, fields, { where } = {}) {
-    return this.#events(queue, type, fields, where, {});
-  }
-
-  async idle(queue, { wait = '5s' } = {}) {
-    await this.#request('GET', `queues/${encodeURIComponent(queue)}/idle`, { wait });
-  }
-
-  snapshot(name) {
-    return this.#request('POST', `snapshots/${encodeURIComponent(name)}`);
-  }
-
-  restore(name) {
-    return this.#request('POST', `snapshots/${encodeURIComponent(name)}/restore`);
-  }
-
-  reset() {
-    return this.#request('POST', 'reset');
-  }
-
-  async #events(queue, type, fields = {}, where = {}, options) {
-    const body = Object.entries(fields).map(([name, value]) => [`body.${name}`, value]);
-    const parameters = { queue, type, ...where, ...Object.fromEntries(body), ...options };
-    return (await this.#request('GET', 'events', parameters)).events;
-  }
-
-  async #request(method, path, parameters = {}, body) {
-    const query = new URLSearchParams({ account: this.account });
-    for (const [name, value] of Object.entries(parameters)) {
-      if (value !== undefined) query.set(name, typeof value === 'object' ? JSON.stringify(value) : value);
+  function endFile() {
+    if (shared.endFile !== endFile) return;
+    shared.endFile = undefined;
+    mainProcess.off('exit', endFile);
+    try {
+      polyqueue.close();
+    } finally {
+      restoreEnvironment();
     }
-    const response = await fetch(`${this.url}/_polyqueue/${path}?${query}`, {
-      method,
-      headers: { 'Content-Type': 'application/json', ...this.#login },
-      body: body && JSON.stringify(body),
-    }).catch((cause) => {
-      throw new Error(`There is no Polyqueue at ${this.url}. Start it, or set POLYQUEUE_URL to its address`, { cause });
-    });
-    const text = await response.text();
-    if (response.ok) return JSON.parse(text);
-    const message = text.startsWith('{') ? JSON.parse(text).message : text;
-    if (response.status === 408 || response.status === 409) throw new AssertionError({ message });
-    throw response.status === 400 ? new TypeError(message) : new Error(`${response.status}: ${message}`);
   }
+  shared.endFile = endFile;
+  mainProcess.prependListener('exit', endFile); // before the server is stopped
+
+  let running = 0; // subtests and concurrent tests overlap, and only the last one to end may reset the account
+  runner.install({
+    testTimeout: TEST_TIMEOUT_MILLIS,
+    beforeTest() {
+      running++;
+    },
+    async afterTest({ failures, explain }) {
+      running = Math.max(0, running - 1);
+      const last = running === 0;
+      try {
+        // A check is unfinished if the test has timed out or forgotten to await it. Its explanation is still wanted
+        const unfinished = last ? await unfinishedCalls(polyqueue) : undefined;
+        if (failures.length === 0) {
+          if (unfinished) throw unfinished;
+          if (last) await polyqueue.verifyFaults();
+        } else if (!failures.some((failure) => failure?.name === CheckFailed.name)) {
+          explain(unfinished?.message ?? (await polyqueue.report()));
+        }
+      } finally {
+        if (last) await polyqueue.reset();
+      }
+    },
+    afterFile: endFile,
+  });
+  return polyqueue;
 }
 
-/** A random number, because other processes may use the same server. */
-function newAccount() {
-  return String(randomInt(1e11, 1e12));
-}
+module.exports = { usePolyqueue, createAccount, CheckFailed };

@@ -1,0 +1,274 @@
+'use strict';
+// The test tools of an account, which index.d.ts documents. The server does the work and writes the texts, so that all clients
+// behave alike.
+
+const { readFileSync } = require('node:fs');
+const { devNull } = require('node:os');
+const { URL, URLSearchParams } = require('node:url');
+const { run, runSync, serverUrl } = require('./bridge');
+
+const RESPONSE_MILLIS = 120_000;
+const LONGEST_WAIT_MILLIS = 600_000; // the server's limit
+
+const COUNT = ['atLeast', 'exactly', 'wait', 'settle'];
+const EVENT = ['fields', 'attributes', 'body', 'bodyContains', 'messageId', 'messageGroup', 'consumerGroup', 'subscription', 'after'];
+const REQUEST = ['queue', 'outcome', 'error', 'fault', 'after'];
+const FAULT = ['queue', 'error', 'entries', 'delay', 'drop', 'duplicate', 'reorder', 'times', 'probability', 'seed', 'expiresIn'];
+const DURATIONS = ['wait', 'settle', 'delay', 'expiresIn', 'processingTime', 'resetTimeout', 'by'];
+
+class CheckFailed extends Error {
+  name = 'CheckFailed';
+}
+
+/** The responses that each account is waiting for. */
+const unfinished = new WeakMap();
+
+class Polyqueue {
+  #headers = { 'Content-Type': 'application/json', Accept: 'application/json' };
+  #timeout = process.env.POLYQUEUE_TIMEOUT || '10s';
+  #resetTimeout;
+  #closed = false;
+
+  constructor(options) {
+    const { url, queues, account, resetTimeout } = checked(options, ['url', 'queues', 'account', 'resetTimeout']);
+    if (account !== undefined && account !== 'default') throw new TypeError(`account is '${account}', but can only be 'default'`);
+    const body = { queues: queues && readFileSync(queues, 'utf8') };
+    this.#connect(url ?? serverUrl());
+    this.#resetTimeout = resetTimeout ?? (process.env.POLYQUEUE_RESET_TIMEOUT || '3s');
+    unfinished.set(this, new Set());
+    const created = account ? this.#callSync('PUT', 'accounts/default', {}, body) : this.#callSync('POST', 'accounts', {}, body);
+    for (const name of ['account', 'region', 'accessKeyId', 'secretAccessKey', 'tenancyId']) this[name] = created[name];
+    if (account) this.#resetSync();
+  }
+
+  #connect(url) {
+    if (!/^https?:\/\//.test(url) || !URL.canParse(url)) throw new TypeError('The URL of Polyqueue must look like http://localhost:9324');
+    const { origin, pathname, username, password } = new URL(url);
+    this.endpoint = origin + pathname.replace(/\/+$/, '');
+    if (username) this.#headers.Authorization = `Basic ${Buffer.from(decodeURIComponent(`${username}:${password}`)).toString('base64')}`;
+  }
+
+  get environment() {
+    return {
+      AWS_ENDPOINT_URL: this.endpoint,
+      AWS_ACCESS_KEY_ID: this.accessKeyId,
+      AWS_SECRET_ACCESS_KEY: this.secretAccessKey,
+      AWS_REGION: this.region,
+      AWS_DEFAULT_REGION: this.region,
+      AWS_CONFIG_FILE: devNull,
+      AWS_SHARED_CREDENTIALS_FILE: devNull,
+      AWS_EC2_METADATA_DISABLED: 'true',
+    };
+  }
+
+  get aws() {
+    const { endpoint, region, accessKeyId, secretAccessKey } = this;
+    return { endpoint, region, credentials: { accessKeyId, secretAccessKey } };
+  }
+
+  queueUrl(name) {
+    return this.#address(name, 'url', 'SQS');
+  }
+
+  queueId(name) {
+    return this.#address(name, 'id', 'OCI');
+  }
+
+  #address(name, key, api) {
+    const queues = this.#callSync('GET', `accounts/${this.account}`).queues.filter((queue) => queue[key]);
+    const found = queues.find((queue) => queue.name === name);
+    if (found) return found[key];
+    const names = queues.map((queue) => queue.name).sort();
+    throw new TypeError(`Account ${this.account} has no ${api} queue ${name}. It has: ${names.join(', ') || 'none'}`);
+  }
+
+  async expect(source, ...rest) {
+    const [type = source?.topic ? 'published' : 'sent', options] = textAndOptions(rest);
+    const query = eventQuery(source, type, checked(options, [...EVENT, ...COUNT]));
+    return (await this.#call('GET', 'events', this.#counted(query))).events;
+  }
+
+  async expectNone(source, ...rest) {
+    const [type, options] = textAndOptions(rest);
+    await this.expect(source, type, { ...checked(options, [...EVENT, 'settle']), exactly: 0 });
+  }
+
+  async events(source, ...rest) {
+    const [type, options] = textAndOptions(rest);
+    return (await this.#call('GET', 'events', eventQuery(source, type, checked(options, EVENT)))).events;
+  }
+
+  async expectRequest(...args) {
+    const [action, options] = textAndOptions(args);
+    const query = requestQuery(action, checked(options, [...REQUEST, ...COUNT]));
+    return (await this.#call('GET', 'requests', this.#counted(query))).requests;
+  }
+
+  async requests(...args) {
+    const [action, options] = textAndOptions(args);
+    return (await this.#call('GET', 'requests', requestQuery(action, checked(options, REQUEST)))).requests;
+  }
+
+  async awaitIdle(queue, options) {
+    await this.#call('GET', `queues/${encodeURIComponent(queue)}/idle`, this.#waiting(checked(options, ['wait'])));
+  }
+
+  async inject(...args) {
+    const [action, options] = textAndOptions(args);
+    const { id } = await this.#call('POST', 'faults', {}, { action, ...checked(options, FAULT) });
+    return {
+      id,
+      awaitHit: async (hitOptions) => {
+        await this.#call('GET', `faults/${id}`, this.#waiting({ hits: 1, ...checked(hitOptions, ['hits', 'wait']) }));
+      },
+      remove: async () => {
+        await this.#call('DELETE', `faults/${id}`);
+      },
+    };
+  }
+
+  async verifyFaults() {
+    await this.#call('POST', 'faults/verify');
+  }
+
+  async now() {
+    return new Date((await this.#call('GET', 'clock')).now);
+  }
+
+  async advance(by) {
+    return await this.#call('POST', 'clock/advance', {}, checked({ by }, ['by']));
+  }
+
+  async advanceUntilDeadLettered(queue, options) {
+    const body = this.#waiting({ queue, ...checked(options, ['consumerGroup', 'wait', 'processingTime']) });
+    return await this.#call('POST', 'clock/advance-until-dead-lettered', {}, body);
+  }
+
+  async freeze() {
+    await this.#call('POST', 'clock/freeze');
+  }
+
+  async resume() {
+    await this.#call('POST', 'clock/resume');
+  }
+
+  async snapshot(name) {
+    await this.#call('POST', `snapshots/${encodeURIComponent(name)}`);
+  }
+
+  async restore(name) {
+    await this.#call('POST', `snapshots/${encodeURIComponent(name)}/restore`);
+  }
+
+  async reset() {
+    return (await this.#call('POST', 'reset', { wait: this.#resetTimeout })).inFlight;
+  }
+
+  async report() {
+    return (await this.#call('GET', 'report')).message;
+  }
+
+  close() {
+    if (this.#closed) return;
+    if (this.account === 'default') this.#resetSync();
+    else this.#callSync('DELETE', `accounts/${this.account}`);
+    this.#closed = true;
+  }
+
+  #resetSync() {
+    this.#callSync('POST', 'reset', { account: this.account, wait: this.#resetTimeout });
+  }
+
+  #waiting(query) {
+    return { ...query, wait: query.wait ?? this.#timeout };
+  }
+
+  #counted(query) {
+    return this.#waiting({ ...query, atLeast: query.atLeast ?? (query.exactly === undefined ? 1 : undefined) });
+  }
+
+  async #call(method, path, query, body) {
+    const response = run('request', this.#request(method, path, { account: this.account, ...query }, body));
+    unfinished.get(this).add(response);
+    try {
+      return resultOf(await response);
+    } finally {
+      unfinished.get(this).delete(response);
+    }
+  }
+
+  #callSync(method, path, query, body) {
+    return resultOf(runSync('request', this.#request(method, path, query, body)));
+  }
+
+  #request(method, path, query = {}, body = {}) {
+    if (this.#closed) throw new Error(`Account ${this.account} has been closed. Call usePolyqueue once for each test file`);
+    const parameters = Object.entries(query).filter(([, value]) => value !== undefined);
+    return {
+      endpoint: this.endpoint,
+      path: `/_polyqueue/${path}?${new URLSearchParams(parameters)}`,
+      method,
+      headers: this.#headers,
+      body: method === 'POST' || method === 'PUT' ? JSON.stringify(body) : undefined,
+      timeout: RESPONSE_MILLIS + (query.wait || body.wait ? LONGEST_WAIT_MILLIS : 0),
+    };
+  }
+}
+
+/** Waits for the calls that an account has in progress, and returns the error of the first that fails. */
+async function unfinishedCalls(polyqueue) {
+  try {
+    (await Promise.all(unfinished.get(polyqueue))).forEach(resultOf);
+  } catch (error) {
+    return error;
+  }
+}
+
+function resultOf({ status, text }) {
+  if (status < 300) return JSON.parse(text || '{}');
+  let message = text;
+  try {
+    message = JSON.parse(text).message ?? text;
+  } catch {
+    // not from Polyqueue, but from a proxy, for example
+  }
+  if (status === 408 || status === 409) throw new CheckFailed(message);
+  throw status === 400 ? new TypeError(message) : new Error(`Polyqueue responded with ${status}: ${message}`);
+}
+
+/** Refuses what would silently weaken a check: a misspelled option, or a duration whose unit is a guess. */
+function checked(options = {}, known) {
+  for (const [name, value] of Object.entries(options)) {
+    if (!known.includes(name)) throw new TypeError(`Unknown option ${name}. The options are: ${known.join(', ')}`);
+    if (DURATIONS.includes(name) && typeof value === 'number') {
+      throw new TypeError(`The duration ${value} needs a unit, such as '${value}ms' or '${value}s'`);
+    }
+  }
+  return options;
+}
+
+/** For the arguments (text?, options?). */
+function textAndOptions([first, second]) {
+  return typeof first === 'object' ? [undefined, first] : [first, second];
+}
+
+function eventQuery(source, type, { fields = {}, attributes = {}, ...others }) {
+  const selected = typeof source === 'object' ? checked(source, ['queue', 'topic']) : { queue: source };
+  return { ...selected, type, ...others, ...prefixed('body.', fields), ...prefixed('attribute.', attributes) };
+}
+
+function prefixed(prefix, values) {
+  return Object.fromEntries(
+    Object.entries(values).map(([name, value]) => {
+      if (value === undefined) throw new TypeError(`The expected value of ${prefix}${name} is undefined`);
+      return [prefix + name, typeof value === 'object' ? JSON.stringify(value) : String(value)];
+    }),
+  );
+}
+
+function requestQuery(action, { fault, ...others }) {
+  if (fault && !fault.id) throw new TypeError('The option fault takes the result of "await inject(...)"');
+  return { action, ...others, fault: fault?.id };
+}
+
+module.exports = { CheckFailed, Polyqueue, unfinishedCalls };

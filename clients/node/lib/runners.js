@@ -1,0 +1,80 @@
+'use strict';
+// What differs between test runners. Each installs these hooks:
+//   beforeTest()
+//   afterTest({ failures, explain }), after the file's own afterEach hooks, which may hold checks
+//   afterFile(), after the file's own afterAll hooks, which may stop the application
+// and raises its default timeout to testTimeout.
+
+/** Every call in a hook has a deadline of its own, which explains more. */
+const HOOK_TIMEOUT_MILLIS = 30 * 60_000;
+
+/** An error that is only text: its stack would point into this package. */
+function note(text) {
+  return Object.assign(new Error(text), { name: 'Polyqueue', stack: text });
+}
+
+function forJest(state) {
+  return {
+    install({ testTimeout, beforeTest, afterTest, afterFile }) {
+      const { jest, beforeEach, afterEach, afterAll } = require('@jest/globals'); // Jest provides it to every module
+      jest.setTimeout(Math.max(testTimeout, state.testTimeout, globalThis[Symbol.for('TEST_TIMEOUT_SYMBOL')] ?? 0));
+      beforeEach(beforeTest);
+      afterEach(() => {
+        const { errors } = state.currentlyRunningTest;
+        const failures = errors.map((error) => (Array.isArray(error) ? error[0] : error));
+        return afterTest({ failures, explain: (text) => errors.push(note(text)) });
+      }, HOOK_TIMEOUT_MILLIS);
+      afterAll(afterFile, HOOK_TIMEOUT_MILLIS);
+      // Jest runs hooks in the order of their definition, so keep these two last
+      const { hooks } = state.currentDescribeBlock;
+      hooks.push = (...added) => hooks.splice(-2, 0, ...added);
+    },
+  };
+}
+
+function forVitest({ vi, beforeEach, afterAll }) {
+  return {
+    install({ testTimeout, beforeTest, afterTest, afterFile }) {
+      const configured = globalThis.__vitest_worker__.config.testTimeout; // 0 for none
+      if (configured) vi.setConfig({ testTimeout: Math.max(testTimeout, configured) });
+      beforeEach(({ task, onTestFinished }) => {
+        beforeTest();
+        onTestFinished(() => {
+          const { errors = [] } = task.result;
+          const explain = (text) => errors.push({ name: 'Polyqueue', message: text, stack: '' });
+          return afterTest({ failures: errors, explain });
+        }, HOOK_TIMEOUT_MILLIS);
+      });
+      afterAll(afterFile, HOOK_TIMEOUT_MILLIS); // Vitest runs these in reverse order
+    },
+  };
+}
+
+/** It has no timeout by default, and a process for each file, whose exit ends the file. */
+function forNodeTest() {
+  return {
+    install({ beforeTest, afterTest }) {
+      require('node:test').beforeEach((test) => {
+        beforeTest();
+        test.after(() => {
+          const failures = test.error ? [test.error.cause ?? test.error] : [];
+          return afterTest({ failures, explain: (text) => text.split('\n').forEach((line) => test.diagnostic(line)) });
+        });
+      });
+    },
+  };
+}
+
+function detectRunner() {
+  // Vitest cannot be loaded with require. This is its API, which it also offers as import.meta.vitest
+  if (globalThis.__vitest_index__) return forVitest(globalThis.__vitest_index__);
+  // Only Jest's state tells a hook whether the test has failed
+  const state = Object.getOwnPropertySymbols(globalThis).find((symbol) => symbol.description === 'JEST_STATE_SYMBOL');
+  if (state) return forJest(globalThis[state]);
+  if (typeof globalThis.afterEach === 'function') {
+    throw new Error('usePolyqueue works in the test files of Jest, Vitest and node:test. Use createAccount with other runners');
+  }
+  return forNodeTest();
+}
+
+module.exports = { detectRunner };

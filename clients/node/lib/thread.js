@@ -1,0 +1,47 @@
+'use strict';
+// The worker thread behind bridge.js.
+
+const { parentPort } = require('node:worker_threads');
+const { startServer } = require('./server');
+
+/** A promise. It keeps a failure too, so that not every test file waits for the same one. */
+let server;
+
+const tasks = {
+  async start(env) {
+    server ??= startServer(env);
+    return (await server).url;
+  },
+
+  async stop() {
+    await (await server).stop();
+  },
+
+  /** Not with fetch, which gives up on a response after five minutes. */
+  request({ endpoint, path, method, headers, body, timeout }) {
+    return new Promise((resolve, reject) => {
+      const fail = ({ message, code }) =>
+        reject(new Error(`Polyqueue at ${endpoint} does not respond (${message || code}). Start it, or unset POLYQUEUE_URL`));
+      const http = require(endpoint.startsWith('https:') ? 'node:https' : 'node:http');
+      const options = { method, headers, agent: false, signal: AbortSignal.timeout(timeout) };
+      const request = http.request(endpoint + path, options, (response) => {
+        let text = '';
+        response.setEncoding('utf8').on('data', (chunk) => (text += chunk));
+        response.on('error', fail).on('end', () => resolve({ status: response.statusCode, text }));
+      });
+      request.on('error', fail).end(body);
+    });
+  },
+};
+
+parentPort.on('message', async ({ task, argument, done, port }) => {
+  try {
+    port.postMessage({ result: await tasks[task](argument) });
+  } catch (error) {
+    port.postMessage({ error: error.message });
+  }
+  if (done) {
+    Atomics.store(done, 0, 1);
+    Atomics.notify(done, 0);
+  }
+});

@@ -1,0 +1,114 @@
+const assert = require('node:assert/strict');
+const path = require('node:path');
+const { test } = require('node:test');
+const { SQS } = require('@aws-sdk/client-sqs');
+const { CheckFailed, createAccount } = require('..');
+
+function setUp(t) {
+  const account = createAccount({ queues: path.join(__dirname, 'project/queues.yaml'), resetTimeout: '100ms' });
+  t.after(() => account.close());
+  const sqs = new SQS(account.aws);
+  const QueueUrl = account.queueUrl('orders');
+  return { account, sqs, QueueUrl, send: (MessageBody, more) => sqs.sendMessage({ QueueUrl, MessageBody, ...more }) };
+}
+
+test('every criterion selects events', async (t) => {
+  const { account, send } = setUp(t);
+  const body = '{"id":42,"customer":{"vip":true,"name":null},"type":"a&b"}';
+  await send('other');
+  const { MessageId } = await send(body, {
+    MessageAttributes: { color: { DataType: 'String', StringValue: 'red' } },
+    MessageGroupId: 'eu',
+  });
+  const [first, second] = await account.expect('orders', { exactly: 2 });
+
+  for (const criteria of [
+    { fields: { id: 42, 'customer.vip': true, 'customer.name': null, type: 'a&b' } },
+    { attributes: { color: 'red' } },
+    { body },
+    { bodyContains: 'vip' },
+    { messageId: MessageId },
+    { messageGroup: 'eu' },
+    { after: first.number },
+  ]) {
+    assert.deepEqual(await account.events('orders', 'sent', criteria), [second]);
+  }
+});
+
+test('checks can fail', async (t) => {
+  const { account, send } = setUp(t);
+  await account.expectNone('orders');
+  await account.expectNone({ topic: 'news' });
+  await account.awaitIdle('orders');
+  await send('one');
+
+  await assert.rejects(account.expect('orders', { atLeast: 2, wait: '0s' }), CheckFailed);
+  await assert.rejects(account.expect({ topic: 'news' }, { wait: '0s' }), CheckFailed);
+  await assert.rejects(account.expectNone('orders'), CheckFailed);
+  await assert.rejects(account.expectRequest('DeleteMessage', { wait: '0s' }), CheckFailed);
+  await assert.rejects(account.awaitIdle('orders', { wait: '1ms' }), CheckFailed);
+});
+
+test('what would weaken a check is refused', async (t) => {
+  const { account } = setUp(t);
+
+  await assert.rejects(account.expect('orders', 'sent', { exacty: 1 }), /Unknown option exacty/);
+  await assert.rejects(account.expectNone('orders', { fields: { id: undefined } }), /body.id is undefined/);
+  await assert.rejects(account.advance(30_000), /needs a unit/);
+});
+
+test('a fault hits entries of a batch and is in the journal', async (t) => {
+  const { account, sqs, QueueUrl } = setUp(t);
+  const fault = await account.inject('SendMessage', { queue: 'orders', error: true, entries: 1, expiresIn: '1h' });
+  await assert.rejects(account.verifyFaults(), CheckFailed);
+
+  const { Failed } = await sqs.sendMessageBatch({ QueueUrl, Entries: ['a', 'b'].map((Id) => ({ Id, MessageBody: Id })) });
+
+  await fault.awaitHit();
+  await account.verifyFaults();
+  assert.deepEqual(Failed.map(({ Id }) => Id), ['a']);
+  assert.equal((await account.expectRequest('SendMessage', { outcome: 'failed', fault }))[0].failedEntries, 1);
+  assert.deepEqual(await account.requests('SendMessage', { outcome: 'succeeded' }), []);
+});
+
+test('a fault can be removed', async (t) => {
+  const { account, send } = setUp(t);
+  const fault = await account.inject({ error: 'AccessDenied', times: 5 });
+  await assert.rejects(send('one'), { name: /AccessDenied/ });
+  await fault.remove();
+  await send('one');
+});
+
+test('the clock stands still and is moved', async (t) => {
+  const { account, send } = setUp(t);
+  await account.freeze();
+  const start = await account.now();
+  await send('one', { DelaySeconds: 900 });
+
+  assert.equal((await account.advance('15m')).visible, 1);
+  assert.equal((await account.now()) - start, 900_000);
+  await account.resume();
+});
+
+test('a snapshot brings messages back, and a reset removes them', async (t) => {
+  const { account, sqs, QueueUrl, send } = setUp(t);
+  await send('one');
+  await account.snapshot('one-order');
+  await sqs.purgeQueue({ QueueUrl });
+  await account.restore('one-order');
+
+  assert.equal((await sqs.receiveMessage({ QueueUrl })).Messages[0].Body, 'one');
+  assert.equal(await account.reset(), 1);
+  assert.deepEqual(await account.events(), []);
+});
+
+test('queues have addresses', (t) => {
+  const { account } = setUp(t);
+
+  assert.match(account.queueId('billing'), /^ocid1\.queue\./);
+  assert.throws(() => account.queueUrl('billing'), /no SQS queue billing. It has: orders, orders-dead/);
+});
+
+test('a server that is not there is named without its password', () => {
+  assert.throws(() => createAccount({ url: 'http://name:password@127.0.0.1:1' }), /Polyqueue at http:\/\/127.0.0.1:1 does not respond/);
+});

@@ -1,0 +1,57 @@
+// What runners.test.js runs under each runner. The tests whose names start with "fails" must fail.
+const assert = require('node:assert');
+const { execFileSync } = require('node:child_process');
+const { writeFileSync } = require('node:fs');
+const { SQS } = require('@aws-sdk/client-sqs');
+
+module.exports = (polyqueue, { test, afterEach, afterAll }) => {
+  const sqs = new SQS();
+  const QueueUrl = polyqueue.queueUrl('orders');
+  const send = (MessageBody) => sqs.sendMessage({ QueueUrl, MessageBody });
+  let checkAfterTest;
+
+  afterEach(async () => {
+    const check = checkAfterTest;
+    checkAfterTest = undefined;
+    await check?.();
+  });
+  afterAll(async () => {
+    await send('the account is still there');
+    writeFileSync('url', QueueUrl);
+  });
+
+  for (const time of [1, 2]) {
+    test(`the account is reset ${time}`, async () => {
+      await send('one');
+      await polyqueue.expect('orders', { exactly: 1 });
+    });
+  }
+
+  test('a child process has the variables', () => {
+    const variables = execFileSync('env', { encoding: 'utf8' });
+    assert.match(variables, new RegExp(`AWS_ACCESS_KEY_ID=${polyqueue.account}`));
+    assert.doesNotMatch(variables, /AWS_PROFILE|AWS_ENDPOINT_URL_SQS/);
+  });
+
+  test('a hook of the file runs before the reset', async () => {
+    await send('one');
+    checkAfterTest = () => polyqueue.expect('orders', { wait: '0s' });
+  });
+
+  test('fails with a report', async () => {
+    await send(['tell', 'tale'].join(''));
+    throw new Error('a failure of its own');
+  });
+
+  test('fails for a fault that hits nothing', async () => {
+    await polyqueue.inject('PurgeQueue', { error: true });
+  });
+
+  test('fails for a check that is not awaited', () => {
+    polyqueue.expect('orders-dead', 'expired', { wait: '300ms' }).catch(() => {});
+  });
+
+  test('fails with an explanation after the default timeout', async () => {
+    await polyqueue.expect('orders', 'purged', { wait: process.env.LONGER_THAN_THE_TIMEOUT });
+  });
+};

@@ -1,0 +1,92 @@
+const assert = require('node:assert');
+const { describe, test } = require('node:test');
+const { createProject, JEST, VITEST } = require('./support');
+
+const USE = "usePolyqueue({ queues: 'queues.yaml' })";
+
+const RUNNERS = {
+  Jest: {
+    args: [JEST, '--testTimeout=200'],
+    files: {
+      'a.test.js': `require('./scenario.cjs')(require('polyqueue-test').${USE}, { test, afterEach, afterAll });`,
+    },
+    summary: /Tests: +4 failed, 4 passed/,
+  },
+  Vitest: {
+    args: [VITEST, 'run', '--testTimeout=200'],
+    files: {
+      'a.test.mjs': `
+        import { test, afterEach, afterAll } from 'vitest';
+        import { usePolyqueue } from 'polyqueue-test';
+        require('./scenario.cjs')(${USE}, { test, afterEach, afterAll });`,
+    },
+    summary: /Tests +4 failed \| 4 passed/,
+  },
+  'node:test': {
+    args: ['--test', '--test-reporter=spec', 'a.test.mjs'],
+    files: {
+      'a.test.mjs': `
+        import { test, afterEach, after } from 'node:test';
+        import { usePolyqueue } from 'polyqueue-test';
+        import scenario from './scenario.cjs';
+        scenario(${USE}, { test, afterEach, afterAll: after });`,
+    },
+    summary: /pass 4\n. fail 4\n/,
+  },
+};
+
+describe('usePolyqueue', { concurrency: 2 }, () => {
+  for (const [name, { args, files, summary }] of Object.entries(RUNNERS)) {
+    test(`works under ${name}`, async (t) => {
+      const project = createProject(t, files);
+
+      const { output } = await project.node(args, {
+        AWS_PROFILE: 'production',
+        AWS_ENDPOINT_URL_SQS: 'http://127.0.0.1:1',
+        LONGER_THAN_THE_TIMEOUT: '500ms',
+      });
+
+      for (const expected of [summary, /telltale/, /fault.*PurgeQueue/i, /Expected.*expired/, /Expected.*purged/]) {
+        assert.match(output, expected, `${expected} is missing in:\n${output}`);
+      }
+      assert.doesNotMatch(output, /Exceeded timeout|timed out/);
+      const afterwards = await fetch(`${project.read('url')}?Action=GetQueueAttributes`);
+      assert.match(await afterwards.text(), /NonExistentQueue/);
+    });
+  }
+
+  test('can be imported under Jest, ignores fake timers, and restores the variables for the next file', async (t) => {
+    const file = `
+      import { jest } from '@jest/globals';
+      import { usePolyqueue } from 'polyqueue-test';
+      const inherited = process.env.AWS_ACCESS_KEY_ID;
+      jest.useFakeTimers();
+      const polyqueue = ${USE};
+      test('it', async () => {
+        expect(inherited).toBe('mine');
+        expect(await polyqueue.events()).toStrictEqual([]);
+      });`;
+    const project = createProject(t, { 'a.test.mjs': file, 'b.test.mjs': file });
+
+    const { status, output } = await project.node(['--experimental-vm-modules', JEST, '--runInBand'], { AWS_ACCESS_KEY_ID: 'mine' });
+
+    assert.equal(status, 0, output);
+  });
+
+  test('has types', async (t) => {
+    const project = createProject(t, {
+      'a.mts': `
+        import { usePolyqueue } from 'polyqueue-test';
+        const polyqueue = ${USE};
+        const fault = await polyqueue.inject('DeleteMessage', { queue: 'orders', error: true });
+        await polyqueue.expectRequest({ fault, exactly: 1 });
+        export const body: string | undefined = (await polyqueue.expect('invoices', 'sent', { fields: { id: 1 } }))[0].body;
+        // @ts-expect-error
+        await polyqueue.expect('invoices', 'snet');`,
+    });
+
+    const { status, output } = await project.node(['node_modules/typescript/bin/tsc', '--strict', '--noEmit', '--module', 'nodenext', 'a.mts']);
+
+    assert.equal(status, 0, output);
+  });
+});

@@ -1,0 +1,8 @@
+"""Polyqueue for pytest: the fixture ``polyqueue`` points an unchanged application at an account on a Polyqueue server,
+and has the tools to move its clock, inject faults and check what happened to its messages."""
+
+from .client import CheckFailed, Fault, Polyqueue
+
+__all__ = ["CheckFailed", "Fault", "Polyqueue"]
+
+pytest_plugins = ["pytest_polyqueue.plugin"]

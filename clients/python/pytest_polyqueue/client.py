@@ -1,0 +1,489 @@
+"""The test tools of an account. The server does the work and writes the texts, so that all clients behave alike."""
+
+import base64
+import datetime
+import http.client
+import json
+import os
+import urllib.parse
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any, Literal
+
+__tracebackhide__ = True  # pytest shows the line of the test, not those of this module
+
+Duration = float | str | datetime.timedelta
+"""Seconds, a timedelta, or text such as "300ms", "15m", "14d" or "PT15M"."""
+
+Json = dict[str, Any]
+
+RESPONSE_SECONDS = 120
+LONGEST_WAIT_SECONDS = 600  # the server's limit
+
+
+class CheckFailed(AssertionError):
+    """A check has failed. The text says what happened instead, and links to the console."""
+
+
+class Polyqueue:
+    """An account on a Polyqueue server. The fixture ``polyqueue`` is one; ``with Polyqueue(url) as p`` makes another.
+
+    No check receives or changes a message. Checks see what has happened since the last reset, and wait at most
+    ``wait``: by default ``POLYQUEUE_TIMEOUT``, or else 10 seconds. Events and requests are dictionaries with the keys
+    of the HTTP API, such as ``messageId``.
+
+    Args:
+        url: of the server, with ``name:password@`` of an operator if it has logins.
+        queues: a file that declares queues.
+        account: "default" for the accounts of all credentials that name no account, which are reset first.
+        reset_timeout: how long a reset waits for messages in flight: by default ``POLYQUEUE_RESET_TIMEOUT``, or else
+            3 seconds.
+
+    Raises:
+        CheckFailed: from a check that fails.
+        ValueError: from any call that the server refuses as wrong.
+        ConnectionError: from any call, if the server does not respond.
+    """
+
+    account: str
+    """Twelve digits, or "default"."""
+    endpoint: str
+    """The URL for the clients of all three APIs."""
+    region: str
+    access_key_id: str
+    """For SQS and MNS."""
+    secret_access_key: str
+    tenancy_id: str
+    """For OCI."""
+
+    def __init__(
+        self,
+        url: str,
+        *,
+        queues: str | Path | None = None,
+        account: Literal["default"] | None = None,
+        reset_timeout: Duration | None = None,
+    ) -> None:
+        if account not in (None, "default"):
+            raise ValueError(f'account is {account!r}, but can only be "default"')
+        self._server = _Connection(url)
+        self._timeout = os.environ.get("POLYQUEUE_TIMEOUT") or "10s"
+        self._reset_timeout = _first(reset_timeout, os.environ.get("POLYQUEUE_RESET_TIMEOUT") or "3s")
+        body = {"queues": Path(queues).read_text(encoding="utf-8") if queues else None}
+        created = self._server.call("PUT" if account else "POST", "accounts/default" if account else "accounts", body)
+        self.endpoint = self._server.url
+        self.account = created["account"]
+        self.region = created["region"]
+        self.access_key_id = created["accessKeyId"]
+        self.secret_access_key = created["secretAccessKey"]
+        self.tenancy_id = created["tenancyId"]
+        if account:
+            self.reset()
+
+    def __enter__(self) -> "Polyqueue":
+        return self
+
+    def __exit__(self, *exception: object) -> None:
+        self.close()
+
+    def __repr__(self) -> str:
+        return f"<Polyqueue account {self.account} at {self.endpoint}>"
+
+    # Clients
+
+    @property
+    def environment(self) -> dict[str, str]:
+        """The variables that point AWS SDKs at this account and hide the user's own credentials."""
+        return {
+            "AWS_ENDPOINT_URL": self.endpoint,
+            "AWS_ACCESS_KEY_ID": self.access_key_id,
+            "AWS_SECRET_ACCESS_KEY": self.secret_access_key,
+            "AWS_REGION": self.region,
+            "AWS_DEFAULT_REGION": self.region,
+            "AWS_CONFIG_FILE": os.devnull,
+            "AWS_SHARED_CREDENTIALS_FILE": os.devnull,
+            "AWS_EC2_METADATA_DISABLED": "true",
+        }
+
+    @property
+    def aws(self) -> dict[str, str]:
+        """The same as arguments: ``boto3.client("sqs", **polyqueue.aws)``."""
+        return {
+            "endpoint_url": self.endpoint,
+            "region_name": self.region,
+            "aws_access_key_id": self.access_key_id,
+            "aws_secret_access_key": self.secret_access_key,
+        }
+
+    def queue_url(self, name: str) -> str:
+        """Returns the URL of an SQS queue that exists."""
+        return self._address(name, "url", "SQS")
+
+    def queue_id(self, name: str) -> str:
+        """Returns the OCID of an OCI queue that exists."""
+        return self._address(name, "id", "OCI")
+
+    def _address(self, name: str, key: str, api: str) -> str:
+        queues = self._server.call("GET", f"accounts/{self.account}")["queues"]
+        addresses: dict[str, str] = {queue["name"]: queue[key] for queue in queues if queue.get(key)}
+        if name not in addresses:
+            names = ", ".join(sorted(addresses)) or "none"
+            raise ValueError(f"Account {self.account} has no {api} queue {name}. It has: {names}")
+        return addresses[name]
+
+    # Checks
+
+    def expect(
+        self,
+        queue: str | None = None,
+        type: str | None = None,
+        *,
+        at_least: int | None = None,
+        exactly: int | None = None,
+        wait: Duration | None = None,
+        settle: Duration | None = None,
+        **criteria: Any,
+    ) -> list[Json]:
+        """Waits until something has happened, and returns the events.
+
+        ``expect("invoices", "sent", fields={"orderId": "42"}, exactly=1)``
+
+        Args:
+            queue: its name. Pass ``topic`` instead for a topic.
+            type: see :meth:`events`. By default "sent", or "published" for a topic.
+            at_least: how many events there must be, 1 by default.
+            exactly: instead, counts them when the account has become quiet, so that one too many is noticed.
+            wait: how long to wait for them.
+            settle: how long ``exactly`` waits for the account to become quiet, 3 seconds by default.
+            criteria: as for :meth:`events`.
+        """
+        selected = _event_query(queue, type or ("published" if "topic" in criteria else "sent"), **criteria)
+        return self._list("events", selected | self._count(at_least, exactly, wait, settle))
+
+    def expect_none(
+        self, queue: str | None = None, type: str | None = None, *, settle: Duration | None = None, **criteria: Any
+    ) -> None:
+        """Checks that something, by default a send, has not happened by the time the account is quiet."""
+        self.expect(queue, type, exactly=0, settle=settle, **criteria)
+
+    def events(self, queue: str | None = None, type: str | None = None, **criteria: Any) -> list[Json]:
+        """Returns what has happened so far, oldest first.
+
+        Args:
+            queue: its name.
+            type: sent, deduplicated, dropped, received, extended, released, deadLettered, redriven, deleted, expired
+                or purged; for topics published, pushed, pushFailed or pushAbandoned. Separate several with commas.
+            criteria: ``fields`` (values in a JSON body by path, such as ``{"customer.id": 7}``), ``attributes``,
+                ``body``, ``body_contains``, ``message_id``, ``message_group``, ``consumer_group``, ``topic``,
+                ``subscription``, and ``after`` (the ``number`` of an event or request). Bodies also match inside
+                Base64 and envelopes.
+        """
+        return self._list("events", _event_query(queue, type, **criteria))
+
+    def expect_request(
+        self,
+        action: str | None = None,
+        *,
+        at_least: int | None = None,
+        exactly: int | None = None,
+        wait: Duration | None = None,
+        settle: Duration | None = None,
+        **criteria: Any,
+    ) -> list[Json]:
+        """Waits until requests have been answered, and returns them. See :meth:`requests` and :meth:`expect`.
+
+        ``expect_request("DeleteMessage", queue="orders", outcome="failed")``
+        """
+        return self._list("requests", _request_query(action, **criteria) | self._count(at_least, exactly, wait, settle))
+
+    def requests(self, action: str | None = None, **criteria: Any) -> list[Json]:
+        """Returns the requests so far, refused ones too, oldest first.
+
+        Args:
+            action: as the API calls it. It covers its batch form.
+            criteria: ``queue``, ``outcome`` (succeeded, failed or dropped), ``error`` (a code), ``fault`` (a
+                :class:`Fault` that hit the request) and ``after``.
+        """
+        return self._list("requests", _request_query(action, **criteria))
+
+    def await_idle(self, queue: str, *, wait: Duration | None = None) -> None:
+        """Waits until no message of a queue is visible, delayed or in flight."""
+        self._call("GET", f"queues/{_quote(queue)}/idle", wait=self._wait(wait))
+
+    # Faults
+
+    def inject(
+        self,
+        action: str | None = None,
+        *,
+        queue: str | None = None,
+        error: bool | str | None = None,
+        entries: int | None = None,
+        delay: Duration | None = None,
+        drop: Literal["before", "after-commit"] | None = None,
+        duplicate: bool | None = None,
+        reorder: bool | None = None,
+        times: int | None = None,
+        probability: float | None = None,
+        seed: int | None = None,
+        expires_in: Duration | None = None,
+    ) -> "Fault":
+        """Makes the next matching request go wrong. The test fails if the fault hits nothing.
+
+        ``inject("DeleteMessage", queue="orders", error=True)``, ``inject(queue="orders", duplicate=True)``
+
+        Args:
+            action: as the API calls it. It covers its batch form. By default, all.
+            queue: its name. By default, all.
+            error: a code of the API, or True for one that its SDKs do not retry.
+            entries: with an error, fails only that many entries of a batch.
+            delay: makes the request take longer.
+            drop: closes the connection before the work is done, or after it.
+            duplicate: delivers a received message again, even if it is deleted.
+            reorder: delivers the next message after the one that follows it.
+            times: how many requests it hits, 1 by default.
+            probability: instead of times, from 0 to 1.
+            seed: selects the same requests each time.
+            expires_in: 10 minutes by default. A reset ends it too.
+        """
+        fault = {
+            "action": action,
+            "queue": queue,
+            "error": error,
+            "entries": entries,
+            "delay": _duration(delay),
+            "drop": drop,
+            "duplicate": duplicate,
+            "reorder": reorder,
+            "times": times,
+            "probability": probability,
+            "seed": seed,
+            "expiresIn": _duration(expires_in),
+        }
+        return Fault(self, self._call("POST", "faults", fault)["id"])
+
+    def verify_faults(self) -> None:
+        """Fails if a fault has hit no request. The fixture calls this after a test that has not failed."""
+        self._call("POST", "faults/verify")
+
+    # The clock
+
+    def now(self) -> datetime.datetime:
+        """Returns the time of the account, in UTC."""
+        seconds, _, fraction = self._call("GET", "clock")["now"].removesuffix("Z").partition(".")
+        return datetime.datetime.fromisoformat(f"{seconds}.{fraction:0<6.6}+00:00")  # the only form for Python 3.10
+
+    def advance(self, by: Duration) -> Json:
+        """Moves the server's clock for this account, but no timer of the application.
+
+        Returns when everything that is due by then has happened, with ``now`` and how many messages became
+        ``visible`` and have ``expired``.
+        """
+        return self._call("POST", "clock/advance", {"by": _duration(by)})
+
+    def advance_until_dead_lettered(
+        self,
+        queue: str,
+        *,
+        consumer_group: str | None = None,
+        wait: Duration | None = None,
+        processing_time: Duration | None = None,
+    ) -> Json:
+        """Lets one visibility timeout after the other pass, each after a delivery, until a message is dead-lettered.
+
+        Returns the number of ``deliveries`` and the ``event``. Fails if the message is deleted or nobody receives it.
+
+        Args:
+            queue: its name.
+            consumer_group: of an OCI queue.
+            wait: how long to wait for each delivery.
+            processing_time: the real time that the consumer gets to delete the message, 1.5 seconds by default.
+        """
+        body = {
+            "queue": queue,
+            "consumerGroup": consumer_group,
+            "wait": self._wait(wait),
+            "processingTime": _duration(processing_time),
+        }
+        return self._call("POST", "clock/advance-until-dead-lettered", body)
+
+    def freeze(self) -> None:
+        """Stops the clock. It can still be advanced."""
+        self._call("POST", "clock/freeze")
+
+    def resume(self) -> None:
+        """Lets the clock continue from the time that it shows."""
+        self._call("POST", "clock/resume")
+
+    # The state of the account
+
+    def snapshot(self, name: str) -> None:
+        """Saves all queues, topics and messages, until the next reset."""
+        self._call("POST", f"snapshots/{_quote(name)}")
+
+    def restore(self, name: str) -> None:
+        """Returns to a snapshot. Clients stay connected."""
+        self._call("POST", f"snapshots/{_quote(name)}/restore")
+
+    def reset(self) -> int:
+        """Waits until no message is in flight, removes messages, faults and snapshots, and returns to real time.
+
+        Queues stay. Returns how many messages were still in flight when it gave up waiting.
+        """
+        return int(self._call("POST", "reset", wait=_duration(self._reset_timeout))["inFlight"])
+
+    def report(self) -> str:
+        """Returns the latest events and requests, and a link to the console. A failed test shows this."""
+        return str(self._call("GET", "report")["message"])
+
+    def close(self) -> None:
+        """Deletes the account, or resets the default accounts. The fixtures call this."""
+        if self.account == "default":
+            self.reset()
+        else:
+            self._server.call("DELETE", f"accounts/{self.account}")
+
+    def _wait(self, wait: Duration | None) -> str | None:
+        return _duration(_first(wait, self._timeout))
+
+    def _count(self, at_least: int | None, exactly: int | None, wait: Duration | None, settle: Duration | None) -> Json:
+        return {
+            "atLeast": 1 if at_least is None and exactly is None else at_least,
+            "exactly": exactly,
+            "wait": self._wait(wait),
+            "settle": _duration(settle),
+        }
+
+    def _list(self, path: str, query: Json) -> list[Json]:
+        return list(self._call("GET", path, **query)[path])
+
+    def _call(self, method: str, path: str, body: Json | None = None, /, **query: Any) -> Json:
+        return self._server.call(method, path, body, {"account": self.account, **query})
+
+
+class Fault:
+    """A fault that :meth:`Polyqueue.inject` has added."""
+
+    def __init__(self, account: Polyqueue, id: str) -> None:
+        self._account = account
+        self.id = id
+
+    def await_hit(self, hits: int = 1, *, wait: Duration | None = None) -> None:
+        """Waits until the fault has hit that many requests, and they have been answered."""
+        self._account._call("GET", f"faults/{self.id}", hits=hits, wait=self._account._wait(wait))
+
+    def remove(self) -> None:
+        """Ends the fault."""
+        self._account._call("DELETE", f"faults/{self.id}")
+
+
+class _Connection:
+    """Uses http.client, which ignores proxy settings."""
+
+    def __init__(self, url: str) -> None:
+        parts = urllib.parse.urlsplit(url)
+        login, _, self._host = parts.netloc.rpartition("@")
+        if parts.scheme not in ("http", "https") or not self._host:
+            raise ValueError("The URL of Polyqueue must look like http://localhost:9324")
+        self._type = http.client.HTTPSConnection if parts.scheme == "https" else http.client.HTTPConnection
+        self._path = parts.path.rstrip("/")
+        self.url = f"{parts.scheme}://{self._host}{self._path}"
+        self._headers = {"Content-Type": "application/json", "Accept": "application/json"}
+        if login:
+            self._headers["Authorization"] = "Basic " + base64.b64encode(urllib.parse.unquote_to_bytes(login)).decode()
+
+    def call(self, method: str, path: str, body: Json | None = None, query: Json | None = None) -> Json:
+        body, query = _present(body or {}), _present(query or {})
+        parameters = urllib.parse.urlencode({name: _text(value) for name, value in query.items()})
+        waits = "wait" in body or "wait" in query
+        connection = self._type(self._host, timeout=RESPONSE_SECONDS + (LONGEST_WAIT_SECONDS if waits else 0))
+        try:
+            content = json.dumps(body).encode() if method in ("POST", "PUT") else None
+            connection.request(method, f"{self._path}/_polyqueue/{path}?{parameters}", content, self._headers)
+            response = connection.getresponse()
+            status, text = response.status, response.read().decode(errors="replace")
+        except (OSError, http.client.HTTPException) as error:
+            raise ConnectionError(
+                f"Polyqueue at {self.url} does not respond ({error}). Start it, or unset POLYQUEUE_URL"
+            ) from None
+        finally:
+            connection.close()
+        if status < 300:
+            return dict(json.loads(text or "{}"))
+        try:
+            message = json.loads(text)["message"]
+        except (ValueError, KeyError, TypeError):
+            message = text
+        if status in (408, 409):
+            raise CheckFailed(message)
+        raise ValueError(message) if status == 400 else RuntimeError(f"Polyqueue responded with {status}: {message}")
+
+
+def _event_query(
+    queue: str | None,
+    type: str | None,
+    *,
+    fields: Mapping[str, object] | None = None,
+    attributes: Mapping[str, object] | None = None,
+    body: str | None = None,
+    body_contains: str | None = None,
+    message_id: str | None = None,
+    message_group: str | None = None,
+    consumer_group: str | None = None,
+    topic: str | None = None,
+    subscription: str | None = None,
+    after: int | None = None,
+) -> Json:
+    return {
+        "queue": queue,
+        "topic": topic,
+        "subscription": subscription,
+        "type": type,
+        "consumerGroup": consumer_group,
+        "messageId": message_id,
+        "messageGroup": message_group,
+        "body": body,
+        "bodyContains": body_contains,
+        "after": after,
+        **{f"body.{path}": _text(value) for path, value in (fields or {}).items()},
+        **{f"attribute.{name}": _text(value) for name, value in (attributes or {}).items()},
+    }
+
+
+def _request_query(
+    action: str | None,
+    *,
+    queue: str | None = None,
+    outcome: str | None = None,
+    error: str | None = None,
+    fault: Fault | None = None,
+    after: int | None = None,
+) -> Json:
+    fault_id = fault.id if fault else None
+    return {"action": action, "queue": queue, "outcome": outcome, "error": error, "fault": fault_id, "after": after}
+
+
+def _duration(value: Duration | None) -> str | None:
+    if value is None or isinstance(value, str):
+        return value
+    seconds = value.total_seconds() if isinstance(value, datetime.timedelta) else value
+    return f"{round(seconds * 1000)}ms"
+
+
+def _text(value: object) -> str:
+    """As the server compares it: True, None, lists and dictionaries as in JSON."""
+    if value is None or isinstance(value, bool | list | tuple | dict):
+        return json.dumps(value, separators=(",", ":"), ensure_ascii=False)
+    return str(value)
+
+
+def _first(value: Duration | None, default: Duration) -> Duration:
+    return default if value is None else value
+
+
+def _present(values: Json) -> Json:
+    return {name: value for name, value in values.items() if value is not None}
+
+
+def _quote(name: str) -> str:
+    return urllib.parse.quote(name, safe="")

@@ -1,0 +1,109 @@
+"""Starts a server that ends with the test run."""
+
+import collections
+import os
+import queue
+import subprocess
+import threading
+import uuid
+from pathlib import Path
+
+START_SECONDS = 120
+STOP_SECONDS = 30
+QUOTED_LINES = 50
+READY = "POLYQUEUE_URL="
+CONTAINER_PORT = "9324"
+
+
+class Server:
+    """A container of ``POLYQUEUE_IMAGE``, or else a process of ``POLYQUEUE_JAR`` or of the installed jar.
+
+    It stops and deletes its data when its standard input is closed, which also happens if this process is killed.
+
+    Raises:
+        RuntimeError: if it does not start. The text quotes its output.
+    """
+
+    def __init__(self) -> None:
+        image = os.environ.get("POLYQUEUE_IMAGE")
+        container = f"polyqueue-{uuid.uuid4()}"
+        command = _container_command(image, container) if image else _jar_command()
+        try:
+            self._process = subprocess.Popen(
+                command,
+                stdin=subprocess.PIPE,
+                stdout=subprocess.PIPE,
+                stderr=subprocess.STDOUT,
+                env={k: v for k, v in os.environ.items() if k == "POLYQUEUE_QUEUES" or not k.startswith("POLYQUEUE_")},
+                errors="replace",
+                start_new_session=True,  # so that it can clean up when the whole process group of the tests is killed
+            )
+        except OSError as error:
+            needed = "Docker" if image else "Java 17 or later"
+            raise RuntimeError(f"Cannot run {command[0]}. Polyqueue needs {needed}, or POLYQUEUE_URL") from error
+        try:
+            self.url = self._await_url()
+            if image:
+                mapping = subprocess.check_output(["docker", "port", container, CONTAINER_PORT], text=True, timeout=30)
+                self.url = f"http://{mapping.split()[0]}"
+        except BaseException:
+            self.stop()
+            raise
+
+    def _await_url(self) -> str:
+        output: collections.deque[str] = collections.deque(maxlen=QUOTED_LINES)
+        urls: queue.SimpleQueue[str | None] = queue.SimpleQueue()
+
+        def drain() -> None:
+            assert self._process.stdout
+            with self._process.stdout as lines:
+                for line in lines:
+                    output.append(line)
+                    if line.startswith(READY):
+                        urls.put(line.removeprefix(READY).strip())
+            urls.put(None)
+
+        threading.Thread(target=drain, name="polyqueue-output", daemon=True).start()
+        try:
+            if url := urls.get(timeout=START_SECONDS):
+                return url
+            problem = "ended before it was ready"
+        except queue.Empty:
+            self._process.terminate()
+            problem = f"was not ready within {START_SECONDS} s"
+        raise RuntimeError(f"Polyqueue {problem}. Its output:\n{''.join(output.copy())}")
+
+    def stop(self) -> None:
+        """Returns when the server has ended."""
+        assert self._process.stdin
+        self._process.stdin.close()
+        try:
+            self._process.wait(STOP_SECONDS)
+        except subprocess.TimeoutExpired:
+            self._process.kill()
+            self._process.wait()
+
+
+def _jar_command() -> list[str]:
+    jar = Path(os.environ.get("POLYQUEUE_JAR") or _cache_directory() / "polyqueue" / "polyqueue.jar")
+    if not jar.is_file():
+        raise RuntimeError(
+            f"There is no Polyqueue server at {jar}. Run scripts/install.sh in a checkout of Polyqueue,"
+            " or set POLYQUEUE_JAR, POLYQUEUE_IMAGE or POLYQUEUE_URL"
+        )
+    home = os.environ.get("JAVA_HOME")
+    java = os.path.join(home, "bin", "java") if home else "java"
+    return [java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-jar", str(jar), "--polyqueue.ephemeral=true"]
+
+
+def _container_command(image: str, name: str) -> list[str]:
+    return [
+        *("docker", "run", "--rm", "--interactive", "--name", name, "--publish", f"127.0.0.1::{CONTAINER_PORT}"),
+        *("--env", "POLYQUEUE_DATA_DIR"),  # without a value, which unsets that of the image
+        image,
+        *("--polyqueue.ephemeral=true", "--server.address=0.0.0.0", f"--polyqueue.port={CONTAINER_PORT}"),
+    ]
+
+
+def _cache_directory() -> Path:
+    return Path(os.environ.get("LOCALAPPDATA" if os.name == "nt" else "XDG_CACHE_HOME") or Path.home() / ".cache")

@@ -1,0 +1,115 @@
+import datetime
+import os
+
+import boto3
+import pytest
+from botocore.exceptions import ClientError
+
+from pytest_polyqueue import CheckFailed, Polyqueue
+
+SQS = boto3.Session()  # keeps the description of the API, which is slow to load
+
+
+@pytest.fixture
+def account(queues_file):
+    with Polyqueue(os.environ["POLYQUEUE_URL"], queues=queues_file, reset_timeout=0.1) as account:
+        yield account
+
+
+@pytest.fixture
+def orders(account):
+    return SQS.resource("sqs", **account.aws).Queue(account.queue_url("orders"))
+
+
+def test_every_criterion_selects_events(account, orders):
+    body = '{"id":42,"customer":{"vip":true,"name":null},"type":"a&b"}'
+    color = {"color": {"DataType": "String", "StringValue": "red"}}
+    orders.send_message(MessageBody="other")
+    id = orders.send_message(MessageBody=body, MessageAttributes=color, MessageGroupId="eu")["MessageId"]
+    first, second = account.expect("orders", exactly=2)
+
+    for criteria in (
+        {"fields": {"id": 42, "customer.vip": True, "customer.name": None, "type": "a&b"}},
+        {"attributes": {"color": "red"}},
+        {"body": body},
+        {"body_contains": "vip"},
+        {"message_id": id},
+        {"message_group": "eu"},
+        {"after": first["number"]},
+    ):
+        assert account.events("orders", "sent", **criteria) == [second], criteria
+    with pytest.raises(TypeError, match="feilds"):
+        account.expect("orders", feilds={"id": 42})
+
+
+def test_checks_can_fail(account, orders):
+    account.expect_none("orders")
+    account.expect_none(topic="news")
+    account.await_idle("orders")
+    orders.send_message(MessageBody="one")
+
+    for check in (
+        lambda: account.expect("orders", at_least=2, wait=0),
+        lambda: account.expect(topic="news", wait=0),
+        lambda: account.expect_none("orders"),
+        lambda: account.expect_request("DeleteMessage", wait=0),
+        lambda: account.await_idle("orders", wait=datetime.timedelta(milliseconds=1)),
+    ):
+        with pytest.raises(CheckFailed):
+            check()
+
+
+def test_a_fault_hits_entries_of_a_batch_and_is_in_the_journal(account, orders):
+    fault = account.inject("SendMessage", queue="orders", error=True, entries=1, expires_in="1h")
+    with pytest.raises(CheckFailed):
+        account.verify_faults()
+
+    sent = orders.send_messages(Entries=[{"Id": id, "MessageBody": id} for id in "ab"])
+
+    fault.await_hit()
+    account.verify_faults()
+    assert [entry["Id"] for entry in sent["Failed"]] == ["a"]
+    assert account.expect_request("SendMessage", outcome="failed", fault=fault)[0]["failedEntries"] == 1
+    assert account.requests("SendMessage", outcome="succeeded") == []
+
+
+def test_a_fault_can_be_removed(account, orders):
+    fault = account.inject(error="AccessDenied", times=5)
+    with pytest.raises(ClientError, match="AccessDenied"):
+        orders.send_message(MessageBody="one")
+    fault.remove()
+    orders.send_message(MessageBody="one")
+
+
+def test_the_clock_stands_still_and_is_moved(account, orders):
+    account.freeze()
+    start = account.now()
+    orders.send_message(MessageBody="one", DelaySeconds=900)
+
+    assert account.advance(datetime.timedelta(minutes=15))["visible"] == 1
+    assert account.now() - start == datetime.timedelta(minutes=15)
+    account.resume()
+
+
+def test_a_snapshot_brings_messages_back_and_a_reset_removes_them(account, orders):
+    orders.send_message(MessageBody="one")
+    account.snapshot("one-order")
+    orders.receive_messages()[0].delete()
+    account.restore("one-order")
+
+    assert orders.receive_messages()[0].body == "one"
+    assert account.reset() == 1
+    assert account.events() == []
+    account.await_idle("orders", wait=0)
+
+
+def test_queues_have_addresses(account):
+    assert account.queue_id("billing").startswith("ocid1.queue.")
+    assert account.account in account.tenancy_id
+    with pytest.raises(ValueError, match="no SQS queue billing. It has: orders, orders-dead"):
+        account.queue_url("billing")
+
+
+def test_a_server_that_is_not_there_is_named_without_its_password():
+    with pytest.raises(ConnectionError, match="Polyqueue at http://127.0.0.1:1 does not respond"):
+        Polyqueue("http://name:password@127.0.0.1:1")

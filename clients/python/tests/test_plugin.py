@@ -1,0 +1,181 @@
+import os
+import signal
+import subprocess
+import sys
+import time
+import urllib.error
+import urllib.request
+
+import pytest
+
+ONE_TEST = "def test(polyqueue): pass"
+
+
+def assert_deleted(queue_url):
+    with pytest.raises(urllib.error.HTTPError) as error:
+        urllib.request.build_opener(urllib.request.ProxyHandler({})).open(f"{queue_url}?Action=GetQueueAttributes")
+    assert b"NonExistentQueue" in error.value.read()
+
+
+def test_an_application_that_connects_when_it_is_imported_shares_an_account_that_is_reset(project, monkeypatch):
+    monkeypatch.setenv("AWS_PROFILE", "production")
+    monkeypatch.setenv("AWS_ENDPOINT_URL_SQS", "http://127.0.0.1:1")
+    monkeypatch.setenv("AWS_IGNORE_CONFIGURED_ENDPOINT_URLS", "true")
+    monkeypatch.setenv("http_proxy", "http://127.0.0.1:1")
+    monkeypatch.delenv("no_proxy", raising=False)
+    monkeypatch.delenv("NO_PROXY", raising=False)
+    project.makeini("[pytest]\npolyqueue_queues = queues.yaml")
+    project.makeconftest("import application")
+    project.makepyfile(
+        application="import boto3; orders = boto3.resource('sqs').get_queue_by_name(QueueName='orders')",
+        test_it="""
+        import boto3, pathlib, pytest
+        from application import orders
+
+        @pytest.mark.parametrize("time", [1, 2])
+        def test_shared(polyqueue, time):
+            orders.send_message(MessageBody="one")
+            polyqueue.expect("orders", exactly=1)
+            pathlib.Path("url").write_text(orders.url)
+
+        @pytest.mark.polyqueue
+        def test_own(polyqueue):
+            assert boto3.client("sqs").get_queue_url(QueueName="orders")["QueueUrl"] != orders.url
+
+        def test_shared_again(polyqueue):
+            assert boto3.client("sqs").get_queue_url(QueueName="orders")["QueueUrl"] == orders.url
+        """,
+    )
+
+    project.runpytest_subprocess().assert_outcomes(passed=4)
+    assert_deleted((project.path / "url").read_text())
+
+
+def test_without_settings_each_test_has_an_account_unless_a_fixture_shares_one(project, monkeypatch):
+    monkeypatch.setenv("AWS_SESSION_TOKEN", "mine")
+    project.makepyfile(
+        """
+        import boto3, os, pathlib, pytest
+
+        @pytest.fixture
+        def sqs():
+            return boto3.client("sqs")
+
+        @pytest.mark.parametrize("timeout", ["1", "2"])
+        def test_own(sqs, polyqueue, timeout):
+            url = sqs.create_queue(QueueName="jobs", Attributes={"VisibilityTimeout": timeout})["QueueUrl"]
+            assert polyqueue.queue_url("jobs") == url and "AWS_SESSION_TOKEN" not in os.environ
+            pathlib.Path("url").write_text(url)
+
+        @pytest.mark.polyqueue(queues="queues.yaml")
+        def test_marked(sqs):
+            sqs.get_queue_url(QueueName="orders")
+
+        def test_restored():
+            assert os.environ["AWS_SESSION_TOKEN"] == "mine" and "AWS_ENDPOINT_URL" not in os.environ
+
+        @pytest.fixture(scope="module")
+        def application(polyqueue_session):
+            return boto3.resource("sqs").create_queue(QueueName="jobs")
+
+        def test_without_checks(application):
+            application.send_message(MessageBody="one")
+
+        def test_after_a_reset(application, polyqueue):
+            polyqueue.expect_none("jobs")
+        """
+    )
+
+    project.runpytest_subprocess().assert_outcomes(passed=6)
+    assert_deleted((project.path / "url").read_text())
+
+
+def test_a_client_that_would_call_aws_stops_the_tests(project):
+    project.makepyfile(f"import boto3\nsqs = boto3.client('sqs', region_name='eu-west-1')\n{ONE_TEST}")
+
+    result = project.runpytest_subprocess()
+
+    result.assert_outcomes(errors=1)
+    result.stdout.fnmatch_lines(["*would call AWS*polyqueue_account = session*"])
+
+
+def test_failures_are_explained_once(project):
+    project.makeini("[pytest]\npolyqueue_queues = queues.yaml")
+    project.makepyfile(
+        """
+        import urllib.request
+
+        def test_assertion(polyqueue):
+            urllib.request.urlopen(polyqueue.queue_url("orders") + "?Action=SendMessage&MessageBody=telltale")
+            polyqueue.inject("PurgeQueue", error=True)
+            assert False
+
+        def test_check(polyqueue):
+            polyqueue.expect("orders", wait=0)
+
+        def test_fault(polyqueue):
+            polyqueue.inject("DeleteMessage", error=True)
+        """
+    )
+
+    result = project.runpytest_subprocess()
+
+    result.assert_outcomes(failed=3)
+    result.stdout.fnmatch_lines(
+        ["*_ test_assertion _*", "*- Polyqueue -*", "*telltale*", "*_ test_fault _*", "E*CheckFailed*DeleteMessage*"]
+    )
+    assert result.stdout.str().count("- Polyqueue -") == 1
+
+
+def test_a_mistake_in_the_queue_file_ends_the_run_with_the_servers_text(project):
+    project.makeini("[pytest]\npolyqueue_queues = queues.yaml")
+    project.makefile(".yaml", queues="sqs: {queues: [{name: orders, VisibilityTimeot: 1}]}")
+
+    result = project.runpytest_subprocess()
+
+    assert result.ret == pytest.ExitCode.USAGE_ERROR
+    result.stderr.fnmatch_lines(["*VisibilityTimeot*"])
+
+
+def test_the_installed_server_is_started_once_and_stopped(project, server_log, monkeypatch):
+    monkeypatch.setenv("POLYQUEUE_PORT", "1")
+    monkeypatch.setenv("POLYQUEUE_QUEUES", "all.yaml")
+    project.makepyfile(test_a=ONE_TEST, test_b=ONE_TEST)
+
+    project.runpytest_subprocess().assert_outcomes(passed=2)
+
+    started, stopped = server_log.read_text().splitlines()
+    assert started.endswith("polyqueue/polyqueue.jar --polyqueue.ephemeral=true POLYQUEUE_QUEUES=all.yaml")
+    assert stopped == "stopped"
+
+
+def test_an_image_is_reached_at_its_published_port(project, server_log, monkeypatch):
+    monkeypatch.setenv("POLYQUEUE_IMAGE", "polyqueue:1")
+    project.makepyfile(ONE_TEST)
+
+    project.runpytest_subprocess().assert_outcomes(passed=1)
+
+    assert "polyqueue:1 --polyqueue.ephemeral=true" in server_log.read_text()
+
+
+def test_a_start_that_fails_is_quoted_and_not_repeated(project, server_log):
+    (server_log.parent / "bin" / "java").write_text(f"#!/bin/sh\necho started >> {server_log}; echo Too old >&2")
+    project.makepyfile(test_a=ONE_TEST, test_b=ONE_TEST)
+
+    result = project.runpytest_subprocess()
+
+    result.assert_outcomes(errors=2)
+    result.stdout.fnmatch_lines(["*ended before it was ready*", "*Too old"])
+    assert server_log.read_text() == "started\n"
+
+
+def test_the_server_stops_when_the_whole_run_is_killed(project, server_log):
+    project.makepyfile("import os, signal\ndef test(polyqueue): os.killpg(0, signal.SIGKILL)")
+
+    run = subprocess.run([sys.executable, "-m", "pytest"], start_new_session=True, env=os.environ)
+
+    assert run.returncode == -signal.SIGKILL
+    deadline = time.monotonic() + 60
+    while "stopped" not in server_log.read_text():
+        assert time.monotonic() < deadline
+        time.sleep(0.02)
