@@ -14,6 +14,13 @@ updates:
       - dependency-name: 'org.antlr:*'
       # stands for the clients of years before
       - dependency-name: 'com.sun.xml.bind:jaxb-impl'
+  - package-ecosystem: npm
+    directories: [/clients/node, /examples/node-sqs-consumer]
+    schedule:
+      interval: monthly
+    groups:
+      node:
+        patterns: ['*']
   - package-ecosystem: docker
     directory: /
     schedule:

@@ -15,7 +15,10 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        java: [17, 21, 25]
+        include:
+          - { java: 17, node: 20, python: '3.10' }
+          - { java: 21, node: 22, python: '3.12' }
+          - { java: 25, node: 24, python: '3.14' }
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
@@ -23,6 +26,13 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
+      - uses: actions/setup-node@v4
+        with:
+          node-version: ${{ matrix.node }}
+      - uses: actions/setup-python@v5
+        with:
+          python-version: ${{ matrix.python }}
+      - run: pip install pytest boto3
       - run: .ci/run
       - run: scripts/run-command.sh
       - uses: actions/upload-artifact@v4

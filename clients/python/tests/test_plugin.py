@@ -172,7 +172,7 @@ def test_a_start_that_fails_is_quoted_and_not_repeated(project, server_log):
 def test_the_server_stops_when_the_whole_run_is_killed(project, server_log):
     project.makepyfile("import os, signal\ndef test(polyqueue): os.killpg(0, signal.SIGKILL)")
 
-    run = subprocess.run([sys.executable, "-m", "pytest"], start_new_session=True, env=os.environ)
+    run = subprocess.run([sys.executable, "-m", "pytest"], start_new_session=True, check=False)
 
     assert run.returncode == -signal.SIGKILL
     deadline = time.monotonic() + 60

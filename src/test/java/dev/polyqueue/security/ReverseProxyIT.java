@@ -177,8 +177,8 @@ class ReverseProxyIT {
 
     @ParameterizedTest
     @CsvSource({
-        "node, node --version, node --input-type=module -e \"import {Polyqueue} from './index.js'; await new Polyqueue().advance('1h')\"",
-        "python, python3 -c \"import pytest\", python3 -B -c \"import pytest_polyqueue as p; p.Polyqueue(p.os.environ['POLYQUEUE_URL']).advance(hours=1)\""
+        "node, node --version, node -e \"require('.').createAccount().close()\"",
+        "python, python3 -c \"import pytest\", python3 -B -c \"import os; import pytest_polyqueue as p; p.Polyqueue(os.environ['POLYQUEUE_URL']).close()\""
     })
     void theClientsOfTheTestToolsLogIn(String client, String check, String command) throws Exception {
         assumeTrue(run(client, check, TestUsers.OPERATOR).isEmpty(), check + " fails");

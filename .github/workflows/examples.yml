@@ -1,0 +1,37 @@
+# Checks that the tests of the examples are not flaky on a busy machine, and that they notice bugs.
+name: examples
+on:
+  schedule:
+    - cron: '53 1 * * *'
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  examples:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        example: [spring-boot, oci-consumer-groups, mns, node-sqs-consumer, python-worker]
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+      - uses: actions/setup-python@v5
+        with:
+          python-version: '3.14'
+      - run: pip install pytest boto3
+      - run: scripts/install.sh
+      - run: scripts/examples.sh --bugs ${{ matrix.example }}
+      - name: 50 runs in a row, while all cores are busy
+        run: |
+          for _ in $(seq "$(nproc)"); do yes > /dev/null & done
+          trap 'jobs -p | xargs kill' EXIT
+          scripts/examples.sh --repeat 50 ${{ matrix.example }}

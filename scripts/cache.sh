@@ -1,0 +1,7 @@
+# shellcheck shell=bash disable=SC2034
+# Sets $cache to the directory that scripts/install.sh fills, and in which the clients for Node and Python find the server.
+
+case $OSTYPE in
+  msys* | cygwin*) cache=$(cygpath "$LOCALAPPDATA")/polyqueue ;;
+  *) cache=${XDG_CACHE_HOME:-$HOME/.cache}/polyqueue ;;
+esac

@@ -1,0 +1,65 @@
+#!/usr/bin/env bash
+# Installs Polyqueue from this checkout for the current user: the server and the JUnit client into the local Maven repository,
+# and the server and the packages for Node and Python into the cache directory. Needs Java and Maven.
+#   scripts/install.sh [--no-build]
+# With --no-build, it takes the server from target/polyqueue.jar as it is.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+
+fail() {
+  echo "$1" >&2
+  exit 1
+}
+
+[[ $* == '' || $* == --no-build ]] || fail 'Usage: scripts/install.sh [--no-build]'
+command -v mvn >/dev/null || fail 'Polyqueue is built with Java 17 or later and Maven, but there is no mvn.'
+source scripts/cache.sh
+
+if [[ $* == --no-build ]]; then
+  [[ -f target/polyqueue.jar ]] || fail 'There is no target/polyqueue.jar. Run this without --no-build.'
+  mvn -q -B jar:jar@embedded install:install-file -Dfile=target/polyqueue-embedded.jar -Dclassifier=embedded -DpomFile=pom.xml
+else
+  echo 'Building the server, which takes a minute or two...'
+  mvn -q -B -P image -Dmaven.test.skip=true -Dspotless.check.skip -Djacoco.skip -Dmdep.skip install
+fi
+mvn -q -B -f clients/java install
+version=$(sed -n 's/^version=//p' target/maven-archiver/pom.properties | tr -d '\r')
+
+# Files are moved into place, so that a server that is running keeps its jar
+mkdir -p "$cache"
+scratch=$(mktemp -d "$cache/install.XXXXXX")
+trap 'rm -rf "$scratch"' EXIT
+cp target/polyqueue.jar "$scratch"
+mv "$scratch/polyqueue.jar" "$cache"
+
+node='Install Node 20.12 or later, and run this again.'
+if command -v npm >/dev/null; then
+  (cd clients/node && npm pack --silent --pack-destination "$scratch" >/dev/null)
+  mv "$scratch"/*.tgz "$cache/polyqueue-test.tgz"
+  node="npm install --save-dev $(printf %q "$cache/polyqueue-test.tgz")"
+fi
+
+python='Install Python 3.10 or later, and run this again.'
+if python3 -c 'import sys; sys.exit(sys.version_info < (3, 10))' 2>/dev/null; then
+  wheel=$(python3 scripts/build-wheel.py clients/python "$scratch")
+  rm -f "$cache"/pytest_polyqueue-*.whl
+  mv "$scratch/$wheel" "$cache"
+  python="pip install $(printf %q "$cache/$wheel")"
+fi
+
+cat <<TEXT
+
+Polyqueue $version is installed. To add it to a project:
+
+Maven    <dependency>
+           <groupId>dev.polyqueue</groupId>
+           <artifactId>polyqueue-junit</artifactId>
+           <version>$version</version>
+           <scope>test</scope>
+         </dependency>
+Gradle   testImplementation("dev.polyqueue:polyqueue-junit:$version"), with the repository mavenLocal()
+Node     $node
+Python   $python
+
+Tests start their own server. To run one yourself: java -jar $(printf %q "$cache/polyqueue.jar")
+TEXT
