@@ -76,10 +76,13 @@ class Polyqueue {
 
   #address(name, key, api) {
     const queues = this.#callSync('GET', `accounts/${this.account}`).queues.filter((queue) => queue[key]);
-    const found = queues.find((queue) => queue.name === name);
-    if (found) return found[key];
-    const names = queues.map((queue) => queue.name).sort();
-    throw new TypeError(`Account ${this.account} has no ${api} queue ${name}. It has: ${names.join(', ') || 'none'}`);
+    const found = queues.filter((queue) => queue.name === name).map((queue) => queue[key]);
+    if (found.length === 0) {
+      const names = queues.map((queue) => queue.name).join(', ');
+      throw new TypeError(`Account ${this.account} has no ${api} queue ${name}. Its ${api} queues are [${names}]`);
+    }
+    if (found.length > 1) throw new TypeError(`Account ${this.account} has several ${api} queues ${name}: [${found.join(', ')}]`);
+    return found[0];
   }
 
   async expect(source, ...rest) {
@@ -176,7 +179,7 @@ class Polyqueue {
   }
 
   #resetSync() {
-    this.#callSync('POST', 'reset', { account: this.account, wait: this.#resetTimeout });
+    this.#callSync('POST', 'reset', { account: this.account, wait: '0s' });
   }
 
   #waiting(query) {

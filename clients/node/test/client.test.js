@@ -106,7 +106,7 @@ test('queues have addresses', (t) => {
   const { account } = setUp(t);
 
   assert.match(account.queueId('billing'), /^ocid1\.queue\./);
-  assert.throws(() => account.queueUrl('billing'), /no SQS queue billing. It has: orders, orders-dead/);
+  assert.throws(() => account.queueUrl('billing'), /no SQS queue billing.*orders-dead/);
 });
 
 test('a server that is not there is named without its password', () => {

@@ -78,7 +78,7 @@ class Polyqueue:
         self.secret_access_key = created["secretAccessKey"]
         self.tenancy_id = created["tenancyId"]
         if account:
-            self.reset()
+            self._call("POST", "reset", wait="0s")
 
     def __enter__(self) -> "Polyqueue":
         return self
@@ -124,12 +124,14 @@ class Polyqueue:
         return self._address(name, "id", "OCI")
 
     def _address(self, name: str, key: str, api: str) -> str:
-        queues = self._server.call("GET", f"accounts/{self.account}")["queues"]
-        addresses: dict[str, str] = {queue["name"]: queue[key] for queue in queues if queue.get(key)}
-        if name not in addresses:
-            names = ", ".join(sorted(addresses)) or "none"
-            raise ValueError(f"Account {self.account} has no {api} queue {name}. It has: {names}")
-        return addresses[name]
+        queues = [queue for queue in self._server.call("GET", f"accounts/{self.account}")["queues"] if queue.get(key)]
+        found: list[str] = [queue[key] for queue in queues if queue["name"] == name]
+        if not found:
+            names = ", ".join(queue["name"] for queue in queues)
+            raise ValueError(f"Account {self.account} has no {api} queue {name}. Its {api} queues are [{names}]")
+        if len(found) > 1:
+            raise ValueError(f"Account {self.account} has several {api} queues {name}: [{', '.join(found)}]")
+        return found[0]
 
     # Checks
 
@@ -339,7 +341,7 @@ class Polyqueue:
     def close(self) -> None:
         """Deletes the account, or resets the default accounts. The fixtures call this."""
         if self.account == "default":
-            self.reset()
+            self._call("POST", "reset", wait="0s")
         else:
             self._server.call("DELETE", f"accounts/{self.account}")
 

@@ -14,6 +14,7 @@ sqs:
       deadLetterQueue: {name: orders-dead, maxReceiveCount: 1}
     - name: orders-dead
 oci:
+  compartmentId: shop
   queues:
     - displayName: billing
 mns:

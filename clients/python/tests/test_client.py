@@ -106,7 +106,7 @@ def test_a_snapshot_brings_messages_back_and_a_reset_removes_them(account, order
 def test_queues_have_addresses(account):
     assert account.queue_id("billing").startswith("ocid1.queue.")
     assert account.account in account.tenancy_id
-    with pytest.raises(ValueError, match="no SQS queue billing. It has: orders, orders-dead"):
+    with pytest.raises(ValueError, match="no SQS queue billing.*orders-dead"):
         account.queue_url("billing")
 
 

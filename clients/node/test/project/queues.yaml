@@ -3,6 +3,7 @@ sqs:
     - name: orders
     - name: orders-dead
 oci:
+  compartmentId: shop
   queues:
     - displayName: billing
 mns:
