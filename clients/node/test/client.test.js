@@ -15,12 +15,14 @@ function setUp(t) {
 test('every criterion selects events', async (t) => {
   const { account, send } = setUp(t);
   const body = '{"id":42,"customer":{"vip":true,"name":null},"type":"a&b"}';
-  await send('other');
+  const QueueUrl = account.queueUrl('payments.fifo');
+  await send('other', { QueueUrl, MessageGroupId: 'us' });
   const { MessageId } = await send(body, {
+    QueueUrl,
     MessageAttributes: { color: { DataType: 'String', StringValue: 'red' } },
     MessageGroupId: 'eu',
   });
-  const [first, second] = await account.expect('orders', { exactly: 2 });
+  const [first, second] = await account.expect('payments.fifo', { exactly: 2 });
 
   for (const criteria of [
     { fields: { id: 42, 'customer.vip': true, 'customer.name': null, type: 'a&b' } },
@@ -31,12 +33,13 @@ test('every criterion selects events', async (t) => {
     { messageGroup: 'eu' },
     { after: first.number },
   ]) {
-    assert.deepEqual(await account.events('orders', 'sent', criteria), [second]);
+    assert.deepEqual(await account.events('payments.fifo', 'sent', criteria), [second]);
   }
 });
 
 test('checks can fail', async (t) => {
-  const { account, send } = setUp(t);
+  const { account, sqs, send } = setUp(t);
+  await sqs.listQueues(); // checks for nothing fail in an account that no client uses
   await account.expectNone('orders');
   await account.expectNone({ topic: 'news' });
   await account.awaitIdle('orders');

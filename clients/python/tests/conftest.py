@@ -11,8 +11,8 @@ QUEUES = """
 sqs:
   queues:
     - name: orders
-      deadLetterQueue: {name: orders-dead, maxReceiveCount: 1}
     - name: orders-dead
+    - {name: payments.fifo, FifoQueue: true, ContentBasedDeduplication: true}
 oci:
   compartmentId: shop
   queues:

@@ -21,12 +21,13 @@ def orders(account):
     return SQS.resource("sqs", **account.aws).Queue(account.queue_url("orders"))
 
 
-def test_every_criterion_selects_events(account, orders):
+def test_every_criterion_selects_events(account):
+    payments = SQS.resource("sqs", **account.aws).Queue(account.queue_url("payments.fifo"))
     body = '{"id":42,"customer":{"vip":true,"name":null},"type":"a&b"}'
     color = {"color": {"DataType": "String", "StringValue": "red"}}
-    orders.send_message(MessageBody="other")
-    id = orders.send_message(MessageBody=body, MessageAttributes=color, MessageGroupId="eu")["MessageId"]
-    first, second = account.expect("orders", exactly=2)
+    payments.send_message(MessageBody="other", MessageGroupId="us")
+    id = payments.send_message(MessageBody=body, MessageAttributes=color, MessageGroupId="eu")["MessageId"]
+    first, second = account.expect("payments.fifo", exactly=2)
 
     for criteria in (
         {"fields": {"id": 42, "customer.vip": True, "customer.name": None, "type": "a&b"}},
@@ -37,12 +38,13 @@ def test_every_criterion_selects_events(account, orders):
         {"message_group": "eu"},
         {"after": first["number"]},
     ):
-        assert account.events("orders", "sent", **criteria) == [second], criteria
+        assert account.events("payments.fifo", "sent", **criteria) == [second], criteria
     with pytest.raises(TypeError, match="feilds"):
         account.expect("orders", feilds={"id": 42})
 
 
 def test_checks_can_fail(account, orders):
+    orders.load()  # checks for nothing fail in an account that no client uses
     account.expect_none("orders")
     account.expect_none(topic="news")
     account.await_idle("orders")

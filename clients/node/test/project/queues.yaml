@@ -2,6 +2,7 @@ sqs:
   queues:
     - name: orders
     - name: orders-dead
+    - {name: payments.fifo, FifoQueue: true, ContentBasedDeduplication: true}
 oci:
   compartmentId: shop
   queues:
