@@ -1,4 +1,5 @@
 const assert = require('node:assert');
+const { readFileSync } = require('node:fs');
 const { describe, test } = require('node:test');
 const { createProject, JEST, VITEST } = require('./support');
 
@@ -71,6 +72,14 @@ describe('usePolyqueue', { concurrency: 2 }, () => {
     const { status, output } = await project.node(['--experimental-vm-modules', JEST, '--runInBand'], { AWS_ACCESS_KEY_ID: 'mine' });
 
     assert.equal(status, 0, output);
+  });
+
+  test('works as the README says', async (t) => {
+    const [, snippet] = readFileSync(`${__dirname}/../README.md`, 'utf8').match(/```js\n(.*?)```/s);
+
+    const { output } = await createProject(t, { 'a.mjs': snippet }).node(['--test-reporter=tap', 'a.mjs']);
+
+    assert.match(output, /# pass 1\n# fail 0/);
   });
 
   test('has types', async (t) => {

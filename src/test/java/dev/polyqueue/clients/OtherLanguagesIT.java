@@ -1,45 +1,187 @@
 package dev.polyqueue.clients;
 
+import static dev.polyqueue.junit.Events.published;
+import static dev.polyqueue.junit.Events.sent;
+import static dev.polyqueue.junit.FaultSpec.error;
+import static dev.polyqueue.junit.Requests.request;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.polyqueue.junit.Polyqueue;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the tests of the clients that are not in Java. */
+/** Runs the tests of the clients for pytest and Node, and compares their texts with those of the Java client. */
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class OtherLanguagesIT {
+
+    private static final String HAS_PYTEST =
+            "python3 -c 'import sys, pytest; assert sys.version_info >= (3, 10) and pytest.version_tuple >= (8,)'";
+    private static final String HAS_NODE = "node --eval 'process.exit(parseInt(process.versions.node) < 20 ? 1 : 0)'";
+
+    private static final String QUEUES = "sqs: {queues: [{name: alike}]}";
+
+    /** The same mistakes in each language. */
+    private static final List<Consumer<Polyqueue>> IN_JAVA = List.of(
+            p -> p.expect(sent("alike").field("order.id", 42).attribute("color", "red"), Duration.ZERO),
+            p -> p.expect(sent("alike").bodyContains("a&b ü").exactly(2), Duration.ZERO),
+            p -> p.expect(sent("alkie"), Duration.ZERO),
+            p -> p.expect(published("news"), Duration.ZERO),
+            p -> p.expect(request("DeleteMessage").queue("alike").failed(), Duration.ZERO),
+            p -> p.awaitIdle("alkie", Duration.ZERO),
+            p -> p.inject(error("DeleteMessage").queue("alike")).awaitHits(1, Duration.ZERO),
+            p -> p.inject(error("DeleteMesage")),
+            p -> p.queueUrl("alkie"));
+
+    private static final String IN_PYTHON = """
+            import os, sys
+            from pytest_polyqueue import Polyqueue
+
+            with Polyqueue(os.environ["POLYQUEUE_URL"], queues=sys.argv[1]) as p:
+                for mistake in (
+                    lambda: p.expect("alike", "sent", fields={"order.id": 42}, attributes={"color": "red"}, wait=0),
+                    lambda: p.expect("alike", "sent", body_contains="a&b ü", exactly=2, wait=0),
+                    lambda: p.expect("alkie", "sent", wait=0),
+                    lambda: p.expect(topic="news", wait=0),
+                    lambda: p.expect_request("DeleteMessage", queue="alike", outcome="failed", wait=0),
+                    lambda: p.await_idle("alkie", wait=0),
+                    lambda: p.inject("DeleteMessage", queue="alike", error=True).await_hit(wait=0),
+                    lambda: p.inject("DeleteMesage", error=True),
+                    lambda: p.queue_url("alkie"),
+                ):
+                    try:
+                        mistake()
+                    except AssertionError as error:
+                        print(f"failed check: {error}")
+                    except ValueError as error:
+                        print(f"wrong call: {error}")
+            """;
+
+    private static final String IN_NODE = """
+            const { CheckFailed, createAccount } = require(process.cwd());
+            const p = createAccount({ queues: process.argv[2] });
+            const wait = '0s';
+            (async () => {
+              for (const mistake of [
+                () => p.expect('alike', 'sent', { fields: { 'order.id': 42 }, attributes: { color: 'red' }, wait }),
+                () => p.expect('alike', 'sent', { bodyContains: 'a&b ü', exactly: 2, wait }),
+                () => p.expect('alkie', 'sent', { wait }),
+                () => p.expect({ topic: 'news' }, { wait }),
+                () => p.expectRequest('DeleteMessage', { queue: 'alike', outcome: 'failed', wait }),
+                () => p.awaitIdle('alkie', { wait }),
+                async () => (await p.inject('DeleteMessage', { queue: 'alike', error: true })).awaitHit({ wait }),
+                () => p.inject('DeleteMesage', { error: true }),
+                async () => p.queueUrl('alkie'),
+              ]) {
+                await mistake().catch((error) => {
+                  if (error instanceof CheckFailed) console.log(`failed check: ${error.message}`);
+                  if (error instanceof TypeError) console.log(`wrong call: ${error.message}`);
+                });
+              }
+              p.close();
+            })();
+            """;
+
+    @TempDir
+    Path directory;
 
     @Test
     void thePluginForPytestWorks() throws Exception {
-        run(
-                "python",
-                "python3 -c 'import boto3, pytest; assert pytest.version_tuple >= (8,)'",
-                "PYTHONPATH=. python3 -B -m pytest -q -p pytest_polyqueue -p no:cacheprovider");
+        assumeInstalled("python", HAS_PYTEST + " && python3 -c 'import boto3'");
+        output("python", "python3 -m pytest -q -p pytest_polyqueue -p no:cacheprovider");
     }
 
     @Test
-    void theModuleForNodeWorks() throws Exception {
-        run("node", "node --eval 'process.exit(parseInt(process.versions.node) < 18 ? 1 : 0)'", "node --test");
+    void thePackageForNodeWorks() throws Exception {
+        assumeInstalled("node", HAS_NODE + " && test -d node_modules/jest # npm ci installs it");
+        output("node", "npm test");
     }
 
-    /** @param check succeeds if everything is installed */
-    private static void run(String client, String check, String tests) throws IOException, InterruptedException {
-        assumeTrue(execute(client, check).isEmpty(), check + " fails");
-        assertThat(execute(client, tests)).isEmpty();
+    @Test
+    void pythonExplainsMistakesAsJavaDoes() throws Exception {
+        assumeInstalled("python", HAS_PYTEST);
+        assertExplainedAsInJava("python", "python3", IN_PYTHON);
     }
 
-    /** Returns what a command prints if it fails, else nothing. */
-    private static String execute(String client, String command) throws IOException, InterruptedException {
+    @Test
+    void nodeExplainsMistakesAsJavaDoes() throws Exception {
+        assumeInstalled("node", HAS_NODE);
+        assertExplainedAsInJava("node", "node", IN_NODE);
+    }
+
+    private void assertExplainedAsInJava(String client, String program, String script) throws Exception {
+        Path file = Files.writeString(directory.resolve("mistakes"), script);
+        Path queues = Files.writeString(directory.resolve("queues.yaml"), QUEUES);
+
+        String texts = output(client, "%s '%s' '%s'".formatted(program, file, queues));
+
+        assertThat(withoutNumbers(texts)).isEqualTo(withoutNumbers(textsInJava()));
+    }
+
+    private static String textsInJava() {
+        Polyqueue polyqueue =
+                Polyqueue.createAccount(URI.create(TestServer.shared().url()), QUEUES);
+        StringBuilder texts = new StringBuilder();
+        try {
+            for (Consumer<Polyqueue> mistake : IN_JAVA) {
+                Throwable thrown = catchThrowable(() -> mistake.accept(polyqueue));
+                assertThat(thrown).isInstanceOfAny(AssertionError.class, IllegalArgumentException.class);
+                texts.append(thrown instanceof AssertionError ? "failed check: " : "wrong call: ");
+                texts.append(thrown.getMessage()).append('\n');
+            }
+        } finally {
+            polyqueue.deleteAccount();
+        }
+        return texts.toString();
+    }
+
+    /** Accounts, faults and cursors have other numbers each time. */
+    private static String withoutNumbers(String text) {
+        return text.replaceAll("\\d{12}|(?<=[Ff]ault |after=)\\d+", "#");
+    }
+
+    private void assumeInstalled(String client, String check) throws IOException, InterruptedException {
+        assumeTrue(run(client, check) == 0, check + " fails");
+    }
+
+    /** Returns what a command prints. It must succeed. */
+    private String output(String client, String command) throws IOException, InterruptedException {
+        int status = run(client, command);
+        String output = Files.readString(directory.resolve("output"));
+        assertThat(status).as("%s, which printed %s", command, output).isZero();
+        return output;
+    }
+
+    private int run(String client, String command) throws IOException, InterruptedException {
+        Path project = Path.of("clients", client).toAbsolutePath();
         ProcessBuilder builder = new ProcessBuilder("bash", "-c", command)
-                .directory(Path.of("clients", client).toFile())
-                .redirectErrorStream(true);
+                .directory(project.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("output").toFile());
+        builder.environment().keySet().removeIf(name -> name.startsWith("AWS_") || name.startsWith("POLYQUEUE_"));
         builder.environment().put("POLYQUEUE_URL", TestServer.shared().url());
+        builder.environment().put("PYTHONPATH", project.toString());
+        builder.environment().put("PYTHONDONTWRITEBYTECODE", "1");
+        builder.environment().put("PYTHONUTF8", "1");
+        builder.environment().put("PYTEST_DISABLE_PLUGIN_AUTOLOAD", "1");
         Process process = builder.start();
-        process.getOutputStream().close();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return process.waitFor() == 0 ? "" : "exit code " + process.exitValue() + ": " + output;
+        try {
+            process.getOutputStream().close();
+            return process.waitFor();
+        } finally {
+            process.descendants().forEach(ProcessHandle::destroy);
+            process.destroy();
+        }
     }
 }
