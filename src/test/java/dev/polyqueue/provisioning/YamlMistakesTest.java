@@ -7,6 +7,7 @@ import dev.polyqueue.platform.settings.BadSetting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,6 +104,28 @@ class YamlMistakesTest {
                     - {name: a, tags: &tags {team: shop}}
                     - {name: b, tags: *tags}
                 """))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"16, 1", "5, 100000"})
+    void aliasesThatWouldFillTheMemoryAreRefused(int levels, int length) {
+        StringBuilder policy = new StringBuilder("l0: &l0 " + "x".repeat(length));
+        for (int level = 1; level <= levels; level++) {
+            policy.append(", l%d: &l%1$d [*l%d, *l%2$d, *l%2$d]".formatted(level, level - 1));
+        }
+        assertThat(QueueFileFixture.mistakes(file("sqs: {queues: [{name: a, Policy: {" + policy + "}}]}")))
+                .containsExactly("q.yaml: the aliases in the file repeat too much");
+    }
+
+    @Test
+    void whatCannotBeReadAsANumberIsAMistakeLikeAnyOther() {
+        for (String number : List.of("!!int many", "9".repeat(1_000_000))) {
+            String queue = "{displayName: a, compartmentId: b, timeoutInSeconds: " + number + "}";
+            assertThat(QueueFileFixture.mistakes(file("oci: {queues: [" + queue + "]}")))
+                    .singleElement()
+                    .asString()
+                    .contains("timeoutInSeconds");
+        }
     }
 
     @Test

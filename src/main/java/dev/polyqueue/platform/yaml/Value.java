@@ -58,12 +58,19 @@ public sealed interface Value permits Value.Scalar, Value.Items, Value.Entries {
             };
         }
 
-        /** Parses an integer of YAML 1.2: decimal, octal with the prefix {@code 0o}, or hexadecimal with {@code 0x}. */
+        /**
+         * Parses an integer of YAML 1.2: decimal, octal with the prefix {@code 0o}, or hexadecimal with {@code 0x}. Keeps
+         * anything else as text, to which the file has given the tag {@code !!int}.
+         */
         private Object integer() {
-            BigInteger number = text.startsWith("0x")
-                    ? new BigInteger(text.substring(2), 16)
-                    : text.startsWith("0o") ? new BigInteger(text.substring(2), 8) : new BigInteger(text);
-            return number.bitLength() < Long.SIZE ? (Object) number.longValue() : new BigDecimal(number);
+            try {
+                BigInteger number = text.startsWith("0x")
+                        ? new BigInteger(text.substring(2), 16)
+                        : text.startsWith("0o") ? new BigInteger(text.substring(2), 8) : new BigInteger(text);
+                return number.bitLength() < Long.SIZE ? (Object) number.longValue() : new BigDecimal(number);
+            } catch (NumberFormatException none) {
+                return text;
+            }
         }
 
         /** Keeps infinity and NaN as text: YAML has them, JSON does not. */

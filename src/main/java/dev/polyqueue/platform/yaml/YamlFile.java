@@ -32,12 +32,29 @@ public final class YamlFile {
             Tag.BOOL, Type.FLAG,
             Tag.NULL, Type.NOTHING);
 
+    /** How much aliases may repeat, in characters. Aliases of aliases could else fill the memory with a few lines. */
+    private static final long MAX_REPEATED = 8_000_000;
+
+    /** What a value counts in addition to its text, because an empty list takes memory too. */
+    private static final int VALUE_SIZE = 100;
+
+    /** Longer numbers are read as text, because the time to parse them grows with the square of their length. */
+    private static final int MAX_NUMBER_LENGTH = 1_000;
+
+    /** @param size in characters, with everything that aliases in it repeat */
+    private record Converted(Value value, long size) {}
+
     private final String name;
     private final Problems problems;
     private final boolean secret;
 
     /** Values by node, because anchors can be referenced repeatedly. Empty during a conversion, to detect cycles. */
-    private final Map<Node, Optional<Value>> converted = new IdentityHashMap<>();
+    private final Map<Node, Optional<Converted>> converted = new IdentityHashMap<>();
+
+    /** The size of all values so far, and how much of it aliases have repeated. */
+    private long size;
+
+    private long repeated;
 
     public YamlFile(String name, Problems problems) {
         this(name, problems, false);
@@ -53,14 +70,19 @@ public final class YamlFile {
         this.secret = secret;
     }
 
-    /** The only document in the text; null if there is none or the text is not valid YAML. */
+    /** The only document in the text; null if there is none, the text is not valid YAML, or its aliases repeat too much. */
     public @Nullable Value read(String text) {
         LoadSettings settings = LoadSettings.builder()
                 .setSchema(new CoreSchema())
                 .setAllowNonScalarKeys(true)
                 .build();
         try {
-            return new Compose(settings).composeString(text).map(this::value).orElse(null);
+            Value document =
+                    new Compose(settings).composeString(text).map(this::value).orElse(null);
+            if (repeated <= MAX_REPEATED) {
+                return document;
+            }
+            problems.add(Location.of(name), "the aliases in the file repeat too much");
         } catch (MarkedYamlEngineException broken) {
             Optional<Mark> mark = broken.getProblemMark().or(broken::getContextMark);
             problems.add(location(mark), "not valid YAML: " + reason(broken));
@@ -84,14 +106,22 @@ public final class YamlFile {
     }
 
     private Value value(Node node) {
-        Optional<Value> known = converted.get(node);
+        Optional<Converted> known = converted.get(node);
         if (known != null) {
-            return known.orElseGet(() -> reportCycle(node));
+            return known.map(this::repeat).orElseGet(() -> reportCycle(node));
         }
         converted.put(node, Optional.empty());
+        long before = size;
+        size += VALUE_SIZE;
         Value value = convert(node);
-        converted.put(node, Optional.of(value));
+        converted.put(node, Optional.of(new Converted(value, size - before)));
         return value;
+    }
+
+    private Value repeat(Converted anchor) {
+        size += anchor.size;
+        repeated += anchor.size;
+        return anchor.value;
     }
 
     private Value reportCycle(Node node) {
@@ -110,7 +140,10 @@ public final class YamlFile {
                     location, sequence.getValue().stream().map(this::value).toList());
         }
         ScalarNode scalar = (ScalarNode) node;
-        Type type = TYPES.getOrDefault(scalar.getTag(), Type.TEXT);
+        Type type = scalar.getValue().length() > MAX_NUMBER_LENGTH
+                ? Type.TEXT
+                : TYPES.getOrDefault(scalar.getTag(), Type.TEXT);
+        size += scalar.getValue().length();
         return secret
                 ? new Value.Scalar(location, scalar.getValue(), type, "a single value")
                 : new Value.Scalar(location, scalar.getValue(), type);
@@ -124,6 +157,7 @@ public final class YamlFile {
                 problems.add(location, "a key must be a single value");
                 continue;
             }
+            value(key); // for its size, because a key can be an alias too
             Entry entry = new Entry(location, key.getValue(), value(tuple.getValueNode()));
             Entry first = entries.putIfAbsent(entry.key(), entry);
             if (first != null) {
