@@ -27,9 +27,10 @@ public final class EphemeralServer implements ApplicationContextInitializer<Conf
 
     private static final Logger log = LoggerFactory.getLogger("polyqueue");
     private static final String DATA_DIR = "polyqueue.data-dir";
+    private static final String DATABASE_URL = "polyqueue.database.url";
     private static final String LOOPBACK = "127.0.0.1";
 
-    /** @throws BadSetting if a data directory is given as well, or no temporary one can be created */
+    /** @throws BadSetting if a data directory or a database is given as well, or no temporary one can be created */
     @Override
     public void initialize(ConfigurableApplicationContext context) {
         ConfigurableEnvironment environment = context.getEnvironment();
@@ -39,6 +40,11 @@ public final class EphemeralServer implements ApplicationContextInitializer<Conf
         }
         if (binder.bind(DATA_DIR, String.class).isBound()) {
             throw new BadSetting(DATA_DIR + " cannot be set with polyqueue.ephemeral, which keeps no data");
+        }
+        if (!binder.bind(DATABASE_URL, String.class).orElse("").isBlank()) {
+            // Most likely it is that of the application under test, from which the server has inherited its environment
+            throw new BadSetting(DATABASE_URL + " and spring.datasource.url cannot be set with polyqueue.ephemeral, "
+                    + "which would leave its tables in that database");
         }
         Path directory = createTemporaryDirectory();
         SpringApplication.getShutdownHandlers().add(() -> delete(directory)); // runs after PostgreSQL has stopped
