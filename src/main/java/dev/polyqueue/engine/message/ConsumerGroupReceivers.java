@@ -193,24 +193,30 @@ final class ConsumerGroupReceivers implements Claim {
 
     /** Reports that deliveries may have become visible at the given time or later. */
     void wake(long since) {
-        synchronized (this) {
-            expected = MAX_PER_CLAIM;
-            visibleSince = Math.min(visibleSince, since);
-            lookedAhead = false;
-            if (!startClaim()) {
-                return;
-            }
+        if (prepareWake(since)) {
+            claim();
         }
-        claim();
+    }
+
+    /** Returns whether the caller must request a claim, like {@link #startClaim}. */
+    private synchronized boolean prepareWake(long since) {
+        expected = MAX_PER_CLAIM;
+        visibleSince = Math.min(visibleSince, since);
+        lookedAhead = false;
+        return startClaim();
     }
 
     /** Looks for messages again. Completes when the receivers that wait now have got what is visible now. */
     CompletableFuture<?> serve() {
         CompletableFuture<?> delivered;
-        synchronized (this) {
+        boolean claim;
+        synchronized (this) { // one step: if the last receiver left in between, no claim would end the wait
             delivered = barrier.await(receivers.size());
+            claim = prepareWake(UNKNOWN);
         }
-        wake();
+        if (claim) {
+            claim();
+        }
         return delivered;
     }
 

@@ -222,12 +222,27 @@ public final class Receivers implements QueueListener {
                 forget(receivers);
                 receivers.close();
             } else {
-                consumerGroupsReplaced(before, current.get());
-                if (current.get().version() > before.version()) {
-                    changed(current.get());
-                }
+                follow(before, current.get());
             }
         });
+    }
+
+    private void follow(Queue before, Queue current) {
+        consumerGroupsReplaced(before, current);
+        if (current.version() > before.version()) {
+            changed(current);
+        }
+    }
+
+    /**
+     * A receive that has looked up its queue before a purge or a reset may arrive after the others were moved, and would
+     * wait where no message comes. Needs no database, because whoever sends a message has put the queue into the cache.
+     */
+    private void catchUp(ConsumerGroupReceivers receivers) {
+        Queue known = receivers.queue();
+        queues.cached(known.key())
+                .filter(current -> current.id() == known.id() && current.version() > known.version())
+                .ifPresent(current -> follow(known, current));
     }
 
     /**
@@ -237,6 +252,7 @@ public final class Receivers implements QueueListener {
      */
     @Scheduled(fixedDelay = 500)
     public void poll() {
+        all().filter(receivers -> receivers.waiting() > 0).forEach(this::catchUp);
         List<ConsumerGroupReceivers> waiting = new ArrayList<>();
         all().forEach(receivers -> {
             if (receivers.waiting() > 0 && receivers.consumerGroup().isDeadLetterGroup()) {

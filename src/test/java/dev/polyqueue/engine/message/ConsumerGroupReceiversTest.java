@@ -585,6 +585,21 @@ class ConsumerGroupReceiversTest {
         }
 
         @Test
+        void aReceiverThatArrivesWithTheQueueFromBeforeAPurgeGetsItsNewMessages() {
+            Queue purged = queue(2, PlainQueue.SETTINGS, consumerGroup(11));
+            when(queueStore.find(any())).thenReturn(Optional.of(purged));
+            receivers.consumerGroupsReplaced(queue, purged);
+            receivers.someChanged();
+            var late = receive(1, WAIT);
+            store.runClaims();
+
+            messages.send(queues.find(KEY).orElseThrow(), List.of(message("a")));
+            receivers.poll();
+            store.runClaims();
+            assertThat(bodies(late)).containsExactly("a");
+        }
+
+        @Test
         void aLongPollOfAPurgedQueueEndsAtItsDeadline() {
             var waiting = receive(1, WAIT);
             store.runClaims();
