@@ -20,6 +20,11 @@ public final class Tenancies {
         return account.matches() ? account.group(1) : DEFAULT_ACCOUNT;
     }
 
+    /** Whether any tenancy selects the account. */
+    public static boolean isAccount(String account) {
+        return accountOf(named(account)).equals(account);
+    }
+
     /** The OCID of the tenancy with a name, which selects an account if it has 12 digits. */
     public static String named(String name) {
         return PREFIX + name;

@@ -166,9 +166,14 @@ final class MnsCall extends ApiCall {
         return accessKey.lookingAt() ? accessKey.group(1) : null;
     }
 
+    /** Does not create the caller, which would keep all rights if this was asked before the request is authenticated. */
     @Override
     public String account() {
-        return caller().account().id();
+        if (caller != null) {
+            return caller.account().id();
+        }
+        String address = CallerAddress.of(request(), settings.forwardedHeaders());
+        return addressedAccount(address, (Key<?>) principal()).id();
     }
 
     @Override

@@ -126,7 +126,7 @@ final class OciDescription extends ApiDescription implements ConsumerGroupAction
 
     @Override
     public QueueKey create(Account owner, Map<String, ?> attributes) {
-        if (!Tenancies.accountOf(Tenancies.named(owner.id())).equals(owner.id())) {
+        if (!Tenancies.isAccount(owner.id())) {
             throw new InvalidRequest(
                     "An account has 12 digits or is " + Tenancies.DEFAULT_ACCOUNT + ", unlike " + owner.id());
         }
