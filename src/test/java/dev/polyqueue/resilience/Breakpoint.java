@@ -5,12 +5,12 @@ import java.sql.SQLException;
 import java.util.UUID;
 
 /** Halts a server's transaction right after it has changed a row, with all its locks, until the test lets it continue. */
-final class Breakpoint implements AutoCloseable {
+public final class Breakpoint implements AutoCloseable {
 
     private final HeldLock lock;
 
     /** @param event as in {@code CREATE TRIGGER}, such as {@code UPDATE ON fifo_delivery} */
-    Breakpoint(TestDatabase database, String event) throws SQLException {
+    public Breakpoint(TestDatabase database, String event) throws SQLException {
         // Dropping a trigger would wait for the halted transaction, so it stays. A new key makes it harmless.
         long key = UUID.randomUUID().getMostSignificantBits() >>> 1;
         this.lock = new HeldLock(database, "SELECT pg_advisory_xact_lock(" + key + ")");
@@ -22,7 +22,7 @@ final class Breakpoint implements AutoCloseable {
     }
 
     /** Waits until a transaction has halted, and returns the process id of its backend. */
-    int awaitHit() {
+    public int awaitHit() {
         return lock.awaitWaiter();
     }
 

@@ -273,6 +273,11 @@ public final class InMemoryMessageStore implements MessageStore {
     }
 
     @Override
+    public CompletableFuture<?> awaitWrites(Queue queue) {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
     public CompletableFuture<List<Peeked>> peek(Queue queue, ConsumerGroup group, int limit) {
         throw new UnsupportedOperationException();
     }

@@ -135,7 +135,8 @@ class ClockController {
 
     /**
      * Returns to real time. Messages that were visible stay visible. Delayed messages and those in flight stay hidden for
-     * as long as they had left.
+     * as long as they had left, unless the clock was frozen and has fallen behind. If it was ahead, receipt handles of MNS
+     * from before are void, because they name the time when their message is visible again.
      */
     @DeleteMapping
     CompletableFuture<ShownClock> resetClock(TestAccounts accounts) {

@@ -23,6 +23,7 @@ import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.message.VisibilityWindow;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.time.Clocks;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -48,14 +49,17 @@ final class FaultyMessageStore implements MessageStore {
     private final Faults faults;
     private final Duplicates duplicates;
     private final LateMessages late;
+    private final Clocks clocks;
     private final Supplier<Receivers> receivers;
 
     /** @param receivers called when there are some, because they need this store */
-    FaultyMessageStore(MessageStore store, Faults faults, Duplicates duplicates, Supplier<Receivers> receivers) {
+    FaultyMessageStore(
+            MessageStore store, Faults faults, Duplicates duplicates, Clocks clocks, Supplier<Receivers> receivers) {
         this.store = store;
         this.faults = faults;
         this.duplicates = duplicates;
         this.late = new LateMessages(store, faults, this::wake);
+        this.clocks = clocks;
         this.receivers = receivers;
     }
 
@@ -187,6 +191,11 @@ final class FaultyMessageStore implements MessageStore {
     }
 
     @Override
+    public CompletableFuture<?> awaitWrites(Queue queue) {
+        return store.awaitWrites(queue);
+    }
+
+    @Override
     public CompletableFuture<List<Peeked>> peek(Queue queue, ConsumerGroup consumerGroup, int limit) {
         return store.peek(queue, consumerGroup, limit);
     }
@@ -196,13 +205,14 @@ final class FaultyMessageStore implements MessageStore {
         return store.browse(queue, consumerGroup, browse);
     }
 
-    /** A reset waits for this, so it includes all that consumers have received and may still delete. */
+    /** A reset waits for this, so it is all that consumers have received and may still delete, and nothing that is held back. */
     @Override
     public CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup consumerGroup) {
-        return duplicates.isEmpty()
+        CompletableFuture<Long> claimed = duplicates.isEmpty()
                 ? store.countInFlight(queue, consumerGroup)
                 : count(queue, consumerGroup, null)
                         .thenApply(counts -> counts.inFlight() + duplicates.countOvertaken(consumerGroup.id()));
+        return claimed.thenApply(all -> Math.max(0, all - late.count(consumerGroup.id(), clocks.now(queue.account()))));
     }
 
     @Override

@@ -104,8 +104,21 @@ final class LateMessages {
         return late.isEmpty();
     }
 
+    /**
+     * How many messages of a consumer group are in flight although no consumer has them.
+     *
+     * @param now the time of its account, in epoch milliseconds
+     */
+    long count(int consumerGroupId, long now) {
+        return late.stream()
+                .map(held -> held.delivery.receipt())
+                .filter(receipt -> receipt.consumerGroupId() == consumerGroupId && receipt.visibleAt() > now)
+                .count();
+    }
+
     /** Claims messages of a standard queue, and returns those of each receiver. */
     CompletableFuture<List<List<Delivery>>> claim(Claim claim, ClaimRequest request) {
+        late.removeIf(Late::isVisibleAgain); // nothing else removes those of a queue that was reset or deleted
         for (Late next : late) {
             if (next.fits(request) && late.remove(next)) {
                 return deliver(next.delivery, claim, request);
@@ -179,7 +192,6 @@ final class LateMessages {
 
     private Late hold(Delivery delivery, Duration delay) {
         Late held = new Late(delivery, System.nanoTime() + delay.toNanos());
-        late.removeIf(Late::isVisibleAgain);
         late.add(held);
         wakeup.wake(delivery.receipt().consumerGroupId(), delay);
         return held;

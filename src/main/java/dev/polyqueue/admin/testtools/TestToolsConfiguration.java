@@ -57,8 +57,9 @@ class TestToolsConfiguration {
             @Qualifier("messageStore") MessageStore store,
             Faults faults,
             Duplicates duplicates,
+            Clocks clocks,
             ObjectProvider<Receivers> receivers) {
-        return new FaultyMessageStore(store, faults, duplicates, receivers::getObject);
+        return new FaultyMessageStore(store, faults, duplicates, clocks, receivers::getObject);
     }
 
     /** What the engine reports to. */

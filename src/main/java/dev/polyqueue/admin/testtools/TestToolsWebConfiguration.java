@@ -4,7 +4,9 @@ import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.engine.account.AccountClockService;
 import dev.polyqueue.engine.account.AccountService;
 import dev.polyqueue.engine.account.AccountTime;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.Dispatcher;
 import dev.polyqueue.platform.openapi.ApiDocument;
@@ -64,10 +66,12 @@ class TestToolsWebConfiguration {
             Clocks clocks,
             AccountService accounts,
             AccountClockService savedClocks,
+            QueueService queues,
+            MessageService messages,
             Dispatcher pushes,
             Receivers receivers,
             ExecutorService accountExecutor) {
-        return new AccountTime(clocks, accounts, savedClocks, pushes, receivers, accountExecutor);
+        return new AccountTime(clocks, accounts, savedClocks, queues, messages, pushes, receivers, accountExecutor);
     }
 
     @Bean

@@ -1,10 +1,14 @@
 package dev.polyqueue.engine.account;
 
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.Clocks.Times;
 import dev.polyqueue.engine.topic.Dispatcher;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -22,6 +26,8 @@ public final class AccountTime {
     private final Clocks clocks;
     private final AccountService accounts;
     private final AccountClockService saved;
+    private final QueueService queues;
+    private final MessageService messages;
     private final Dispatcher pushes;
     private final Receivers receivers;
     private final Executor executor;
@@ -33,12 +39,16 @@ public final class AccountTime {
             Clocks clocks,
             AccountService accounts,
             AccountClockService saved,
+            QueueService queues,
+            MessageService messages,
             Dispatcher pushes,
             Receivers receivers,
             Executor executor) {
         this.clocks = clocks;
         this.accounts = accounts;
         this.saved = saved;
+        this.queues = queues;
+        this.messages = messages;
         this.pushes = pushes;
         this.receivers = receivers;
         this.executor = executor;
@@ -70,17 +80,32 @@ public final class AccountTime {
         });
     }
 
-    /** Returns an account to real time. Its messages stay visible, or hidden for as long as they had left. */
+    /**
+     * Returns an account to real time. Its messages stay visible, or hidden for as long as they had left. If that fails,
+     * the clock stays as it was.
+     */
     public CompletableFuture<?> returnToRealTime(String account) {
-        Runnable reset = () -> {
-            Times times = clocks.times();
-            clocks.reset(account);
-            saved.forget(account, times.of(account) - times.service());
-        };
-        // The times of a message that was received between the two steps would be taken for those of the old clock.
+        // Paused, because the times of a message that was received meanwhile would be taken for those of the old clock.
         return inTurn(
                 account,
-                () -> receivers.whilePaused(Set.of(account), () -> CompletableFuture.runAsync(reset, executor)));
+                () -> receivers.whilePaused(
+                        Set.of(account), () -> READY.thenComposeAsync(paused -> setBack(account), executor)));
+    }
+
+    private CompletableFuture<Void> setBack(String account) {
+        Times times = clocks.times();
+        long lead = times.of(account) - times.service();
+        Long frozenAt = clocks.isFrozen(account) ? times.of(account) : null;
+        List<Queue> affected = lead > 0 ? queues.ofAccount(account) : List.of();
+        clocks.reset(account);
+        // A write that has read the old clock must commit first, or its message would not move back and stay hidden.
+        return CompletableFuture.allOf(affected.stream().map(messages::awaitWrites).toArray(CompletableFuture[]::new))
+                .thenRunAsync(() -> saved.forget(account, lead), executor)
+                .whenComplete((movedBack, failure) -> {
+                    if (failure != null) {
+                        clocks.restore(account, lead, frozenAt);
+                    }
+                });
     }
 
     private <T> CompletableFuture<T> inTurn(String account, Supplier<CompletableFuture<T>> call) {

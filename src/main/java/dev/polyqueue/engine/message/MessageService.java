@@ -265,6 +265,11 @@ public class MessageService {
                 .toArray(CompletableFuture[]::new));
     }
 
+    /** Completes when the sends, deletions and changes of visibility have ended that were requested for a queue so far. */
+    public CompletableFuture<?> awaitWrites(Queue queue) {
+        return store.awaitWrites(queue);
+    }
+
     /** Returns the messages that a receive would find first, in the same order, without changing anything. */
     public CompletableFuture<List<Peeked>> peek(Queue queue, ConsumerGroup consumerGroup, int limit) {
         return store.peek(queue, consumerGroup, limit);

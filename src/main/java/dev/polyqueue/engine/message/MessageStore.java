@@ -42,6 +42,9 @@ public interface MessageStore {
     CompletableFuture<List<Settled>> changeVisibility(
             Queue queue, List<VisibilityChange> changes, ReceiptRule rule, Consumer<List<Settled>> committed);
 
+    /** Completes when the sends, deletions and changes of visibility have ended that were requested for a queue so far. */
+    CompletableFuture<?> awaitWrites(Queue queue);
+
     /** The visible messages that a receive would find first, in the same order. Changes nothing. */
     CompletableFuture<List<Peeked>> peek(Queue queue, ConsumerGroup consumerGroup, int limit);
 

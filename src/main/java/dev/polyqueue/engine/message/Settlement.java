@@ -24,7 +24,7 @@ public record Settlement(
     public long hiddenUntil() {
         long until = now + Objects.requireNonNull(timeoutMillis);
         if (until == now && rule == ReceiptRule.LATEST) {
-            return receipt.sentAt();
+            return Math.min(receipt.sentAt(), now); // a test may have set the clock back since
         }
         return until == receipt.visibleAt() && rule == ReceiptRule.IN_FLIGHT ? until + 1 : until;
     }

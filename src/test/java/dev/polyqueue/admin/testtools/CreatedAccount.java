@@ -99,18 +99,18 @@ final class CreatedAccount implements AutoCloseable {
                 .build());
     }
 
-    List<String> get(String ocid) {
-        return oci
-                .getMessages(GetMessagesRequest.builder()
+    List<GetMessage> receive(String ocid) {
+        return oci.getMessages(GetMessagesRequest.builder()
                         .queueId(ocid)
                         .timeoutInSeconds(0)
                         .limit(10)
                         .build())
                 .getGetMessages()
-                .getMessages()
-                .stream()
-                .map(GetMessage::getContent)
-                .toList();
+                .getMessages();
+    }
+
+    List<String> get(String ocid) {
+        return receive(ocid).stream().map(GetMessage::getContent).toList();
     }
 
     void sendToMns(String queue, String body) {

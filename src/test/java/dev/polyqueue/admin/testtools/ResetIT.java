@@ -94,6 +94,16 @@ class ResetIT {
     }
 
     @Test
+    void aResetDoesNotWaitForAMessageThatAFaultHoldsBack() {
+        String queue = account.createQueue("orders");
+        account.send(queue, "held back");
+        account.inject("{'reorder':true,'delay':'1m'}");
+        assertThat(account.receive(queue)).isEmpty();
+
+        assertThat(account.post("reset", "").at("/inFlight").intValue()).isZero();
+    }
+
+    @Test
     void aResetEmptiesTheOtherApisAndCreatesDeclaredQueuesAgain() {
         try (CreatedAccount created = CreatedAccount.with("""
                 oci:

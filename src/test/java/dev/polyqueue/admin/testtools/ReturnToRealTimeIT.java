@@ -1,12 +1,24 @@
 package dev.polyqueue.admin.testtools;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.aliyun.mns.client.CloudTopic;
 import com.aliyun.mns.model.Base64TopicMessage;
 import com.aliyun.mns.model.TopicMessage;
+import com.oracle.bmc.queue.model.GetMessage;
+import com.oracle.bmc.queue.model.UpdateMessageDetails;
+import com.oracle.bmc.queue.requests.DeleteMessageRequest;
+import com.oracle.bmc.queue.requests.UpdateMessageRequest;
+import dev.polyqueue.admin.testtools.TestAccount.Reply;
+import dev.polyqueue.resilience.Breakpoint;
+import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +62,62 @@ class ReturnToRealTimeIT {
         assertThat(account.receive(queue))
                 .extracting(Message::body)
                 .containsExactlyInAnyOrder("failed", "visible", "deleted");
+    }
+
+    @Test
+    void receiptsOfOciStayValidAndAReleasedMessageIsVisibleAtOnce() {
+        try (CreatedAccount account = CreatedAccount.with(
+                "oci: {queues: [{displayName: jobs, compartmentId: shop, visibilityInSeconds: 3600}]}")) {
+            String jobs = account.ocid("jobs");
+            account.tools.post("clock/advance", TOMORROW);
+            account.put(jobs, "deleted");
+            account.put(jobs, "released");
+            List<GetMessage> received = account.receive(jobs);
+
+            account.tools.request("DELETE", "clock", "");
+            account.oci.deleteMessage(DeleteMessageRequest.builder()
+                    .queueId(jobs)
+                    .messageReceipt(received.get(0).getReceipt())
+                    .build());
+            account.oci.updateMessage(UpdateMessageRequest.builder()
+                    .queueId(jobs)
+                    .messageReceipt(received.get(1).getReceipt())
+                    .updateMessageDetails(UpdateMessageDetails.builder()
+                            .visibilityInSeconds(0)
+                            .build())
+                    .build());
+
+            assertThat(account.get(jobs)).containsExactly("released");
+            account.tools.post("clock/advance", "{\"by\":\"61m\"}");
+            assertThat(account.get(jobs)).containsExactly("released");
+        }
+    }
+
+    /** On a server of its own, because it halts all writes. */
+    @Test
+    void neitherAFailureNorASendAtTheSameMomentHidesAMessage() throws SQLException {
+        try (TestServer server = TestServer.on(TestPostgres.newDatabase())) {
+            TestAccount account = TestAccount.on(server);
+            String queue = account.createQueue("orders");
+            account.post("clock/advance", TOMORROW);
+            account.send(queue, "before the failure");
+
+            server.database().jdbc().execute("ALTER TABLE account_clock RENAME TO broken");
+            assertThat(account.request("DELETE", "clock", "").status()).isGreaterThanOrEqualTo(500);
+            server.database().jdbc().execute("ALTER TABLE broken RENAME TO account_clock");
+            assertThat(account.receive(queue)).hasSize(1).allSatisfy(message -> account.delete(queue, message));
+
+            CompletableFuture<Reply> returned;
+            try (Breakpoint sending = new Breakpoint(server.database(), "INSERT ON delivery")) {
+                CompletableFuture.runAsync(() -> account.send(queue, "at the same moment"));
+                sending.awaitHit();
+                returned = account.begin("DELETE", "clock", "");
+                await().until(() -> account.get("clock").at("/offset").stringValue(), "PT0S"::equals);
+                await().during(Duration.ofMillis(300)).until(() -> !returned.isDone());
+            }
+            assertThat(returned.join().status()).isEqualTo(200);
+            assertThat(account.receive(queue)).extracting(Message::body).containsExactly("at the same moment");
+        }
     }
 
     @Test

@@ -169,6 +169,11 @@ class DatabaseMessageStore implements MessageStore {
     }
 
     @Override
+    public CompletableFuture<?> awaitWrites(Queue queue) {
+        return writer.submit(new CallbackJob<>(queue.id(), job -> true));
+    }
+
+    @Override
     public CompletableFuture<List<Peeked>> peek(Queue queue, ConsumerGroup consumerGroup, int limit) {
         return queries.peek(queue, consumerGroup, limit);
     }
