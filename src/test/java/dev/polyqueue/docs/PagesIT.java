@@ -48,11 +48,12 @@ class PagesIT {
 
     /** Text that the commands of a page must print. */
     private static final Map<String, List<String>> PRINTED = Map.of(
-            "README.md", List.of("<Body>Hello</Body>", "\"Body\": \"Hello\""),
+            "docs/first-message.md", List.of("<Body>Hello</Body>", "\"Body\": \"Hello\""),
             "docs/moving-from-localstack.md", List.of("/000000000000/from-localstack']", "Hello\nhello/world"),
             "docs/moving-from-elasticmq.md",
                     List.of("\"Body\": \"Hello\"", "/000000000000/from-elasticmq", "<Body>Hello again</Body>"));
 
+    private static final Pattern OMISSION = Pattern.compile("(?m)^(//|#) \\.\\.\\.$");
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]+)(#[^)]*)?\\)");
 
     static List<Path> pages() throws IOException {
@@ -110,9 +111,22 @@ class PagesIT {
 
     @ParameterizedTest
     @MethodSource("pages")
-    void scriptsForNodeDoWhatThePageSays(Path page) throws Exception {
-        for (Snippet snippet : in(page, "js").toList()) {
-            new NodeRecipe(snippet).run(TestServer.shared().url());
+    void scriptsForNodeAreQuotesOrSayWhyTheyAreNotRun(Path page) {
+        assertThat(in(page, "js")).noneMatch(snippet -> snippet.notRun().isEmpty());
+    }
+
+    /** The examples are run as projects of their own, by {@code scripts/examples.sh}. Quotes may skip lines at {@code ...}. */
+    @ParameterizedTest
+    @MethodSource("pages")
+    void quotesAreWordForWordInTheirFiles(Path page) throws IOException {
+        for (Snippet snippet : snippets(page).toList()) {
+            if (snippet.quotedFrom() != null) {
+                assertThat(unindented(Files.readString(snippet.quotedFrom())))
+                        .as(snippet.toString())
+                        .containsSubsequence(OMISSION.splitAsStream(unindented(snippet.code()))
+                                .map(String::strip)
+                                .toList());
+            }
         }
     }
 

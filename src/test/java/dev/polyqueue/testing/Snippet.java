@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
+import org.jspecify.annotations.Nullable;
 import java.util.regex.Pattern;
 
 /**
@@ -17,12 +18,15 @@ import java.util.regex.Pattern;
  * @param language the language after the opening fence, or empty
  * @param notRun why no test can run it, from a comment such as {@code <!-- not run: it builds the jar -->} directly above
  *     the fence, where other comments may stand too; empty if it can be run
+ * @param quotedFrom the file that it is a part of, from a comment such as {@code <!-- from: examples/mns/pom.xml -->}.
+ *     Such a snippet is not run
  * @param code the code, with a line feed at its end
  */
-public record Snippet(Path page, int line, String language, String notRun, String code) {
+public record Snippet(Path page, int line, String language, String notRun, @Nullable Path quotedFrom, String code) {
 
     private static final String FENCE = "```";
     private static final String COMMENT = "<!--";
+    private static final Pattern FROM = Pattern.compile("<!-- from: (.+) -->");
     private static final Pattern NOT_RUN = Pattern.compile("<!-- not run: (.+) -->");
 
     /** Returns all snippets of a page, in order. */
@@ -38,7 +42,10 @@ public record Snippet(Path page, int line, String language, String notRun, Strin
                     code.append(lines.get(end++)).append('\n');
                 }
                 String language = lines.get(at).substring(FENCE.length()).strip();
-                snippets.add(new Snippet(file, at + 2, language, notRun(lines.subList(0, at)), code.toString()));
+                String source = comment(FROM, lines.subList(0, at));
+                String notRun = source.isEmpty() ? comment(NOT_RUN, lines.subList(0, at)) : "it is a part of " + source;
+                Path quotedFrom = source.isEmpty() ? null : Path.of(source);
+                snippets.add(new Snippet(file, at + 2, language, notRun, quotedFrom, code.toString()));
                 at = end;
             }
         }
@@ -54,11 +61,11 @@ public record Snippet(Path page, int line, String language, String notRun, Strin
         return read(source).split(" *// " + mark + "\n")[1].stripTrailing().stripIndent() + "\n";
     }
 
-    private static String notRun(List<String> before) {
+    private static String comment(Pattern kind, List<String> before) {
         for (int at = before.size() - 1; at >= 0 && before.get(at).startsWith(COMMENT); at--) {
-            Matcher reason = NOT_RUN.matcher(before.get(at));
-            if (reason.matches()) {
-                return reason.group(1);
+            Matcher text = kind.matcher(before.get(at));
+            if (text.matches()) {
+                return text.group(1);
             }
         }
         return "";
