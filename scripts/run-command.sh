@@ -69,6 +69,6 @@ echo 'ok  mvn spring-boot:run'
 
 mkdir "$scratch/target"
 mv "$scratch/polyqueue.jar" "$scratch/target"
-command=$(snippet docs/testing.md '## Without containers')
+command=$(snippet docs/testing.md '<!-- ephemeral-command -->')
 (cd "$scratch" && bash -euc "$command" > /dev/null)
-echo 'ok  a server without containers, as in docs/testing.md'
+echo 'ok  an ephemeral server, as in docs/testing.md'

@@ -44,7 +44,8 @@ class PagesIT {
             "xml",
             "hocon",
             "nginx",
-            "properties");
+            "properties",
+            "toml");
 
     /** Text that the commands of a page must print. */
     private static final Map<String, List<String>> PRINTED = Map.of(
