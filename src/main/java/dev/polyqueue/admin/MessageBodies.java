@@ -58,15 +58,38 @@ public final class MessageBodies {
      * keyword arguments of a Celery task by their names.
      */
     public static List<String> fields(byte[] body, String path) {
-        List<String> values = new ArrayList<>();
+        return valuesAt(body, path).stream().map(MessageBodies::text).distinct().toList();
+    }
+
+    /**
+     * Whether one of the {@link #fields} has a value. Strings are compared as text and everything else as JSON, so that
+     * {@code 10} is {@code 10.0}, and neither spaces nor the order of keys matter.
+     */
+    public static boolean hasField(byte[] body, String path, String value) {
+        return valuesAt(body, path).stream()
+                .anyMatch(node -> node.isString()
+                        ? node.stringValue().equals(value)
+                        : node.equals(MessageBodies::compareScalars, parseAny(value)));
+    }
+
+    private static int compareScalars(JsonNode one, JsonNode other) {
+        if (one.isNumber() && other.isNumber()) {
+            return one.decimalValue().compareTo(other.decimalValue());
+        }
+        return one.equals(other) ? 0 : 1;
+    }
+
+    /** The innermost first. */
+    private static List<JsonNode> valuesAt(byte[] body, String path) {
+        List<JsonNode> values = new ArrayList<>();
         for (String layer : layers(body)) {
             JsonNode root = parse(layer.strip());
             JsonNode value = at(root, path);
             if (value.isMissingNode() && isCeleryCall(root)) {
                 value = at(root.path(1), path);
             }
-            if (!value.isMissingNode() && !values.contains(text(value))) {
-                values.add(0, text(value));
+            if (!value.isMissingNode()) {
+                values.add(0, value);
             }
         }
         return values;
@@ -88,7 +111,8 @@ public final class MessageBodies {
 
     private static @Nullable String unwrap(String text) {
         if (text.startsWith("<")) {
-            return text.contains("<Notification") ? messageOfXmlNotification(text) : null;
+            // The parser of the JDK prints to standard error and throws unchecked exceptions for some document types.
+            return text.contains("<Notification") && !text.contains("<!DOCTYPE") ? messageOfXmlNotification(text) : null;
         }
         JsonNode json = parse(text);
         if (json.isMissingNode()) {
@@ -150,10 +174,13 @@ public final class MessageBodies {
 
     /** A missing node unless it is an object, an array or a string. */
     private static JsonNode parse(String text) {
+        return !text.isEmpty() && "{[\"".indexOf(text.charAt(0)) >= 0 ? parseAny(text) : MissingNode.getInstance();
+    }
+
+    /** A missing node unless it is JSON. */
+    private static JsonNode parseAny(String text) {
         try {
-            return !text.isEmpty() && "{[\"".indexOf(text.charAt(0)) >= 0
-                    ? JSON.readTree(text)
-                    : MissingNode.getInstance();
+            return JSON.readTree(text);
         } catch (JacksonException | NumberFormatException notJson) {
             return MissingNode.getInstance();
         }

@@ -1,5 +1,7 @@
 package dev.polyqueue.admin.testtools;
 
+import java.util.function.BooleanSupplier;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -28,8 +30,23 @@ final class CountedWait {
     CompletableFuture<Void> await(Set<String> accounts, ExpectedCount expected, IntSupplier count) {
         return waits.until(accounts, expected.maxWait(), () -> count.getAsInt() >= expected.count())
                 .thenCompose(enough -> expected.isExact() && count.getAsInt() == expected.count()
-                        ? quiet.awaitQuiet(accounts, expected.maxSettle())
-                        : CompletableFuture.completedFuture(false))
+                        ? settle(accounts, expected.settle(), expected.maxWait(), () -> count.getAsInt() > expected.count())
+                        : CompletableFuture.<Void>completedFuture(null));
+    }
+
+    /**
+     * Completes when the accounts are quiet, or when the outcome of a check can no longer change.
+     *
+     * @param settle how long to wait after the last message was received
+     * @param maxWait how long to wait while messages keep being received, if that is longer
+     */
+    CompletableFuture<Void> settle(Set<String> accounts, Duration settle, Duration maxWait, BooleanSupplier isDecided) {
+        Duration atMost = maxWait.compareTo(settle) > 0 ? maxWait : settle;
+        CompletableFuture<Boolean> quieted = quiet.awaitQuiet(accounts, settle, atMost);
+        CompletableFuture<Boolean> decided =
+                waits.until(accounts, Durations.MAX_WAIT, () -> quieted.isDone() || isDecided.getAsBoolean());
+        return CompletableFuture.anyOf(quieted, decided)
+                .whenComplete((first, failure) -> quieted.cancel(false))
                 .thenRunAsync(() -> {}, executor); // what follows may block, which threads of the store must not
     }
 }

@@ -48,6 +48,7 @@ class DeadLetterClock {
      */
     CompletableFuture<MessageCopy> advance(
             Set<String> accounts, SourceFilter filter, Duration maxWait, Duration processingTime) {
+        long reset = lastReset(accounts);
         return waits.untilQueried(accounts, maxWait, () -> finder.find(accounts, filter)
                         .thenApply(found -> !found.isEmpty()))
                 .thenCompose(exists -> finder.require(accounts, filter, 408))
@@ -60,22 +61,32 @@ class DeadLetterClock {
                                 "No message can be dead-lettered" + filter.after("from") + ", which has no dead-letter queue.",
                                 accounts);
                     }
-                    return new Run(accounts, filter, sources, maxWait, processingTime).nextDelivery();
+                    return new Run(accounts, reset, filter, sources, maxWait, processingTime).nextDelivery();
                 });
+    }
+
+    private long lastReset(Set<String> accounts) {
+        return accounts.stream().mapToLong(history::resetAt).max().orElse(0);
     }
 
     /** One call. Its steps run one after the other. */
     private final class Run {
 
         private final Set<String> accounts;
+        private final long reset;
         private final SourceFilter filter;
         private final List<EventSource> sources;
         private final Duration maxWait;
         private final Duration processingTime;
         private final long deadline = System.nanoTime() + Durations.MAX_WAIT.toNanos();
 
-        /** Messages that were gone by this number are not what the call is about. */
+        /**
+         * When the last message arrived that was no dead letter at the call. Messages that were gone by then belong to an
+         * earlier step of the test.
+         */
         private final long goneBefore;
+
+        private final boolean beganWithMessages;
 
         /** The number of the latest receive or change of visibility that was dealt with. */
         private long handled;
@@ -84,22 +95,32 @@ class DeadLetterClock {
 
         Run(
                 Set<String> accounts,
+                long reset,
                 SourceFilter filter,
                 List<EventSource> sources,
                 Duration maxWait,
                 Duration processingTime) {
             this.accounts = accounts;
+            this.reset = reset;
             this.filter = filter;
             this.sources = sources;
             this.maxWait = maxWait;
             this.processingTime = processingTime;
-            long start = history.lastNumber();
             read();
-            this.goneBefore = pending().findAny().isPresent() ? start : 0;
+            this.beganWithMessages = pending().findAny().isPresent();
+            this.goneBefore = copies.stream()
+                    .filter(copy -> copy.last().type() != EventType.DEAD_LETTERED)
+                    .mapToLong(MessageCopy::arrival)
+                    .max()
+                    .orElse(0);
         }
 
+        /** A call goes on after its test has timed out, and must not move the clock of the next one. */
         private void read() {
             copies = MessageCopy.in(sources, history.sinceReset(accounts));
+            if (lastReset(accounts) != reset) {
+                throw CheckFailed.conflict("MessageGone", expectation() + "the account was reset.", accounts);
+            }
         }
 
         private Stream<MessageCopy> pending() {
@@ -125,7 +146,7 @@ class DeadLetterClock {
 
         /** Whether the messages that the call has seen are all gone. */
         private boolean areAllGone() {
-            return (handled > 0 || goneBefore > 0) && pending().findAny().isEmpty();
+            return (handled > 0 || beganWithMessages) && pending().findAny().isEmpty();
         }
 
         CompletableFuture<MessageCopy> nextDelivery() {
@@ -178,8 +199,12 @@ class DeadLetterClock {
                     .toArray(CompletableFuture[]::new));
         }
 
+        private String expectation() {
+            return "Expected a message to be dead-lettered" + filter.after("from") + ", but ";
+        }
+
         private CheckFailed failure(boolean inTime) {
-            String expected = "Expected a message to be dead-lettered" + filter.after("from") + ", but ";
+            String expected = expectation();
             List<MessageCopy> left = pending().toList();
             if (!left.isEmpty()) {
                 String why = inTime
@@ -188,7 +213,7 @@ class DeadLetterClock {
                 return CheckFailed.timeout(expected + why + ":" + texts.states(left), accounts);
             }
             List<MessageCopy> gone = copies.stream()
-                    .filter(copy -> copy.last().number() > goneBefore && copy.last().type() != EventType.DEAD_LETTERED)
+                    .filter(copy -> copy.last().number() >= goneBefore && copy.last().type() != EventType.DEAD_LETTERED)
                     .toList();
             if (gone.isEmpty()) {
                 return CheckFailed.timeout(expected + "none arrived" + Words.within(maxWait) + ".", accounts);

@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.testtools;
 
+import java.util.Map;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.polyqueue.platform.web.InvalidRequest;
 import dev.polyqueue.platform.web.Problem;
@@ -52,7 +53,7 @@ class DeadLetterClockController {
     /**
      * Advances the clock until a message is dead-lettered. Waits for a delivery, gives the consumer time to delete the
      * message unless it releases it, advances the clock to the end of the visibility timeout, and repeats that. The
-     * message may be sent, received and even dead-lettered before the call.
+     * message may be sent, received and even dead-lettered before the call, unless another was sent after that.
      */
     @PostMapping("/advance-until-dead-lettered")
     @ApiResponse(
@@ -68,8 +69,11 @@ class DeadLetterClockController {
             description = "The message was deleted, or the queue has no dead-letter queue",
             content = @Content(schema = @Schema(implementation = Problem.class)))
     CompletableFuture<DeadLettered> advanceUntilDeadLettered(
-            TestAccounts accounts, @RequestBody(required = false) @Nullable UntilDeadLettered request) {
-        if (request == null || request.queue == null) {
+            TestAccounts accounts,
+            @RequestBody(required = false) @Schema(implementation = UntilDeadLettered.class)
+                    @Nullable Map<String, Object> fields) {
+        UntilDeadLettered request = StrictJson.read(fields == null ? Map.of() : fields, UntilDeadLettered.class);
+        if (request.queue == null) {
             throw new InvalidRequest("Say which queue to watch, such as {\"queue\": \"orders\"}");
         }
         return clock.advance(

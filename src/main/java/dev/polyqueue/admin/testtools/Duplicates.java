@@ -97,6 +97,13 @@ final class Duplicates implements AccountState {
                 .count();
     }
 
+    /** How many duplicates cannot be received yet, because their fault has a delay. */
+    long countHeldBack(int consumerGroupId) {
+        return waiting.stream()
+                .filter(each -> each.isIn(consumerGroupId, null) && !each.isReady() && !each.fault.isOver())
+                .count();
+    }
+
     /** Those that are waiting end with their faults. */
     @Override
     public synchronized void reset(Set<String> accounts) {

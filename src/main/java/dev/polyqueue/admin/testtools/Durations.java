@@ -11,9 +11,14 @@ final class Durations {
 
     static final Duration MAX_WAIT = Duration.ofMinutes(10);
 
+    private static final int MAX_LENGTH = 64;
+
     private Durations() {}
 
     static Duration parse(String name, String text) {
+        if (text.length() > MAX_LENGTH) { // the time to read a number grows with the square of its length
+            throw new InvalidRequest(name + " must not have more than " + MAX_LENGTH + " characters");
+        }
         try {
             return text.matches("[0-9]*\\.[0-9]+s?")
                     ? Duration.ofNanos(new BigDecimal(text.replace("s", ""))

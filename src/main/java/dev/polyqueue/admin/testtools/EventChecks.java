@@ -13,8 +13,7 @@ import org.springframework.stereotype.Service;
 @ConditionalOnTestTools
 class EventChecks {
 
-    private static final String INCOMPLETE =
-            "Some events were dropped for lack of memory. To keep more, raise POLYQUEUE_HISTORY_SIZE.";
+    private static final String INCOMPLETE = Words.dropped("events");
 
     private final History history;
     private final SourceFinder finder;
@@ -49,6 +48,7 @@ class EventChecks {
      */
     CompletableFuture<Found> check(
             Set<String> accounts, @Nullable Long after, EventFilter filter, ExpectedCount expected) {
+        history.checkCursor(after);
         Check check = new Check(accounts, new EventCursor(history, accounts, after), filter, expected);
         return check.findSources()
                 .thenCompose(sources -> countedWait.await(accounts, expected, check::count))

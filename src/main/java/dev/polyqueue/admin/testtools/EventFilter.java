@@ -1,5 +1,9 @@
 package dev.polyqueue.admin.testtools;
 
+import java.util.Collections;
+import java.util.regex.Pattern;
+import java.util.function.Predicate;
+import java.util.WeakHashMap;
 import dev.polyqueue.admin.MessageBodies;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.platform.web.InvalidRequest;
@@ -18,17 +22,16 @@ final class EventFilter {
     private static final String FIELD = "body.";
     private static final String ATTRIBUTE = "attribute.";
 
+    /** What other tools write for a path, such as {@code $.items[0]}, and what is no path at all. */
+    private static final Pattern FOREIGN_PATH = Pattern.compile("^\\$?(\\.|$)|\\[[0-9*]+]");
+
     /**
      * A parameter of the request that is about the message.
      *
-     * @param actual finds the values in an event, of which one must be as expected; the most telling one first
+     * @param actual finds the values that an event has instead; the most telling one first
      */
-    private record Criterion(String name, String expected, Function<MessageEvent, List<String>> actual) {
-
-        boolean isMetBy(MessageEvent event) {
-            return actual.apply(event).stream()
-                    .anyMatch(value -> name.equals("bodyContains") ? value.contains(expected) : value.equals(expected));
-        }
+    private record Criterion(
+            String name, String expected, Predicate<MessageEvent> test, Function<MessageEvent, List<String>> actual) {
 
         String difference(MessageEvent event) {
             if (name.equals("body") || name.equals("bodyContains")) {
@@ -44,6 +47,9 @@ final class EventFilter {
     private final Set<EventType> types = EnumSet.noneOf(EventType.class);
     private final List<Criterion> criteria = new ArrayList<>();
 
+    /** A message may have many events, and its body is costly to decode. */
+    private final Map<TracedMessage, List<String>> differences = Collections.synchronizedMap(new WeakHashMap<>());
+
     /**
      * Reads the criteria among the parameters of a request.
      *
@@ -57,7 +63,7 @@ final class EventFilter {
             if (name.equals("type")) {
                 Stream.of(value.split(",", -1)).map(this::type).forEach(types::add);
             } else if (!others.contains(name) && !SourceFilter.PARAMETERS.contains(name)) {
-                criteria.add(new Criterion(name, value, values(name)));
+                criteria.add(criterion(name, value));
             }
         });
     }
@@ -74,11 +80,33 @@ final class EventFilter {
                         + Words.list(possible.stream().map(EventType::label).toList())));
     }
 
+    private Criterion criterion(String name, String expected) {
+        Function<MessageEvent, List<String>> actual = values(name);
+        boolean mayBeEmpty = name.equals("body") || name.startsWith(FIELD) || name.startsWith(ATTRIBUTE);
+        if (expected.isEmpty() && !mayBeEmpty) {
+            throw new InvalidRequest(name + " must not be empty");
+        }
+        Predicate<MessageEvent> test;
+        if (name.startsWith(FIELD)) {
+            test = event -> Stream.ofNullable(event.message().body())
+                    .anyMatch(body -> MessageBodies.hasField(body, name.substring(FIELD.length()), expected));
+        } else if (name.equals("bodyContains")) {
+            test = event -> actual.apply(event).stream().anyMatch(value -> value.contains(expected));
+        } else {
+            test = event -> actual.apply(event).contains(expected);
+        }
+        return new Criterion(name, expected, test, actual);
+    }
+
     private Function<MessageEvent, List<String>> values(String name) {
         if (name.startsWith(FIELD)) {
-            return event -> inBody(event, body -> MessageBodies.fields(body, name.substring(FIELD.length())));
+            String path = name.substring(FIELD.length());
+            if (FOREIGN_PATH.matcher(path).find()) {
+                throw new InvalidRequest("Write the path of a field like items.0.price, not like \"" + path + '"');
+            }
+            return event -> inBody(event, body -> MessageBodies.fields(body, path));
         }
-        if (name.startsWith(ATTRIBUTE)) {
+        if (name.startsWith(ATTRIBUTE) && !name.equals(ATTRIBUTE)) {
             return event -> Stream.ofNullable(event.message().attributes().find(name.substring(ATTRIBUTE.length())))
                     .map(Attribute::textOrBase64)
                     .toList();
@@ -121,16 +149,16 @@ final class EventFilter {
     }
 
     boolean selectsMessage(MessageEvent event) {
-        return criteria.stream().allMatch(criterion -> criterion.isMetBy(event));
+        return criteria.isEmpty() || differences(event).isEmpty();
     }
 
     /** What the message of an event has instead of what is expected, such as "body.id=41" or "no attribute.color". */
     List<String> differences(MessageEvent event) {
-        return criteria.stream()
-                .filter(criterion -> !criterion.isMetBy(event))
+        return differences.computeIfAbsent(event.message(), message -> criteria.stream()
+                .filter(criterion -> !criterion.test.test(event))
                 .map(criterion -> criterion.difference(event))
                 .distinct()
-                .toList();
+                .toList());
     }
 
     /** Such as "event" or "sent event". */

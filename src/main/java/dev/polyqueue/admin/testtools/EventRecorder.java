@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 /** Writes what the engine reports to the {@link History}. */
 final class EventRecorder implements MessageObserver, QueueListener, PushObserver {
 
+    /** The system attribute in which a standard queue of SQS keeps the message group. */
+    private static final String FAIR_QUEUE_GROUP = "MessageGroupId";
+
     private final History history;
     private final Clocks clocks;
 
@@ -225,7 +228,8 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
 
     private static LoggedMessage logged(
             long id, long sequence, @Nullable String messageGroup, byte @Nullable [] body, Attributes attributes) {
-        return new LoggedMessage(id, sequence, 0, messageGroup == null ? "" : messageGroup, body, attributes.user());
+        String name = messageGroup != null ? messageGroup : attributes.system().getOrDefault(FAIR_QUEUE_GROUP, "");
+        return new LoggedMessage(id, sequence, 0, name, body, attributes.user());
     }
 
     private void add(Queue queue, List<LoggedEvent> events) {

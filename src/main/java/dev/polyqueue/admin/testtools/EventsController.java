@@ -31,16 +31,18 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping(TestToolsConfiguration.PATH + "/events")
 class EventsController {
 
-    private static final Set<String> OPTIONS = Set.of("account", "after", "atLeast", "exactly", "wait", "settle");
 
     private final History history;
     private final EventChecks checks;
+    private final SourceFinder finder;
     private final SourceNames names;
     private final Executor executor;
 
-    EventsController(History history, EventChecks checks, SourceNames names, Executor testToolsExecutor) {
+    EventsController(
+            History history, EventChecks checks, SourceFinder finder, SourceNames names, Executor testToolsExecutor) {
         this.history = history;
         this.checks = checks;
+        this.finder = finder;
         this.names = names;
         this.executor = testToolsExecutor;
     }
@@ -57,7 +59,7 @@ class EventsController {
      * Shows what happened to messages. Returns the selected events since the last reset of the account. With
      * {@code atLeast} it responds as soon as there are so many, past ones included. With {@code exactly} it then waits
      * until the account is quiet, and counts again. A failed check says what came instead, and where the messages are
-     * now. An unknown queue, consumer group, topic or subscription is a failure, also of a list. With
+     * now. An unknown queue, consumer group, topic or subscription is a failure, also of a list or a stream. With
      * {@code Accept: text/event-stream}, it sends the events as they happen.
      *
      * <p>No request changes a message. The latest events are in memory, up to {@code POLYQUEUE_HISTORY_SIZE}.
@@ -70,7 +72,8 @@ class EventsController {
      * @param atLeast how many events are expected at least; 1 if only {@code wait} is given
      * @param exactly how many events are expected; 0 for none
      * @param wait the longest time to wait for so many, such as {@code 5s} or {@code 200ms}, up to 10 minutes
-     * @param settle the longest time that {@code exactly} waits for the account to be quiet
+     * @param settle how long {@code exactly} waits for the account to be quiet. The time starts again whenever a message
+     *     is received, until {@code wait} is over once more
      */
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
     @ApiResponse(
@@ -93,7 +96,7 @@ class EventsController {
             @RequestParam(required = false) @Nullable Integer exactly,
             @RequestParam(defaultValue = "0s") String wait,
             @RequestParam(defaultValue = ExpectedCount.SETTLE) String settle) {
-        EventFilter filter = new EventFilter(parameters, OPTIONS, names);
+        EventFilter filter = new EventFilter(parameters, ExpectedCount.PARAMETERS, names);
         return checks.check(accounts.names(), after, filter, ExpectedCount.of(atLeast, exactly, wait, settle))
                 .thenApply(found -> new Events(views(found.events()), String.valueOf(found.cursor())));
     }
@@ -110,6 +113,9 @@ class EventsController {
             HttpServletResponse response)
             throws IOException {
         EventFilter filter = new EventFilter(parameters, Set.of("account", "after"), names);
+        if (lastId == null && !filter.sources().selectsAll()) { // a stream may resume after its queue was deleted
+            finder.requireNow(accounts.names(), filter.sources(), 409);
+        }
         response.setContentType(MediaType.TEXT_EVENT_STREAM_VALUE);
         response.setHeader("X-Accel-Buffering", "no"); // else nginx holds the events back
         EventStream events = new EventStream(

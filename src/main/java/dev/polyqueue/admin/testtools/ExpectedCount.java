@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.testtools;
 
+import java.util.Set;
 import dev.polyqueue.platform.web.InvalidRequest;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -9,12 +10,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isExact whether more are a failure too
  * @param maxWait how long to wait for so many
- * @param maxSettle how long an exact check then waits for the account to be quiet
+ * @param settle how long an exact check then waits for the account to be quiet, from the last receive of a message
  */
-record ExpectedCount(int count, boolean isExact, Duration maxWait, Duration maxSettle) {
+record ExpectedCount(int count, boolean isExact, Duration maxWait, Duration settle) {
 
     /** The default of the parameter {@code settle}. */
     static final String SETTLE = "3s";
+
+    /** The parameters that all checks have, besides their criteria. */
+    static final Set<String> PARAMETERS = Set.of("account", "after", "atLeast", "exactly", "wait", "settle");
 
     /**
      * Reads the parameters of a request. Without a count, a wait is for at least one, and no wait is a plain list.

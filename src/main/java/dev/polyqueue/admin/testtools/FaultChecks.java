@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.testtools;
 
+import java.util.function.BooleanSupplier;
 import java.util.ArrayList;
 import java.util.stream.Collectors;
 import java.util.concurrent.CompletableFuture;
@@ -26,16 +27,26 @@ class FaultChecks {
     /** Of faults, and of the kinds of requests that came instead. */
     private static final int MAX_LISTED = 5;
 
+    private static final Duration SETTLE = Durations.wait(ExpectedCount.SETTLE);
+
     private final Faults faults;
     private final RequestJournal journal;
     private final Waits waits;
+    private final CountedWait countedWait;
     private final SourceFinder finder;
     private final Executor executor;
 
-    FaultChecks(Faults faults, RequestJournal journal, Waits waits, SourceFinder finder, Executor testToolsExecutor) {
+    FaultChecks(
+            Faults faults,
+            RequestJournal journal,
+            Waits waits,
+            CountedWait countedWait,
+            SourceFinder finder,
+            Executor testToolsExecutor) {
         this.faults = faults;
         this.journal = journal;
         this.waits = waits;
+        this.countedWait = countedWait;
         this.finder = finder;
         this.executor = testToolsExecutor;
     }
@@ -71,11 +82,26 @@ class FaultChecks {
                 + (fault.isOver() ? "" : Words.within(wait)) + ", but it hit " + (hits == 0 ? "none" : hits) + ". " + reason;
     }
 
-    /** Fails with {@link CheckFailed} if a fault that is not left to chance has hit nothing. */
+    /**
+     * Fails with {@link CheckFailed} if a fault that is not left to chance has hit nothing. Consumers finish first, or the
+     * outcome would depend on whether their last request comes just before the end of the test or just after it.
+     */
     CompletableFuture<Void> verify(Set<String> accounts) {
-        List<Fault> idle = faults.sinceReset(accounts).stream()
+        BooleanSupplier isDecided = () -> withoutHits(accounts).stream().allMatch(Fault::isOver);
+        return isDecided.getAsBoolean()
+                ? failIfAny(accounts, withoutHits(accounts))
+                : countedWait
+                        .settle(accounts, SETTLE, SETTLE, isDecided)
+                        .thenCompose(settled -> failIfAny(accounts, withoutHits(accounts)));
+    }
+
+    private List<Fault> withoutHits(Set<String> accounts) {
+        return faults.sinceReset(accounts).stream()
                 .filter(fault -> fault.request().times() != null && fault.hits() == 0)
                 .toList();
+    }
+
+    private CompletableFuture<Void> failIfAny(Set<String> accounts, List<Fault> idle) {
         if (idle.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }

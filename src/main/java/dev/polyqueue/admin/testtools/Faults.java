@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.testtools;
 
+import java.util.Map;
 import dev.polyqueue.api.ApiNames;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
@@ -10,7 +11,6 @@ import dev.polyqueue.platform.web.InvalidRequest;
 import java.util.Objects;
 import java.util.Optional;
 import dev.polyqueue.admin.testtools.Fault.Effect;
-import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.web.ApiCall;
 import dev.polyqueue.platform.web.ConnectionDropped;
@@ -36,6 +36,9 @@ final class Faults implements FaultInjector, AccountState {
     private final Supplier<ApiNames> apis;
     private final Runnable endInterruptedWaits;
     private final Set<Poll> polls = ConcurrentHashMap.newKeySet();
+
+    /** The calls that a fault has delayed, until their actions are done. Without receives, which may wait much longer. */
+    private final Map<ApiCall, Fault> delayed = new ConcurrentHashMap<>();
 
     /** The faults that have hit the messages of receives, by the identity of the first message. */
     private final Cache<Delivery, Fault> byDelivery =
@@ -85,7 +88,7 @@ final class Faults implements FaultInjector, AccountState {
     }
 
     /** The faults that have hit a call or its messages. */
-    List<Fault> of(ApiCall call) {
+    List<Fault> thatHit(ApiCall call) {
         List<Fault> faults = all;
         if (faults.isEmpty()) {
             return faults;
@@ -109,8 +112,8 @@ final class Faults implements FaultInjector, AccountState {
     }
 
 
-    /** The faults of some accounts, in the order in which they were added. */
-    List<Fault> of(Set<String> accounts) {
+    /** The faults of some accounts that are not over, in the order in which they were added. */
+    List<Fault> active(Set<String> accounts) {
         return all.stream()
                 .filter(fault -> fault.isOf(accounts) && !fault.isOver())
                 .toList();
@@ -140,7 +143,12 @@ final class Faults implements FaultInjector, AccountState {
         for (Fault fault : faults) {
             if (fault.hit(call, account)) {
                 call.queueName(); // for the journal. The action may never look for the queue, and only this thread may
-                return after(fault, worker, () -> run(fault, call, action));
+                CompletableFuture<R> outcome = after(fault, worker, () -> run(fault, call, action));
+                if (!fault.delay().isZero() && !isReceive(call)) {
+                    delayed.put(call, fault);
+                    outcome.whenComplete((value, failure) -> delayed.remove(call));
+                }
+                return outcome;
             }
         }
         CompletableFuture<? extends R> result = action.get();
@@ -154,6 +162,11 @@ final class Faults implements FaultInjector, AccountState {
             now.stream().filter(added -> !faults.contains(added)).forEach(poll::offer);
         }
         return poll.<R>watch(result, worker);
+    }
+
+    /** How many requests of some accounts a fault has delayed that are not done yet, even if it was removed since. */
+    long countDelayedRequests(Set<String> accounts) {
+        return delayed.values().stream().filter(fault -> fault.isOf(accounts)).count();
     }
 
     private boolean isReceive(ApiCall call) {

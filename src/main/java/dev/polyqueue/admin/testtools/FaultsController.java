@@ -8,7 +8,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.platform.web.InvalidRequest;
-import dev.polyqueue.platform.web.InvalidRequestAdvice;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -25,10 +24,6 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.exc.UnrecognizedPropertyException;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Adds, awaits, lists and removes faults. */
 @Tag(name = "Faults")
@@ -37,10 +32,6 @@ import tools.jackson.databind.json.JsonMapper;
 @RequestMapping(TestToolsConfiguration.PATH + "/faults")
 class FaultsController {
 
-    /** Unlike that of Spring, it refuses unknown fields: a fault with a typo would do something else. */
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
 
     private final Faults faults;
     private final ApiNames apis;
@@ -87,27 +78,17 @@ class FaultsController {
     FaultView addFault(
             TestAccounts accounts,
             @RequestBody @Schema(implementation = FaultRequest.class) Map<String, Object> fields) {
-        Fault fault = read(fields).toFault(accounts.names(), apis, history.lastNumber());
+        Fault fault = StrictJson.read(fields, FaultRequest.class).toFault(accounts.names(), apis, history.lastNumber());
         faults.add(fault);
         return FaultView.of(fault);
     }
 
-    private static FaultRequest read(Map<String, Object> fields) {
-        try {
-            return JSON.convertValue(fields, FaultRequest.class);
-        } catch (UnrecognizedPropertyException unknown) {
-            throw new InvalidRequest("There is no field " + unknown.getPropertyName() + ". The fields are "
-                    + unknown.getKnownPropertyIds());
-        } catch (JacksonException invalid) {
-            throw new InvalidRequest(InvalidRequestAdvice.explanation(invalid));
-        }
-    }
 
     /** Lists the faults and how many requests they have hit. */
     @GetMapping
     FaultList listFaults(TestAccounts accounts) {
         return new FaultList(
-                faults.of(accounts.names()).stream().map(FaultView::of).toList());
+                faults.active(accounts.names()).stream().map(FaultView::of).toList());
     }
 
     /**
@@ -147,6 +128,7 @@ class FaultsController {
     /**
      * Checks that every fault has hit. Fails if one with {@code times} has hit no request since the last reset, even if it
      * has expired since: its test has not tested what it was written for. Faults that were removed do not count.
+     * Before it fails, it waits until the account is quiet, as an exact check does.
      */
     @PostMapping("/verify")
     @ResponseStatus(HttpStatus.NO_CONTENT)

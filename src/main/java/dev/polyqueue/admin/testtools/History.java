@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.testtools;
 
+import dev.polyqueue.platform.web.InvalidRequest;
 import dev.polyqueue.admin.testtools.EventLog.Chunk;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -9,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +29,6 @@ final class History implements AccountState {
     /** For how many messages to know that their content was written, as a power of 2. It is written again for the others. */
     private static final int WRITTEN_BITS = 15;
 
-    /** Called after new events, by the thread that has reported them. Must return immediately. */
-    private record Listener(Set<String> accounts, Runnable action) {}
 
     private final class Account {
         EventLog log = new EventLog(maxChunk, chunks::add);
@@ -49,7 +47,8 @@ final class History implements AccountState {
     /** The parts of all logs in the order of their creation. */
     private final ArrayDeque<Chunk> chunks = new ArrayDeque<>();
 
-    private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+    /** By account, so that an event costs nothing for the checks of other tests. The lists never change. */
+    private final Map<String, List<Runnable>> listeners = new HashMap<>();
 
     /** The ids of messages whose content was written, and the numbers of the events that have it, by a hash of the id. */
     private final long[] writtenIds = new long[1 << WRITTEN_BITS];
@@ -66,6 +65,13 @@ final class History implements AccountState {
     /** The latest number that an event or a request has got; 0 if there was none. */
     synchronized long lastNumber() {
         return lastNumber;
+    }
+
+    /** @throws InvalidRequest if a cursor lies in the future, so that a check after it could not see anything */
+    void checkCursor(@Nullable Long after) {
+        if (after != null && after > lastNumber()) {
+            throw new InvalidRequest("after must be the cursor of an earlier response of this server, not " + after);
+        }
     }
 
     /** Takes a number for something else that happens, such as a request, so that it can be put in order with events. */
@@ -137,7 +143,7 @@ final class History implements AccountState {
                 return List.of();
             }
             written = account.log.chunksFor(after);
-            if (after >= account.log.resetAt() && isListened(name)) {
+            if (after >= account.log.resetAt() && hasListeners(name)) {
                 reader = account.reader == null ? reader : account.reader;
                 account.reader = reader;
             }
@@ -184,25 +190,34 @@ final class History implements AccountState {
         return clients;
     }
 
-    private boolean isListened(String name) {
-        return listeners.stream().anyMatch(listener -> listener.accounts.contains(name));
+
+    /**
+     * Runs an action after each new event of some accounts. Returns what ends that.
+     *
+     * @param action called by the thread that reports the events, so it must return immediately
+     */
+    synchronized Runnable listen(Set<String> names, Runnable action) {
+        for (String name : names) {
+            listeners.merge(name, List.of(action), (others, added) -> Stream.concat(others.stream(), added.stream())
+                    .toList());
+        }
+        return () -> names.forEach(name -> stopListening(name, action));
     }
 
-    /** Runs an action after each new event of some accounts. Returns what ends that. */
-    Runnable listen(Set<String> names, Runnable action) {
-        Listener listener = new Listener(names, action);
-        listeners.add(listener);
-        return () -> {
-            listeners.remove(listener);
-            synchronized (this) {
-                for (String name : names) {
-                    Account account = accounts.get(name);
-                    if (account != null && !isListened(name)) {
-                        account.reader = null;
-                    }
-                }
-            }
-        };
+    private synchronized void stopListening(String name, Runnable action) {
+        listeners.computeIfPresent(name, (key, actions) -> {
+            List<Runnable> others = actions.stream().filter(each -> each != action).toList();
+            return others.isEmpty() ? null : others;
+        });
+        Account account = accounts.get(name);
+        if (account != null && !hasListeners(name)) {
+            account.reader = null;
+        }
+    }
+
+    /** Whether a check or a stream waits for events of an account. */
+    synchronized boolean hasListeners(String name) {
+        return listeners.containsKey(name);
     }
 
     /** Marks where {@link #sinceReset} begins. Earlier events stay, because a test that has failed links to them. */
@@ -236,7 +251,9 @@ final class History implements AccountState {
         if (events.isEmpty()) {
             return;
         }
+        List<Runnable> actions;
         synchronized (this) {
+            actions = listeners.getOrDefault(name, List.of());
             EventLog log = account(name).log;
             for (LoggedEvent event : events) {
                 bytes += log.add(++lastNumber, withNewContentOnly(event, log));
@@ -247,11 +264,7 @@ final class History implements AccountState {
                 }
             }
         }
-        for (Listener listener : listeners) {
-            if (listener.accounts.contains(name)) {
-                listener.action.run();
-            }
-        }
+        actions.forEach(Runnable::run);
     }
 
     private LoggedEvent withNewContentOnly(LoggedEvent event, EventLog log) {

@@ -1,15 +1,11 @@
 package dev.polyqueue.admin.testtools;
 
 import dev.polyqueue.api.ApiDescription;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.function.Function;
 import dev.polyqueue.platform.web.InvalidRequest;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import org.apache.commons.text.similarity.LevenshteinDistance;
 
 /** Checks the names of actions and errors that tests write. */
 final class KnownNames {
@@ -31,22 +27,11 @@ final class KnownNames {
         if (having.isEmpty()) {
             Set<String> known = new TreeSet<>();
             apis.forEach(api -> known.addAll(names.apply(api)));
-            throw new InvalidRequest(otherwise + ". " + suggestion(name, known));
+            throw new InvalidRequest(otherwise + ". "
+                    + Words.didYouMean(name, known, MAX_TYPOS).orElseGet(() -> "Choose from " + String.join(", ", known)));
         }
         return having;
     }
 
-    private static String suggestion(String name, Collection<String> known) {
-        String closest = known.stream()
-                .min(Comparator.comparingInt(each -> distance(each, name)))
-                .orElse("");
-        return distance(closest, name) <= MAX_TYPOS
-                ? "Did you mean " + closest + "?"
-                : "Choose from " + String.join(", ", known);
-    }
 
-    private static int distance(String one, String other) {
-        return LevenshteinDistance.getDefaultInstance()
-                .apply(one.toLowerCase(Locale.ROOT), other.toLowerCase(Locale.ROOT));
-    }
 }

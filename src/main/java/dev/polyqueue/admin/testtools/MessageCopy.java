@@ -8,10 +8,11 @@ import java.util.stream.Collectors;
 /**
  * A message in one consumer group of a queue, or on its way to one subscription of a topic.
  *
+ * @param arrival the number of its first event there
  * @param last the latest event of the message there
  * @param receives how often it was received there
  */
-record MessageCopy(EventSource source, MessageEvent last, int receives) {
+record MessageCopy(EventSource source, long arrival, MessageEvent last, int receives) {
 
     /** The copies of all messages that the events are about, as they are now. */
     static List<MessageCopy> of(List<MessageEvent> events) {

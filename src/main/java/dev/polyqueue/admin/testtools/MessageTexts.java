@@ -19,7 +19,7 @@ import org.springframework.stereotype.Component;
 @ConditionalOnTestTools
 final class MessageTexts {
 
-    /** How many lines a list in a text has at most, besides one for the rest. */
+    /** How many lines a list in a text has at most. */
     static final int MAX_LINES = 5;
 
     private final SourceNames names;

@@ -33,6 +33,8 @@ final class QuietAccounts {
     private final MessageService messages;
     private final Receivers receivers;
     private final Dispatcher pushes;
+    private final Faults faults;
+    private final Duplicates duplicates;
     private final Executor executor;
     private final Executor afterAPause;
 
@@ -42,16 +44,23 @@ final class QuietAccounts {
             MessageService messages,
             Receivers receivers,
             Dispatcher pushes,
+            Faults faults,
+            Duplicates duplicates,
             Executor accountExecutor) {
         this.queues = queues;
         this.messages = messages;
         this.receivers = receivers;
         this.pushes = pushes;
+        this.faults = faults;
+        this.duplicates = duplicates;
         this.executor = accountExecutor;
         this.afterAPause = CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, accountExecutor);
     }
 
-    /** Waits until no message or push is in flight. Completes with how many still are when the time is over, or with 0. */
+    /**
+     * Waits until no message, push or request that a fault has delayed is in flight. Completes with how many still are
+     * when the time is over, or with 0.
+     */
     CompletableFuture<Long> awaitNothingInFlight(Set<String> accounts, Duration atMost) {
         long deadline = System.nanoTime() + atMost.toNanos();
         return repeat(
@@ -59,13 +68,17 @@ final class QuietAccounts {
     }
 
     /**
-     * Waits until, for 200 ms, nothing has been in flight, and nothing visible where a consumer is polling. Completes with
-     * false if the time is over before.
+     * Waits until, for 200 ms, nothing has been in flight, and nothing visible or about to be duplicated where a consumer is
+     * polling. Completes with false if it gives up before. Cancelling it ends the wait.
+     *
+     * @param patience it gives up when no message has been received for so long, such as after a handler has failed
+     * @param atMost it gives up after this time even if messages are still being received
      */
-    CompletableFuture<Boolean> awaitQuiet(Set<String> accounts, Duration atMost) {
+    CompletableFuture<Boolean> awaitQuiet(Set<String> accounts, Duration patience, Duration atMost) {
         long deadline = System.nanoTime() + atMost.toNanos();
         QuietPeriod period = new QuietPeriod(accounts);
-        return repeat(period::isLongEnough, quiet -> quiet || isOver(deadline));
+        return repeat(
+                period::isLongEnough, quiet -> quiet || isOver(period.busyAt + patience.toNanos()) || isOver(deadline));
     }
 
     /** Counts, one after another, that have found nothing to do. */
@@ -78,15 +91,22 @@ final class QuietAccounts {
 
         private long deliveries;
 
+        /** When it began, or when a count last found that a message had been received. */
+        private long busyAt = System.nanoTime();
+
         QuietPeriod(Set<String> accounts) {
             this.accounts = accounts;
+            this.deliveries = deliveries();
         }
 
         CompletableFuture<Boolean> isLongEnough() {
             long startedAt = System.nanoTime();
             return count(accounts, QuietAccounts.this::work).thenApply(work -> {
                 long before = deliveries; // a message can be received and deleted between two counts
-                deliveries = accounts.stream().mapToLong(receivers::deliveries).sum();
+                deliveries = deliveries();
+                if (deliveries != before) {
+                    busyAt = System.nanoTime();
+                }
                 if (work > 0) {
                     since = null;
                 } else if (since == null || deliveries != before) {
@@ -95,19 +115,27 @@ final class QuietAccounts {
                 return since != null && startedAt - since >= QUIET.toNanos();
             });
         }
+
+        private long deliveries() {
+            return accounts.stream().mapToLong(receivers::deliveries).sum();
+        }
     }
 
     private CompletableFuture<Long> work(Queue queue, ConsumerGroup consumerGroup) {
         return receivers.isPolled(consumerGroup, POLLING)
-                ? messages.counts(queue, consumerGroup).thenApply(counts -> counts.inFlight() + counts.visible())
+                ? messages.counts(queue, consumerGroup)
+                        .thenApply(counts -> counts.inFlight()
+                                + counts.visible()
+                                + duplicates.countOvertaken(consumerGroup.id())
+                                + duplicates.countHeldBack(consumerGroup.id()))
                 : messages.countInFlight(queue, consumerGroup);
     }
 
-    /** The pushes in progress, plus a count for each consumer group. */
+    /** The pushes and delayed requests in progress, plus a count for each consumer group. */
     private CompletableFuture<Long> count(
             Set<String> accounts, BiFunction<Queue, ConsumerGroup, CompletableFuture<Long>> count) {
         CompletableFuture<Long> total = CompletableFuture.completedFuture(
-                accounts.stream().mapToLong(pushes::inProgress).sum());
+                accounts.stream().mapToLong(pushes::inProgress).sum() + faults.countDelayedRequests(accounts));
         for (String account : accounts) {
             for (Queue queue : queues.ofAccount(account)) {
                 for (ConsumerGroup consumerGroup : queue.allConsumerGroups()) {
@@ -133,7 +161,7 @@ final class QuietAccounts {
                 last.completeExceptionally(failure);
             } else if (isLast.test(result)) {
                 last.complete(result);
-            } else {
+            } else if (!last.isCancelled()) {
                 repeat(step, isLast, afterAPause, last);
             }
         });

@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.testtools;
 
+import java.util.function.IntSupplier;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import dev.polyqueue.engine.EngineException;
 import java.util.concurrent.Executor;
 import dev.polyqueue.platform.web.InvalidRequest;
@@ -18,9 +18,9 @@ class RequestChecks {
 
     private static final int MAX_LINES = 5;
 
-    private static final String INCOMPLETE =
-            "Some requests were dropped for lack of memory. To keep more, raise POLYQUEUE_HISTORY_SIZE.";
+    private static final String INCOMPLETE = Words.dropped("requests");
 
+    private final History history;
     private final RequestJournal journal;
     private final Faults faults;
     private final CountedWait countedWait;
@@ -30,6 +30,7 @@ class RequestChecks {
     private final Executor executor;
 
     RequestChecks(
+            History history,
             RequestJournal journal,
             Faults faults,
             CountedWait countedWait,
@@ -37,6 +38,7 @@ class RequestChecks {
             SourceNames names,
             WrongAccount wrongAccount,
             Executor testToolsExecutor) {
+        this.history = history;
         this.journal = journal;
         this.faults = faults;
         this.countedWait = countedWait;
@@ -54,11 +56,35 @@ class RequestChecks {
      */
     CompletableFuture<Selection> check(
             Set<String> accounts, @Nullable Long after, RequestFilter filter, ExpectedCount expected) {
+        history.checkCursor(after);
         checkFault(accounts, filter);
         return countedWait
-                .await(accounts, expected, () -> count(selected(journal.select(accounts, after), filter)))
+                .await(accounts, expected, new Counter(accounts, after, filter))
                 .thenCompose(waited -> checkSource(accounts, filter, expected))
                 .thenApplyAsync(known -> verdict(accounts, journal.select(accounts, after), filter, expected), executor);
+    }
+
+    /** Reads only what is new each time, because every request to the APIs needs the lock of the journal. */
+    private final class Counter implements IntSupplier {
+
+        private final Set<String> accounts;
+        private final RequestFilter filter;
+        private @Nullable Long cursor;
+        private long count;
+
+        Counter(Set<String> accounts, @Nullable Long after, RequestFilter filter) {
+            this.accounts = accounts;
+            this.cursor = after;
+            this.filter = filter;
+        }
+
+        @Override
+        public synchronized int getAsInt() {
+            Selection added = journal.select(accounts, cursor);
+            cursor = added.cursor();
+            count += count(selected(added, filter));
+            return (int) Math.min(Integer.MAX_VALUE, count);
+        }
     }
 
     private static List<RequestView> selected(Selection all, RequestFilter filter) {
@@ -83,20 +109,38 @@ class RequestChecks {
     /** A queue that a request has named is known even if it does not exist: a test may be about just that. */
     private CompletableFuture<?> checkSource(Set<String> accounts, RequestFilter filter, ExpectedCount expected) {
         String name = filter.source().name();
-        if (name == null || journal.after(0, accounts).stream().anyMatch(filter::selectsSource)) {
+        if (name == null) {
             return CompletableFuture.completedFuture(null);
         }
-        return finder.require(accounts, filter.source(), expected.count() > 0 ? 408 : 409)
-                .handle((sources, failure) -> {
-                    if (failure != null && !(EngineException.causeOf(failure) instanceof InvalidRequest)) {
-                        throw new CompletionException(EngineException.causeOf(failure));
-                    } // else several have that name, and the journal does not tell them apart
-                    if (failure == null && !names.name(sources.get(0)).equals(name)) {
-                        throw new InvalidRequest(
-                                "Requests are selected by the plain name, which is " + names.name(sources.get(0)));
+        List<RequestView> naming =
+                journal.after(0, accounts).stream().filter(filter::selectsSource).toList();
+        if (naming.stream().anyMatch(request -> !expected.isNone() || filter.selectsAction(request))) {
+            return CompletableFuture.completedFuture(null);
+        }
+        CompletableFuture<List<EventSource>> found = naming.isEmpty()
+                ? finder.require(accounts, filter.source(), expected.count() > 0 ? 408 : 409)
+                : finder.find(accounts, filter.source());
+        return found.exceptionallyCompose(failure -> EngineException.causeOf(failure) instanceof InvalidRequest
+                        ? CompletableFuture.completedFuture(List.of()) // the journal does not tell namesakes apart
+                        : CompletableFuture.failedFuture(failure))
+                .thenAccept(sources -> {
+                    if (!sources.isEmpty()) {
+                        checkSelectable(accounts, filter, expected, sources);
                     }
-                    return name;
                 });
+    }
+
+    private void checkSelectable(
+            Set<String> accounts, RequestFilter filter, ExpectedCount expected, List<EventSource> sources) {
+        String plainName = names.name(sources.get(0));
+        if (!plainName.equals(filter.source().name())) {
+            throw new InvalidRequest("Requests are selected by the plain name, which is " + plainName);
+        }
+        if (expected.isNone() && sources.stream().map(EventSource::dialect).noneMatch(filter::hasActionOf)) {
+            String text = "There can be no " + filter.noun() + filter.criteria() + ", because "
+                    + sources.get(0).dialect() + " has no such action.";
+            throw CheckFailed.conflict("WrongApi", text, accounts);
+        }
     }
 
     private Selection verdict(Set<String> accounts, Selection all, RequestFilter filter, ExpectedCount expected) {

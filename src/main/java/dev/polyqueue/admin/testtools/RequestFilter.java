@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.testtools;
 
+import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.platform.web.ApiError;
 import dev.polyqueue.api.ApiNames;
@@ -103,6 +104,13 @@ final class RequestFilter {
 
     boolean selectsAction(RequestView request) {
         return action == null || apis.of(request.dialect()).covers(action, request.action());
+    }
+
+    /** Whether it can select a request to an API. */
+    boolean hasActionOf(Dialect api) {
+        return action == null
+                || action.equals(RequestJournal.UNKNOWN_ACTION)
+                || apis.of(api).actions().contains(action);
     }
 
     boolean selectsSource(RequestView request) {

@@ -81,7 +81,7 @@ public final class RequestJournal implements CallListener, AccountState {
         }
         String account = accountOf(call);
         String owner = ownerOf(call, account);
-        List<Fault> hitBy = faults.of(call);
+        List<Fault> hitBy = faults.thatHit(call);
         String fault = call.fault() != null || hitBy.isEmpty() ? call.fault() : hitBy.get(0).id();
         boolean isReceive = apis.get().isReceive(call.dialect(), call.action());
         CallEntries entries = call.entries();

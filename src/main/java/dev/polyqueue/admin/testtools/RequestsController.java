@@ -11,7 +11,6 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import io.swagger.v3.oas.annotations.media.Schema;
-import java.util.Set;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -24,7 +23,6 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 @RequestMapping(TestToolsConfiguration.PATH + "/requests")
 class RequestsController {
 
-    private static final Set<String> OPTIONS = Set.of("account", "after", "atLeast", "exactly", "wait", "settle");
 
     private final RequestChecks checks;
     private final ApiNames apis;
@@ -54,7 +52,8 @@ class RequestsController {
      * @param atLeast how many requests are expected at least; 1 if only {@code wait} is given
      * @param exactly how many requests are expected; 0 for none
      * @param wait the longest time to wait for so many, such as {@code 5s} or {@code 200ms}, up to 10 minutes
-     * @param settle the longest time that {@code exactly} waits for the account to be quiet
+     * @param settle how long {@code exactly} waits for the account to be quiet. The time starts again whenever a message
+     *     is received, until {@code wait} is over once more
      */
     @GetMapping
     @ApiResponse(
@@ -77,7 +76,7 @@ class RequestsController {
             @RequestParam(required = false) @Nullable Integer exactly,
             @RequestParam(defaultValue = "0s") String wait,
             @RequestParam(defaultValue = ExpectedCount.SETTLE) String settle) {
-        RequestFilter filter = new RequestFilter(parameters, OPTIONS, apis);
+        RequestFilter filter = new RequestFilter(parameters, ExpectedCount.PARAMETERS, apis);
         return checks.check(accounts.names(), after, filter, ExpectedCount.of(atLeast, exactly, wait, settle))
                 .thenApply(found -> new Requests(found.requests(), String.valueOf(found.cursor())));
     }

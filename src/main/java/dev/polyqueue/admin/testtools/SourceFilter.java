@@ -45,6 +45,10 @@ record SourceFilter(
         return topic != null || subscription != null;
     }
 
+    boolean selectsAll() {
+        return !isAboutQueues() && !isAboutTopics() && region == null;
+    }
+
     /** The name of the queue or the topic; null for any. */
     @Nullable
     String name() {

@@ -59,13 +59,13 @@ final class SourceFinder {
      * are all selected. Fails with {@link InvalidRequest} if the name stands for several in one API.
      */
     CompletableFuture<List<EventSource>> find(Set<String> accounts, SourceFilter filter) {
-        return CompletableFuture.supplyAsync(
-                () -> {
-                    List<EventSource> found = selected(existing(accounts, filter), filter);
-                    checkUnique(found, filter.name());
-                    return found;
-                },
-                executor);
+        return CompletableFuture.supplyAsync(() -> findNow(accounts, filter), executor);
+    }
+
+    private List<EventSource> findNow(Set<String> accounts, SourceFilter filter) {
+        List<EventSource> found = selected(existing(accounts, filter), filter);
+        checkUnique(found, filter.name());
+        return found;
     }
 
     /**
@@ -74,15 +74,16 @@ final class SourceFinder {
      * @param status of that failure
      */
     CompletableFuture<List<EventSource>> require(Set<String> accounts, SourceFilter filter, int status) {
-        return find(accounts, filter)
-                .thenApplyAsync(
-                        found -> {
-                            if (found.isEmpty() && (filter.isAboutQueues() || filter.isAboutTopics())) {
-                                throw unknown(accounts, filter, status);
-                            }
-                            return found;
-                        },
-                        executor);
+        return CompletableFuture.supplyAsync(() -> requireNow(accounts, filter, status), executor);
+    }
+
+    /** Like {@link #require}, but blocks for the database. */
+    List<EventSource> requireNow(Set<String> accounts, SourceFilter filter, int status) {
+        List<EventSource> found = findNow(accounts, filter);
+        if (found.isEmpty() && !filter.selectsAll()) {
+            throw unknown(accounts, filter, status);
+        }
+        return found;
     }
 
     /**
@@ -159,6 +160,10 @@ final class SourceFinder {
     }
 
     private CheckFailed unknown(Set<String> accounts, SourceFilter filter, int status) {
+        if (!filter.isAboutQueues() && !filter.isAboutTopics()) {
+            String text = "There is no queue in " + Words.accounts(accounts) + " and region " + filter.region() + ".";
+            return new CheckFailed(status, "UnknownQueue", text, accounts);
+        }
         List<EventSource> all = existing(accounts, filter);
         List<EventSource> wholes = selected(all, filter.whole());
         String name = filter.name();

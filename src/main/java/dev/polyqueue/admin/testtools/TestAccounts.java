@@ -1,9 +1,10 @@
 package dev.polyqueue.admin.testtools;
 
+import java.util.Map;
 import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.platform.web.InvalidRequest;
 import jakarta.servlet.http.HttpServletRequest;
-import java.util.ArrayList;
+import java.lang.reflect.Parameter;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -76,8 +77,7 @@ record TestAccounts(Set<String> names) {
             HttpServletRequest http = Objects.requireNonNull(request.getNativeRequest(HttpServletRequest.class));
             String type = http.getContentType();
             boolean isForm = type != null && type.startsWith(MediaType.APPLICATION_FORM_URLENCODED_VALUE);
-            if (!http.getMethod().equals("GET")
-                    && !isForm) { // the fields of a form, which is refused later, are parameters too
+            if (!isForm || http.getMethod().equals("GET")) { // the fields of a form, which is refused later, are parameters too
                 checkParameters(http, parameter);
             }
             TestAccounts accounts = of(request);
@@ -85,18 +85,26 @@ record TestAccounts(Set<String> names) {
             return accounts;
         }
 
-        /** Requests that change something have no unknown parameter, so that a typo does not make them change other accounts. */
+        /** A parameter that was ignored would let a check pass that should fail, or a request change other accounts. */
         private static void checkParameters(HttpServletRequest request, MethodParameter accounts) {
-            List<String> known = new ArrayList<>(List.of(ACCOUNT));
-            Stream.of(accounts.getExecutable().getParameters())
+            List<Parameter> declared = Stream.of(accounts.getExecutable().getParameters())
                     .filter(parameter -> parameter.isAnnotationPresent(RequestParam.class))
-                    .forEach(parameter -> known.add(parameter.getName()));
-            for (String name : request.getParameterMap().keySet()) {
-                if (!known.contains(name)) {
-                    throw new InvalidRequest("There is no parameter " + name + ", only " + String.join(" and ", known)
-                            + ". Everything else is in the body");
+                    .toList();
+            boolean readsOthers = declared.stream().anyMatch(parameter -> parameter.getType() == Map.class);
+            List<String> known = Stream.concat(Stream.of(ACCOUNT), declared.stream().map(Parameter::getName))
+                    .toList();
+            request.getParameterMap().forEach((name, values) -> {
+                if (!readsOthers && !known.contains(name)) {
+                    throw new InvalidRequest("There is no parameter " + name + ", only " + Words.list(known)
+                            + (request.getMethod().equals("GET") ? "" : ". Everything else is in the body"));
                 }
-            }
+                if (values.length > 1) {
+                    throw new InvalidRequest("Give " + name + " only once");
+                }
+                if (known.contains(name) && values[0].isBlank()) {
+                    throw new InvalidRequest(name + " must not be empty");
+                }
+            });
         }
 
         private TestAccounts of(NativeWebRequest request) {
@@ -104,7 +112,7 @@ record TestAccounts(Set<String> names) {
             if (DEFAULT.equals(account)) {
                 return new TestAccounts(defaults);
             }
-            if (account != null && !account.isBlank()) {
+            if (account != null) {
                 if (!NUMBER.matcher(account).matches() && !defaults.contains(account)) {
                     throw new InvalidRequest("account must be a number, like the 12 digits of an access key, or default, not "
                             + account + ". The accounts of callers without one are " + String.join(", ", defaults));

@@ -31,6 +31,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 class TestToolsWebConfiguration {
 
     private static final int ACCOUNT_THREADS = 2;
+    private static final int CHECK_THREADS = 8;
 
     @Bean
     WebMvcConfigurer testToolsWebMvc(ApiNames apis, UnusedAccounts unused) {
@@ -49,10 +50,10 @@ class TestToolsWebConfiguration {
         };
     }
 
-    /** Finishes the requests that wait. Its threads block only while a client is slow to read. */
+    /** Finishes the requests that wait. Its tasks never wait for a client or for each other. */
     @Bean(destroyMethod = "shutdownNow")
     ExecutorService testToolsExecutor() {
-        return Executors.newCachedThreadPool(new PoolThreadFactory("test-tools"));
+        return Executors.newFixedThreadPool(CHECK_THREADS, new PoolThreadFactory("test-tools"));
     }
 
     /** Runs what blocks for the database. Has few threads, so that many tests at once do not slow down other clients. */

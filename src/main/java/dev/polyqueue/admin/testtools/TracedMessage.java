@@ -74,7 +74,8 @@ final class TracedMessage {
                     MessageCopy before = copies.get(source.identity());
                     int receives = (before == null ? 0 : before.receives())
                             + (event.type() == EventType.RECEIVED ? 1 : 0);
-                    copies.put(source.identity(), new MessageCopy(source, event, receives));
+                    long arrival = before == null ? event.number() : before.arrival();
+                    copies.put(source.identity(), new MessageCopy(source, arrival, event, receives));
                 }
             }
         }

@@ -1,5 +1,7 @@
 package dev.polyqueue.admin.testtools;
 
+import dev.polyqueue.platform.web.InvalidRequest;
+import java.util.concurrent.Semaphore;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +21,10 @@ final class Waits {
 
     private static final Duration DATABASE_POLL = Duration.ofMillis(250);
 
+    /** A wait goes on after its client has left, so the limit on connections does not bound them. */
+    static final int MAX_WAITS = 4_000;
+
+    private final Semaphore slots = new Semaphore(MAX_WAITS);
     private final History history;
     private final Executor executor;
 
@@ -59,9 +65,18 @@ final class Waits {
         }
 
         CompletableFuture<Boolean> begin(Set<String> accounts) {
+            if (!slots.tryAcquire()) {
+                return CompletableFuture.failedFuture(
+                        InvalidRequest.refused(429, "TooManyChecks", MAX_WAITS + " checks are waiting already"));
+            }
             Runnable stopListening = history.listen(accounts, () -> news.complete(true));
             test(CompletableFuture.completedFuture(false));
-            return result.whenCompleteAsync((met, failure) -> stopListening.run(), executor);
+            return result.whenCompleteAsync(
+                    (met, failure) -> {
+                        stopListening.run();
+                        slots.release();
+                    },
+                    executor);
         }
 
         private void test(CompletableFuture<Boolean> due) {

@@ -1,9 +1,10 @@
 package dev.polyqueue.admin.testtools;
 
+import java.util.Map;
+import java.util.Optional;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -53,11 +54,24 @@ final class Words {
     /** A sentence with the name that was probably meant, or else with all names, of which there must be one. */
     static String suggestion(String name, Collection<String> known) {
         List<String> sorted = known.stream().distinct().sorted().toList();
-        return sorted.stream()
-                .min(Comparator.comparingInt(each -> distance(each, name)))
-                .filter(closest -> distance(closest, name) <= MAX_TYPOS)
-                .map(closest -> "Did you mean " + closest + "?")
+        return didYouMean(name, sorted, MAX_TYPOS)
                 .orElseGet(() -> (sorted.size() == 1 ? "There is only " : "There are ") + list(sorted) + ".");
+    }
+
+    /** Asks for the first of the closest names; empty if all differ by more typos. */
+    static Optional<String> didYouMean(String name, Collection<String> known, int maxTypos) {
+        String written = name.toLowerCase(Locale.ROOT);
+        LevenshteinDistance typos = new LevenshteinDistance(maxTypos); // gives up at once on a name of another length
+        return known.stream()
+                .map(each -> Map.entry(each, typos.apply(each.toLowerCase(Locale.ROOT), written)))
+                .filter(candidate -> candidate.getValue() >= 0)
+                .min(Map.Entry.comparingByValue())
+                .map(closest -> "Did you mean " + closest.getKey() + "?");
+    }
+
+    /** The sentences for a check that needs events or requests which are no longer kept. */
+    static String dropped(String nouns) {
+        return "Some " + nouns + " were dropped for lack of memory. To keep more, raise POLYQUEUE_HISTORY_SIZE.";
     }
 
     /** Such as "a, b and c". Leaves out the end of a long list. */
@@ -75,8 +89,4 @@ final class Words {
         return accounts.size() == 1 ? "account " + accounts.iterator().next() : "the default account";
     }
 
-    private static int distance(String one, String other) {
-        return LevenshteinDistance.getDefaultInstance()
-                .apply(one.toLowerCase(Locale.ROOT), other.toLowerCase(Locale.ROOT));
-    }
 }

@@ -177,4 +177,34 @@ class AwaitedFaultsIT {
         await().until(() -> TestServer.shared().bean(RequestJournal.class).polledQueues(Set.of(account.number)).size() == polls);
         TestServer.shared().bean(Receivers.class).serve(account.number).join();
     }
+
+    @Test
+    void aCheckAndAResetWaitForARequestThatAFaultHasDelayed() throws Exception {
+        String id = account.inject("{'action':'SendMessage','delay':'1s'}");
+        Future<?> first = consumers.submit(() -> account.send(orders, "late"));
+        await().until(() -> account.get("faults/" + id).at("/hits").intValue() == 1);
+        assertThat(failure(account.get("events?queue=orders&exactly=0&settle=60s"), 409)).contains("but found 1");
+        first.get();
+
+        account.inject("{'action':'SendMessage','delay':'10m'}");
+        Future<?> second = consumers.submit(() -> account.send(orders, "held"));
+        await().until(() -> TestServer.shared().bean(Faults.class).countDelayedRequests(Set.of(account.number)) == 1);
+        account.post("reset?wait=60s", "");
+        second.get();
+
+        assertThat(account.receive(orders)).isEmpty();
+    }
+
+    @Test
+    void verifyingLetsTheConsumerFinish() {
+        account.inject("{'action':'DeleteMessage','error':true}");
+        account.send(orders, "one");
+        Message message = account.receive(orders).get(0);
+
+        CompletableFuture<Reply> verified = account.begin("POST", "faults/verify", "");
+        await().until(() -> verified.isDone() || TestServer.shared().bean(History.class).hasListeners(account.number));
+        assertThatThrownBy(() -> account.delete(orders, message)).isInstanceOf(SqsException.class);
+
+        assertThat(verified.join().status()).isEqualTo(204);
+    }
 }

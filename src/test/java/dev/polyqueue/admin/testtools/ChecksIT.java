@@ -1,7 +1,12 @@
 package dev.polyqueue.admin.testtools;
 
+import java.util.Set;
+import java.util.Map;
 import static dev.polyqueue.admin.testtools.Replies.failure;
 import static dev.polyqueue.admin.testtools.Replies.values;
+import static java.util.Map.entry;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -217,5 +222,88 @@ class ChecksIT {
                             .map(compartment -> test.tools.get("queues/jobs@" + compartment + "/idle").status()))
                     .containsExactlyInAnyOrder(200, 408);
         }
+    }
+
+    @Test
+    void anExactCheckOutlastsSettleWhileMessagesKeepBeingReceived() {
+        String orders = account.createQueue("orders");
+        String invoices = account.createQueue("invoices");
+        account.send(orders, "stuck");
+        account.receive(orders);
+        assertThat(values(account.get("events?queue=invoices&exactly=0&wait=10m&settle=100ms"), "type"))
+                .as("a message that stays in flight costs only settle")
+                .isEmpty();
+
+        long start = System.nanoTime();
+        CompletableFuture<Reply> none = account.begin("GET", "events?queue=invoices&exactly=0&wait=60s&settle=2s", "");
+        CompletableFuture<Reply> longerThanSettle = account.begin("GET", "events?queue=invoices&wait=3s", "");
+        for (boolean isLast = false; !isLast; start = System.nanoTime()) {
+            isLast = longerThanSettle.isDone();
+            account.send(isLast ? invoices : orders, "next");
+            account.receive(orders).forEach(order -> account.delete(orders, order));
+            assumeTrue(System.nanoTime() - start < 900_000_000, "This machine is too busy to keep receiving");
+        }
+
+        failure(none.join(), 409, "UnexpectedEvent");
+    }
+
+    @Test
+    void aCheckForNoneWaitsForADuplicateAndForBothOfItsConsumers() {
+        String orders = account.createQueue("orders");
+        String invoices = account.createQueue("invoices");
+        account.inject("{'queue':'orders','duplicate':true,'delay':'700ms'}");
+        account.send(orders, "order");
+        account.delete(orders, account.receive(orders).get(0));
+
+        CompletableFuture<List<Message>> duplicate = account.beginReceive(orders);
+        RequestJournal journal = TestServer.shared().bean(RequestJournal.class);
+        await().until(() -> duplicate.isDone() || !journal.polledQueues(Set.of(account.number)).isEmpty());
+        failure(account.get("events?queue=orders&type=received&exactly=1&settle=60s"), 409, "UnexpectedEvent");
+        account.delete(orders, duplicate.join().get(0));
+
+        account.inject("{'queue':'orders','duplicate':true}");
+        account.send(orders, "order");
+        account.receive(orders); // its consumer is slow
+        account.delete(orders, account.receive(orders).get(0));
+        CompletableFuture<Reply> none = account.begin("GET", "events?queue=invoices&exactly=0&settle=60s", "");
+        failure(account.get("events?queue=invoices&wait=500ms"), 408, "Timeout"); // longer than the quiet period
+        account.send(invoices, "invoice");
+
+        failure(none.join(), 409, "UnexpectedEvent");
+    }
+
+    @Test
+    void noParameterIsIgnoredOrCanNeverMatch() {
+        account.send(account.createQueue("orders"), "{\"items\":[1]}");
+        String fault = account.inject("{'action':'PurgeQueue','error':true}");
+
+        Map.ofEntries(
+                        entry("events?exactly=0&type=deleted&type=sent", "Give type only once"),
+                        entry("events?queue=orders&exactly=", "exactly must not be empty"),
+                        entry("events?exactly=0&messageId=", "messageId must not be empty"),
+                        entry("events?atLeast=1&bodyContains=", "bodyContains must not be empty"),
+                        entry("events?exactly=0&body.$.items.0=1", "like items.0.price"),
+                        entry("events?exactly=0&body.items%5B0%5D=1", "like items.0.price"),
+                        entry("events?exactly=0&attribute.=1", "no parameter attribute."),
+                        entry("events?exactly=0&after=1798761600000", "cursor of an earlier response"),
+                        entry("requests?exactly=0&after=1798761600000", "cursor of an earlier response"),
+                        entry("events?wait=0." + "1".repeat(100), "more than 64 characters"),
+                        entry("faults/" + fault + "?hit=1", "no parameter hit"),
+                        entry("queues/orders/idle?consumergroup=billing", "no parameter consumergroup"))
+                .forEach((path, hint) ->
+                        assertThat(failure(account.get(path), 400, "InvalidRequest")).contains(hint));
+        assertThat(failure(account.get("events?region=us-east-2&exactly=0"), 409, "UnknownQueue"))
+                .contains("and region us-east-2.");
+    }
+
+    @Test
+    void aMessageGroupOfAStandardQueueAndANumberInAnotherFormAreFound() {
+        String orders = account.createQueue("orders");
+        account.sqs.sendMessage(
+                send -> send.queueUrl(orders).messageBody("{\"amount\":10.0}").messageGroupId("tenant"));
+        account.delete(orders, account.receive(orders).get(0));
+
+        assertThat(values(account.get("events?messageGroup=tenant&body.amount=10"), "type"))
+                .containsExactly("sent", "received", "deleted");
     }
 }

@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.testtools;
 
+import dev.polyqueue.testing.TestServer;
 import static dev.polyqueue.admin.testtools.Replies.failure;
 import static dev.polyqueue.admin.testtools.Replies.values;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -105,6 +106,40 @@ class DeadLetterChecksIT {
     }
 
     @Test
+    void aDeadLetterCountsUnlessAnotherMessageWasSentAfterIt() {
+        String quickly = "'queue':'orders','wait':'50ms','processingTime':'1ms'";
+        tools.send(orders, "good");
+        Message good = tools.receive(orders).get(0);
+        sendAndFailThreeTimes();
+        assertThat(advance(quickly).join().at("/deliveries").asInt(0)).as("while another is in flight").isEqualTo(3);
+        tools.delete(orders, good);
+
+        sendAndFailThreeTimes();
+        tools.send(orders, "swallowed");
+        tools.delete(orders, tools.receive(orders).get(0));
+        assertThat(failure(advance(quickly).join(), 409, "MessageGone")).contains("deleted it", "swallowed");
+    }
+
+    private void sendAndFailThreeTimes() {
+        tools.send(orders, "bad");
+        for (int i = 0; i < 3; i++) {
+            release(orders, tools.receive(orders).get(0));
+        }
+        tools.receive(orders);
+    }
+
+    @Test
+    void aCallEndsWithItsTest() {
+        tools.receive(orders);
+        CompletableFuture<Reply> advance = advance("'queue':'orders','wait':'20s'");
+        await().until(() -> TestServer.shared().bean(History.class).hasListeners(tools.number));
+
+        tools.post("reset", "");
+
+        assertThat(failure(advance.join(), 409, "MessageGone")).contains("the account was reset");
+    }
+
+    @Test
     void theClockSaysWhyThereIsNoDeadLetter() {
         String quickly = "'queue':'orders','wait':'50ms','processingTime':'1ms'";
         tools.send(orders, "bad");
@@ -118,6 +153,8 @@ class DeadLetterChecksIT {
 
         failure(advance("'queue':'order','wait':'1ms'").join(), 408, "UnknownQueue");
         failure(advance("'queue':'dead'").join(), 409, "NoDeadLetterQueue");
+        assertThat(failure(advance(quickly + ",'consumer_group':'a'").join(), 400, "InvalidRequest"))
+                .contains("no field consumer_group");
         assertThat(failure(tools.get("events?queue=dead&type=deadLettered&exactly=0"), 409, "NoDeadLetterQueue"))
                 .contains("is a sent event");
         tools.sqs.deleteQueue(delete -> delete.queueUrl(test.url("dead")));

@@ -192,6 +192,18 @@ class EventsIT {
         }
     }
 
+    @Test
+    void thereIsNoStreamOfAnUnknownQueue() throws Exception {
+        account.createQueue("orders");
+
+        HttpResponse<Stream<String>> response = live("queue=order&account=" + account.number, BodyHandlers.ofLines());
+
+        try (Stream<String> lines = response.body()) {
+            assertThat(response.statusCode()).isEqualTo(409);
+            assertThat(lines).singleElement().asString().contains("Did you mean orders?");
+        }
+    }
+
     private static <T> HttpResponse<T> live(String parameters, BodyHandler<T> body) throws Exception {
         HttpRequest request = HttpRequest.newBuilder(
                         URI.create(TestServer.shared().url() + "/_polyqueue/events?" + parameters))

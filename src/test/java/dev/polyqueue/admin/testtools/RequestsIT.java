@@ -246,6 +246,8 @@ class RequestsIT {
                         "queu=orders", "no parameter queu")
                 .forEach((query, hint) ->
                         assertThat(failure(account.get("requests?exactly=0&" + query), 400)).contains(hint));
+        assertThat(failure(account.get("requests?action=PutMessages&queue=orders&exactly=0"), 409))
+                .startsWith("There can be no PutMessages request on orders, because SQS has no such action.");
         assertThat(failure(account.get("requests?exactly=0&fault=0"), 404)).contains("no fault 0");
 
         assertThatThrownBy(() -> account.send(orders + "-gone", "one")).isInstanceOf(SqsException.class);

@@ -79,7 +79,7 @@ final class TestAccount {
         }
     }
 
-    /** @param path below {@code /_polyqueue/}, with the query; gets the account */
+    /** @param path below {@code /_polyqueue/}, with the query; gets the account unless it has one */
     Reply get(String path) {
         return request("GET", path, "");
     }
@@ -93,9 +93,9 @@ final class TestAccount {
     }
 
     CompletableFuture<Reply> begin(String method, String path, String json) {
-        String separator = path.contains("?") ? "&" : "?";
+        String own = path.contains("account=") ? "" : (path.contains("?") ? "&" : "?") + "account=" + number;
         HttpRequest request = HttpRequest.newBuilder(
-                        URI.create(url + "/_polyqueue/" + path + separator + "account=" + number))
+                        URI.create(url + "/_polyqueue/" + path + own))
                 .header("Content-Type", "application/json")
                 .method(method, json.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(json))
                 .build();

@@ -1,0 +1,31 @@
+package dev.polyqueue.admin.testtools;
+
+import dev.polyqueue.platform.web.InvalidRequestAdvice;
+import dev.polyqueue.platform.web.InvalidRequest;
+import java.util.Map;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.exc.UnrecognizedPropertyException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Reads the bodies of requests. Unlike Spring, it refuses unknown fields: a request with a typo would do something else. */
+final class StrictJson {
+
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .build();
+
+    private StrictJson() {}
+
+    /** @throws InvalidRequest if a field is unknown or has the wrong type */
+    static <T> T read(Map<String, Object> fields, Class<T> type) {
+        try {
+            return JSON.convertValue(fields, type);
+        } catch (UnrecognizedPropertyException unknown) {
+            throw new InvalidRequest("There is no field " + unknown.getPropertyName() + ". The fields are "
+                    + unknown.getKnownPropertyIds());
+        } catch (JacksonException invalid) {
+            throw new InvalidRequest(InvalidRequestAdvice.explanation(invalid));
+        }
+    }
+}
