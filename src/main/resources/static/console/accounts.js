@@ -8,9 +8,6 @@ const { optgroup, option, select } = tags;
 
 const INTERVAL = 5000;
 
-/** The filters that name something in an account, and so mean nothing in another. */
-const OF_ONE_ACCOUNT = { after: '', event: '' };
-
 /** @typedef {{ accounts: Schemas['OwnerView'][], apis: Schemas['Api'][] }} AccountSelectorState */
 
 /**
@@ -46,7 +43,7 @@ export class AccountSelector extends Component {
     const owner = (queue ?? topic)?.account;
     const isDefault = this.state.apis.some(api => api.account === owner);
     if (!owner || !account || account === owner || account === DEFAULT_ACCOUNTS && isDefault) {
-      filter({ ...OF_ONE_ACCOUNT, account });
+      filter({ account, event: '' });
     } else {
       location.assign(address({ screen, filters: { account } }));
     }

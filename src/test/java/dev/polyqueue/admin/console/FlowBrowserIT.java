@@ -3,6 +3,7 @@ package dev.polyqueue.admin.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.testing.TestServer;
 import java.nio.charset.StandardCharsets;
@@ -165,6 +166,8 @@ class FlowBrowserIT {
         String fifo = client.urlOf("payments.fifo");
         client.sqs.sendMessage(message -> message.queueUrl(fifo).messageBody("pay").messageGroupId("a"));
         client.sqs.receiveMessage(request -> request.queueUrl(fifo).visibilityTimeout(900));
+        await().atMost(OverviewIT.UNTIL_COUNTED)
+                .until(() -> client.get("?search=fifo").at("/queues/0/blockedMessageGroups").asInt() == 1);
 
         pages.open("");
         pages.browser.await().until(driver -> driver.findElement(By.cssSelector("option[value='" + client.account + "']")));

@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
 class OverviewIT {
 
     /** Counts are cached for 100 times as long as counting took, which is long on a busy machine. */
-    private static final Duration UNTIL_COUNTED = Duration.ofMinutes(2);
+    static final Duration UNTIL_COUNTED = Duration.ofMinutes(2);
 
     private final ConsoleClient client = new ConsoleClient(TestServer.shared());
 
