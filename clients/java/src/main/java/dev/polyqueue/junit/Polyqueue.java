@@ -374,6 +374,10 @@ public final class Polyqueue {
         }
     }
 
+    void returnToRealTime() {
+        tools.send("DELETE", "clock", Map.of(), Map.of());
+    }
+
     /** @throws AssertionError if a fault has hit nothing */
     void verifyFaults() {
         tools.post("faults/verify", Map.of());

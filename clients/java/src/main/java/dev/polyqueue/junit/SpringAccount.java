@@ -1,6 +1,6 @@
 package dev.polyqueue.junit;
 
-import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.springframework.beans.factory.DisposableBean;
@@ -23,14 +23,14 @@ final class SpringAccount implements SmartLifecycle, ApplicationListener<Context
 
     private final ConfigurableApplicationContext context;
     private final ManagedAccount account;
-    private final AutoCloseable contextCloser;
+    private final AutoCloseable contextCloser = this::closeContext;
+    private final CountDownLatch destroyed = new CountDownLatch(1);
     private volatile boolean running;
     private @Nullable LongPollEnder longPollEnder;
 
     private SpringAccount(ConfigurableApplicationContext context, ManagedAccount account) {
         this.context = context;
         this.account = account;
-        this.contextCloser = context::close;
         TestRun.closeAtExit(contextCloser);
     }
 
@@ -85,7 +85,7 @@ final class SpringAccount implements SmartLifecycle, ApplicationListener<Context
 
     private void listenersHaveStopped() {
         if (closeLongPollEnder()) {
-            account.polyqueue().reset(Duration.ZERO); // for the clock
+            account.polyqueue().returnToRealTime();
         }
     }
 
@@ -96,7 +96,14 @@ final class SpringAccount implements SmartLifecycle, ApplicationListener<Context
             account.close();
         } finally {
             TestRun.forget(contextCloser);
+            destroyed.countDown();
         }
+    }
+
+    /** {@link TestRun} limits how long this takes. */
+    private void closeContext() throws InterruptedException {
+        context.close();
+        destroyed.await(); // close() may return at once if Spring's own shutdown hook is closing the context
     }
 
     private synchronized boolean closeLongPollEnder() {
