@@ -14,8 +14,8 @@ import org.springframework.context.event.ContextStoppedEvent;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
 
 /**
- * The bean that owns the account of an application context. It is defined before the application's beans and is in the
- * last phase, so it is stopped before any listener, and destroyed after all of them.
+ * The bean that owns the account of an application context. It is defined and created before the application's beans
+ * and is in the last phase, so it is stopped before any listener, and destroyed after all beans.
  */
 final class SpringAccount implements SmartLifecycle, ApplicationListener<ContextStoppedEvent>, DisposableBean {
 
@@ -37,8 +37,8 @@ final class SpringAccount implements SmartLifecycle, ApplicationListener<Context
     static Polyqueue register(ConfigurableApplicationContext context, ManagedAccount account) {
         RootBeanDefinition definition =
                 new RootBeanDefinition(SpringAccount.class, () -> new SpringAccount(context, account));
-        definition.setLazyInit(false);
         ((BeanDefinitionRegistry) context.getBeanFactory()).registerBeanDefinition(BEAN, definition);
+        context.addBeanFactoryPostProcessor(beans -> beans.getBean(BEAN));
         return account.polyqueue();
     }
 
