@@ -1,4 +1,4 @@
-import { Component } from './preact.module.js';
+import { Component, createRef } from './preact.module.js';
 import { tags } from './elements.js';
 import { inString, parse, unquoted } from './json.js';
 import { filter } from './route.js';
@@ -10,6 +10,7 @@ const MAX_COLUMNS = 6;
 /** How many characters all columns together have room for. */
 const MAX_CHARACTERS = 90;
 const MAX_SUGGESTED = 30;
+const LEAVING = ['pointerdown', 'focusin'];
 
 /**
  * The paths of the JSON fields that the address shows as columns, as in `?columns=customer.id,total`.
@@ -71,6 +72,20 @@ function suggestions(bodies) {
  * @extends {Component<{ filters: Filters, bodies: (string | undefined)[] }, { offered?: string[] }>}
  */
 export class ColumnChooser extends Component {
+  menu = createRef();
+
+  componentDidMount() {
+    LEAVING.forEach(type => addEventListener(type, this.closeIfOutside));
+  }
+
+  componentWillUnmount() {
+    LEAVING.forEach(type => removeEventListener(type, this.closeIfOutside));
+  }
+
+  closeIfOutside = ({ target }) => {
+    this.menu.current.open &&= this.menu.current.contains(target);
+  };
+
   /** What is offered stays as it is while the menu is open, whatever happens to the list. */
   toggled = event => {
     const { filters, bodies } = this.props;
@@ -102,17 +117,13 @@ export class ColumnChooser extends Component {
     }
   };
 
-  left = event => {
-    event.currentTarget.open &&= event.currentTarget.contains(event.relatedTarget);
-  };
-
   render() {
     const chosen = columnsOf(this.props.filters);
     const { offered } = this.state;
     const isFull = chosen.length >= MAX_COLUMNS;
-    return details({ class: 'menu', onToggle: this.toggled, onKeyDown: this.pressed, onFocusOut: this.left },
+    return details({ class: 'menu', ref: this.menu, onToggle: this.toggled, onKeyDown: this.pressed },
       summary(chosen.length > 0 ? `Columns (${chosen.length})` : 'Columns'),
-      offered && div({ tabindex: -1 },
+      offered && div(
         p({ class: 'note' }, isFull ? `At most ${MAX_COLUMNS} fields can be shown.` : 'Show JSON fields as columns'),
         offered.map(path => label({ key: path, class: 'check' },
           input({ type: 'checkbox', checked: chosen.includes(path), disabled: isFull && !chosen.includes(path),

@@ -83,6 +83,12 @@ class MessageSearchRepository {
             ORDER BY message_group, sequence LIMIT :rows
             """);
 
+    private static final String HAS_AFTER = """
+            SELECT EXISTS (
+              SELECT FROM delivery
+              WHERE consumer_group_id = :consumerGroupId AND id * :direction::int8 > :id::int8 * :direction::int8)
+            """;
+
     private static final String COUNT_UP_TO = """
             SELECT count(*) FROM (SELECT FROM delivery WHERE consumer_group_id = :consumerGroupId LIMIT :limit) AS few
             """;
@@ -271,9 +277,23 @@ class MessageSearchRepository {
     List<Row> byId(Search search, long after, int rows, int limit) {
         StatementSpec select = jdbc.sql(BY_ID)
                 .param("queueId", search.queue.id())
-                .param("direction", search.criteria.order().isNewestFirst() ? -1 : 1)
+                .param("direction", direction(search))
                 .param("id", after);
         return read(select, search, rows, limit);
+    }
+
+    /** Whether {@link #byId} has more to read. */
+    boolean hasAfter(Search search, long after) {
+        return jdbc.sql(HAS_AFTER)
+                .param("consumerGroupId", search.consumerGroupId)
+                .param("direction", direction(search))
+                .param("id", after)
+                .query(Boolean.class)
+                .single();
+    }
+
+    private static int direction(Search search) {
+        return search.criteria.order().isNewestFirst() ? -1 : 1;
     }
 
     /** Whether a consumer group of a standard queue has at most so many messages. Reads no more than that. */

@@ -81,14 +81,15 @@ public class MessageSearchService {
     }
 
     private SearchPage byId(Search search, @Nullable MessagePosition after, int limit) {
-        long start = after != null ? after.id() : search.criteria().order().isNewestFirst() ? Long.MAX_VALUE : 0;
-        List<Row> rows = repository.byId(search, start, MAX_ROWS, limit);
+        long id = after != null ? after.id() : search.criteria().order().isNewestFirst() ? Long.MAX_VALUE : 0;
+        List<Row> rows = repository.byId(search, id, MAX_ROWS, limit);
         if (rows.isEmpty()) {
             return new SearchPage(List.of(), null, 0);
         }
         Row last = rows.get(rows.size() - 1);
-        return new SearchPage(
-                matching(rows), MessagePosition.afterId(last.found().position().id()), last.number());
+        long lastId = last.found().position().id();
+        boolean hasMore = repository.hasAfter(search, lastId);
+        return new SearchPage(matching(rows), hasMore ? MessagePosition.afterId(lastId) : null, last.number(), true);
     }
 
     private SearchPage standard(Search search, @Nullable MessagePosition after, int limit) {
