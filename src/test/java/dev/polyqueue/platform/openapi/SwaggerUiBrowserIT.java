@@ -7,6 +7,8 @@ import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testing.Browser;
 import dev.polyqueue.testing.TestServer;
+import java.io.IOException;
+import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,7 +105,11 @@ class SwaggerUiBrowserIT {
 
     @ParameterizedTest
     @MethodSource("sending")
-    void messagesCanBeSentWithSwaggerUi(ApiDocument document, List<Step> steps) {
+    void messagesCanBeSentWithSwaggerUi(ApiDocument document, List<Step> steps) throws IOException {
+        String url = server.url()
+                + (Document.supplement(document).exists() ? "/v3/api-docs/" + document.id() : document.path());
+        // The first request generates the document, for which a busy machine needs longer than the browser waits.
+        URI.create(url).toURL().openStream().close();
         pick(document);
         Map<String, String> known = new HashMap<>();
         for (Step step : steps) {
@@ -122,9 +128,8 @@ class SwaggerUiBrowserIT {
         assertThat(browser.complaints()).isEmpty();
         assertThat(browser.requests())
                 .isNotEmpty()
-                .contains(server.url()
-                        + (Document.supplement(document).exists() ? "/v3/api-docs/" + document.id() : document.path()))
-                .allMatch(url -> url.startsWith(server.url() + "/"), "is to the server");
+                .contains(url)
+                .allMatch(request -> request.startsWith(server.url() + "/"), "is to the server");
     }
 
     private static void pick(ApiDocument document) {
@@ -159,6 +164,7 @@ class SwaggerUiBrowserIT {
             for (WebElement field : operation.findElements(input)) {
                 field.sendKeys(Keys.chord(Keys.CONTROL, "a"));
                 browser.driver().executeCdpCommand("Input.insertText", Map.of("text", value)); // pasted, not typed
+                browser.driver().executeScript("arguments[0].blur()", field); // else it is taken only after a delay
             }
         });
     }
