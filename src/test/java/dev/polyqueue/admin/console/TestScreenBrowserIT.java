@@ -67,7 +67,7 @@ class TestScreenBrowserIT {
         pages.see(By.linkText("Queues")).click();
         pages.seeText("The clock of account " + client.account + " is frozen and 5 days");
         pages.see(By.linkText("orders")).click();
-        pages.seeText("No messages");
+        pages.seeText("2 messages have left it");
         pages.see(By.cssSelector(".clocks a")).click();
         pages.seeText("Frozen");
         pages.press("Resume");
