@@ -12,6 +12,8 @@ const STOP_SECONDS = 30;
 const QUOTED_LINES = 50;
 const READY = 'POLYQUEUE_URL=';
 const CONTAINER_PORT = '9324';
+/** Settings that are meant for the application or another server, which this one would read too. */
+const NOT_INHERITED = /^(?!POLYQUEUE_QUEUES$)(POLYQUEUE|SPRING|SERVER|MANAGEMENT|LOGGING|OTEL)_/;
 const WINDOWS = process.platform === 'win32';
 
 /**
@@ -22,9 +24,7 @@ async function startServer(variables) {
   const image = variables.POLYQUEUE_IMAGE;
   const container = `polyqueue-${randomUUID()}`;
   const [program, ...args] = image ? containerCommand(image, container) : jarCommand(variables);
-  const env = Object.fromEntries(
-    Object.entries(variables).filter(([name]) => name === 'POLYQUEUE_QUEUES' || !name.startsWith('POLYQUEUE_')),
-  );
+  const env = Object.fromEntries(Object.entries(variables).filter(([name]) => !NOT_INHERITED.test(name)));
   // Detached, so that it can clean up when the whole process group of the tests is killed
   const child = spawn(program, args, { env, detached: true, windowsHide: true });
   const ended = new Promise((resolve) => child.once('exit', resolve).once('error', resolve));
@@ -78,7 +78,10 @@ function jarCommand(env) {
     );
   }
   const java = env.JAVA_HOME ? path.join(env.JAVA_HOME, 'bin', 'java') : 'java';
-  return [java, '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-jar', jar, '--polyqueue.ephemeral=true'];
+  return [
+    ...[java, '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-jar', jar, '--polyqueue.ephemeral=true'],
+    '--spring.config.location=classpath:/', // not an application.properties in the working directory
+  ];
 }
 
 function containerCommand(image, name) {

@@ -10,7 +10,7 @@ const USE = "require('polyqueue-test').usePolyqueue(); test('it', () => {});";
 /** Stands in for java and docker, because a real server takes many seconds to start. scripts/examples.sh starts a real one. */
 const standIn = (url) => `#!/bin/sh
 [ "$1" != port ] || { echo ${SERVER.host}; exit; }
-echo "started $* $(env | grep ^POLYQUEUE_ | sort | xargs)" >> log
+echo "started $* $(env | grep -e ^POLYQUEUE_ -e ^SERVER_ | sort | xargs)" >> log
 seq 30000
 echo POLYQUEUE_URL=${url}
 cat > /dev/null
@@ -46,11 +46,11 @@ describe('a server', { concurrency: 2 }, () => {
     test(`is started once and stopped by ${name}`, async (t) => {
       const { status, output, log } = await runWithoutServer(t, args, {
         files: { 'a.test.js': USE, 'b.test.js': USE, ...files },
-        variables: { POLYQUEUE_PORT: '1', POLYQUEUE_QUEUES: 'all.yaml' },
+        variables: { POLYQUEUE_PORT: '1', SERVER_PORT: '1', POLYQUEUE_QUEUES: 'all.yaml' },
       });
 
       assert.equal(status, 0, output);
-      assert.match(log(), /^started .*polyqueue\/polyqueue.jar --polyqueue.ephemeral=true POLYQUEUE_QUEUES=all.yaml\nstopped\n$/);
+      assert.match(log(), /^started .*polyqueue\/polyqueue.jar --polyqueue.ephemeral=true \S+ POLYQUEUE_QUEUES=all.yaml\nstopped\n$/);
     });
   }
 

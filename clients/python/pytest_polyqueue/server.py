@@ -3,6 +3,7 @@
 import collections
 import os
 import queue
+import re
 import subprocess
 import threading
 import uuid
@@ -13,6 +14,8 @@ STOP_SECONDS = 30
 QUOTED_LINES = 50
 READY = "POLYQUEUE_URL="
 CONTAINER_PORT = "9324"
+# Settings that are meant for the application or another server, which this one would read too
+NOT_INHERITED = re.compile(r"(?!POLYQUEUE_QUEUES$)(POLYQUEUE|SPRING|SERVER|MANAGEMENT|LOGGING|OTEL)_")
 
 
 class Server:
@@ -34,7 +37,7 @@ class Server:
                 stdin=subprocess.PIPE,
                 stdout=subprocess.PIPE,
                 stderr=subprocess.STDOUT,
-                env={k: v for k, v in os.environ.items() if k == "POLYQUEUE_QUEUES" or not k.startswith("POLYQUEUE_")},
+                env={name: value for name, value in os.environ.items() if not NOT_INHERITED.match(name)},
                 errors="replace",
                 start_new_session=True,  # so that it can clean up when the whole process group of the tests is killed
             )
@@ -93,7 +96,10 @@ def _jar_command() -> list[str]:
         )
     home = os.environ.get("JAVA_HOME")
     java = os.path.join(home, "bin", "java") if home else "java"
-    return [java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-jar", str(jar), "--polyqueue.ephemeral=true"]
+    return [
+        *(java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-jar", str(jar), "--polyqueue.ephemeral=true"),
+        "--spring.config.location=classpath:/",  # not an application.properties in the working directory
+    ]
 
 
 def _container_command(image: str, name: str) -> list[str]:

@@ -25,7 +25,7 @@ mns:
 # Stands in for java and docker, because a real server takes many seconds to start. scripts/examples.sh starts a real one
 STAND_IN = """#!/bin/sh
 [ "$1" != port ] || {{ echo {address}; exit; }}
-echo "started $* $(env | grep ^POLYQUEUE_ | sort | xargs)" >> {log}
+echo "started $* $(env | grep -e ^POLYQUEUE_ -e ^SERVER_ | sort | xargs)" >> {log}
 seq 30000
 echo POLYQUEUE_URL={url}
 cat > /dev/null

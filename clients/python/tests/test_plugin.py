@@ -139,13 +139,15 @@ def test_a_mistake_in_the_queue_file_ends_the_run_with_the_servers_text(project)
 
 def test_the_installed_server_is_started_once_and_stopped(project, server_log, monkeypatch):
     monkeypatch.setenv("POLYQUEUE_PORT", "1")
+    monkeypatch.setenv("SERVER_PORT", "1")
     monkeypatch.setenv("POLYQUEUE_QUEUES", "all.yaml")
     project.makepyfile(test_a=ONE_TEST, test_b=ONE_TEST)
 
     project.runpytest_subprocess().assert_outcomes(passed=2)
 
     started, stopped = server_log.read_text().splitlines()
-    assert started.endswith("polyqueue/polyqueue.jar --polyqueue.ephemeral=true POLYQUEUE_QUEUES=all.yaml")
+    assert "polyqueue/polyqueue.jar --polyqueue.ephemeral=true" in started
+    assert started.endswith("classpath:/ POLYQUEUE_QUEUES=all.yaml")
     assert stopped == "stopped"
 
 
