@@ -29,6 +29,7 @@ jobs:
           python-version: '3.14'
       - run: pip install pytest boto3
       - run: scripts/install.sh
+      - run: scripts/examples.sh --own-server ${{ matrix.example }}
       - run: scripts/examples.sh --bugs ${{ matrix.example }}
       - name: 50 runs in a row, while all cores are busy
         run: |
