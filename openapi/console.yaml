@@ -78,12 +78,35 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/Accounts"
+  /_polyqueue/clocks:
+    get:
+      tags:
+      - Server
+      summary: Lists the clocks that tests have moved or frozen
+      description: Each server has its own.
+      operationId: listClocks
+      parameters:
+      - name: account
+        in: query
+        description: "An account, or `default` for the default accounts. By default, all"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ChangedClocks"
   /_polyqueue/queues:
     get:
       tags:
       - Queues
       summary: Lists the queues of all APIs
-      description: "Sorted by name. With many messages, the counts may be some seconds old, and at first they may be missing."
+      description: "With many messages, the counts may be some seconds old, and at first they may be missing."
       operationId: listQueues
       parameters:
       - name: search
@@ -104,11 +127,19 @@ paths:
           - "null"
       - name: account
         in: query
+        description: "An account, or `default` for the default accounts. By default, all"
         required: false
         schema:
           type:
           - string
           - "null"
+      - name: sort
+        in: query
+        description: "`name`; `worst` for dead letters, then blocked message groups, then the age of the oldest message, then the backlog; `oldest`; or the highest count of `visible`, `inFlight` or `delayed` first"
+        required: false
+        schema:
+          type: string
+          default: name
       - name: empty
         in: query
         description: Whether to include queues without messages
@@ -496,6 +527,7 @@ paths:
           type:
           - string
           - "null"
+        example: "000000000000"
       - name: region
         in: query
         description: "The region that the queue is in. By default, any"
@@ -551,6 +583,7 @@ paths:
           type:
           - string
           - "null"
+        example: "000000000000"
       - name: region
         in: query
         description: "The region that the queue is in. By default, any"
@@ -572,7 +605,9 @@ paths:
       - Messages
       summary: Lists or searches messages without receiving them
       description: |-
-        Messages can also be selected by a field of a JSON body, such as `body.customer.id=42`, and by a message attribute, such as `attribute.color=red`, or `withoutAttribute=color`. `withoutSource=true` selects those that were never dead-lettered.
+        Messages can also be selected by a field of a JSON body, such as `body.customer.id=42`, and by a message attribute, such as `attribute.color=red`, or `withoutAttribute=color`. `withoutSource=true` selects those that were never dead-lettered. Texts and fields are also found inside Base64, JSON in a string, and the envelopes of SNS, MNS, CloudEvents and Celery. `field=customer.id,total` returns the values of up to 10 fields.
+
+        Up to 10,000 messages are sorted by the time of sending. More are listed by priority or channel, and then by when they become visible. FIFO queues are listed by message group.
 
         A long search answers after a quarter of a second with what it has found, perhaps nothing. As long as there is a `next`, ask again with it as `after`.
       operationId: listMessages
@@ -632,6 +667,11 @@ paths:
           type: integer
           format: int32
           default: 50
+      - name: field
+        in: query
+        description: "The paths of up to 10 JSON fields to return, such as `customer.id,total`"
+        schema:
+          type: string
       - $ref: "#/components/parameters/Search"
       - $ref: "#/components/parameters/State"
       - $ref: "#/components/parameters/SentAfter"
@@ -1089,6 +1129,7 @@ paths:
           type:
           - string
           - "null"
+        example: "000000000000"
       - name: region
         in: query
         description: "The region that the queue is in. By default, any"
@@ -1216,6 +1257,7 @@ paths:
           type:
           - string
           - "null"
+        example: "000000000000"
       - name: region
         in: query
         description: "The region that the queue is in. By default, any"
@@ -1786,7 +1828,7 @@ paths:
     get:
       tags:
       - Topics
-      summary: Lists the topics of all accounts by name
+      summary: Lists topics by name
       operationId: listTopics
       parameters:
       - name: search
@@ -1796,6 +1838,14 @@ paths:
         schema:
           type: string
           default: ""
+      - name: account
+        in: query
+        description: "An account, or `default` for the default accounts. By default, all"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
       responses:
         "200":
           description: OK
@@ -2086,6 +2136,162 @@ paths:
           description: No Content
         "404":
           $ref: "#/components/responses/NoSuchTopic"
+  /_polyqueue/diagram:
+    get:
+      tags:
+      - Queues
+      summary: "Shows how topics, queues, consumer groups and dead-letter queues are connected, with their counts"
+      description: "Has at most 100 nodes. Of more, it prefers those that are connected, and among them the worst queues."
+      operationId: showDiagram
+      parameters:
+      - name: search
+        in: query
+        description: "A part of a name, in any case. Selects what has it, and all that is connected with that"
+        required: false
+        schema:
+          type: string
+          default: ""
+      - name: account
+        in: query
+        description: "An account, or `default` for the default accounts. By default, all"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Diagram"
+  /_polyqueue/search:
+    get:
+      tags:
+      - Messages
+      summary: "Searches the messages that are in any queue, without receiving them"
+      description: |-
+        They are selected as in `listMessages`, by `search`, `body.<path>`, `attribute.<name>` and so on. `listTail` finds those that were consumed.
+
+        A long search answers within a second with what it has found, perhaps nothing. As long as there is a `next`, ask again with it as `after`.
+      operationId: searchAllQueues
+      parameters:
+      - name: account
+        in: query
+        description: "An account, or `default` for the default accounts. By default, all"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: after
+        in: query
+        description: The value of `next` in the previous response
+        required: false
+        schema:
+          type: string
+          default: "0"
+      - name: limit
+        in: query
+        description: "How many to list at most, from 1 to 500"
+        required: false
+        schema:
+          type: integer
+          format: int32
+          default: 50
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SearchResults"
+  /_polyqueue/tail:
+    get:
+      tags:
+      - Messages
+      summary: "Lists events of messages and requests, merged by their numbers"
+      description: |-
+        Needs the test tools. Includes what came before the reset or the deletion of an account.
+
+        `show` is `all`, `events`, `requests`, `problems`, or `departures` for the events with which a message has left a queue or was published. `queue` is the name of a queue or a topic. `search` is a message ID, or a text in the decoded body, the action or the error. `api`, `region`, `consumerGroup`, `messageGroup`, `body.<path>` and `attribute.<name>` select too, and `field=customer.id,total` returns the values of up to 10 fields.
+      operationId: listTail
+      parameters:
+      - name: account
+        in: query
+        description: "An account, or `default` for the default accounts. By default, all"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: after
+        in: query
+        description: Selects higher numbers
+        required: false
+        schema:
+          type: integer
+          format: int64
+          default: 0
+      - name: before
+        in: query
+        description: Selects lower numbers
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int64
+      - name: order
+        in: query
+        description: "`newest` or `oldest`: at which end to begin"
+        required: false
+        schema:
+          type: string
+          default: newest
+      - name: limit
+        in: query
+        description: "How many to list at most, from 1 to 500"
+        required: false
+        schema:
+          type: integer
+          format: int32
+          default: 200
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TailPage"
+  /_polyqueue/tail/message:
+    get:
+      tags:
+      - Messages
+      summary: "Shows a message of the tail with its whole body, whether or not it is still in a queue"
+      description: Needs the test tools.
+      operationId: showPastMessage
+      parameters:
+      - name: id
+        in: query
+        description: As its API shows it
+        required: true
+        schema:
+          type: string
+      - name: account
+        in: query
+        description: That of its queue or topic
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PastMessage"
 components:
   schemas:
     About:
@@ -2149,6 +2355,9 @@ components:
           items:
             type: integer
             format: int32
+        latest:
+          $ref: "#/components/schemas/Seconds"
+          description: The five minutes that end with the latest activity; absent if there was none in the last hour
         waiting:
           type: array
           description: "The clients that wait for messages, at most 100"
@@ -2251,6 +2460,36 @@ components:
       - changed
       - done
       - withoutSource
+    ChangedClock:
+      type: object
+      properties:
+        account:
+          type: string
+        frozen:
+          type: boolean
+        secondsAhead:
+          type: integer
+          format: int64
+          description: "Of real time; negative if it is behind, because it was frozen"
+      required:
+      - account
+      - frozen
+      - secondsAhead
+    ChangedClocks:
+      type: object
+      properties:
+        clocks:
+          type: array
+          description: The first 100 by account
+          items:
+            $ref: "#/components/schemas/ChangedClock"
+        total:
+          type: integer
+          format: int32
+          description: How many there are
+      required:
+      - clocks
+      - total
     DeadLetterCounts:
       type: object
       description: The counts of some messages. Those of the next page must be added.
@@ -2276,6 +2515,96 @@ components:
       - attributes
       - kinds
       - read
+    Diagram:
+      type: object
+      description: A diagram.
+      properties:
+        nodes:
+          type: array
+          items:
+            $ref: "#/components/schemas/DiagramNode"
+        edges:
+          type: array
+          items:
+            $ref: "#/components/schemas/DiagramEdge"
+        total:
+          type: integer
+          format: int32
+          description: How many nodes there would be without a limit
+      required:
+      - edges
+      - nodes
+      - total
+    DiagramEdge:
+      type: object
+      description: A way that messages take.
+      properties:
+        from:
+          type: string
+        to:
+          type: string
+        kind:
+          type: string
+          description: "`subscription`, `consumerGroup`, `deadLetters`, `copyTo` or `moveTo`"
+        filter:
+          type: string
+          description: "The tag of a subscription, or the filter of a consumer group; absent if it takes all messages"
+        maxReceiveCount:
+          type: integer
+          format: int32
+          description: After how many receives a message is dead-lettered
+        failure:
+          type: string
+          description: Why the latest push from this server failed; absent if it did not
+      required:
+      - from
+      - kind
+      - to
+    DiagramNode:
+      type: object
+      description: A part of a diagram.
+      properties:
+        id:
+          type: string
+          description: Unique in the diagram
+        kind:
+          type: string
+          description: "`topic`, `endpoint`, `queue`, `consumerGroup` or `deadLetterQueue`"
+        name:
+          type: string
+        api:
+          type: string
+        account:
+          type: string
+        region:
+          type: string
+        key:
+          type: string
+          description: "Of the queue that it is or belongs to, or the name of the topic"
+        group:
+          type: string
+          description: Selects its messages in the queue; absent if it is the queue itself
+        queue:
+          $ref: "#/components/schemas/QueueView"
+          description: Absent unless it is a queue
+        counts:
+          $ref: "#/components/schemas/MessageCounts"
+          description: "Of a consumer group, or of its dead letters; absent while they are being counted"
+        enabled:
+          type: boolean
+          description: Whether a consumer group gets new messages
+        waiting:
+          type: integer
+          format: int64
+          description: How many messages of a topic some subscription has not got yet
+      required:
+      - account
+      - api
+      - id
+      - key
+      - kind
+      - name
+      - region
     Error:
       type: object
       properties:
@@ -2296,19 +2625,40 @@ components:
         number:
           type: integer
           format: int64
-          description: Grows with every event
+          description: Grows with every event and request
         type:
           type: string
-          description: "What happened: `sent`, `deduplicated`, `dropped`, `received`, `extended`, `released`, `deadLettered`, `redriven`, `deleted`, `expired` or `purged`"
+          description: "What happened in a queue: `sent` (also the arrival of a dead letter), `deduplicated`, `dropped`, `received`, `extended`, `released`, `deadLettered`, `redriven`, `deleted`, `expired` or `purged`; or in a topic: `published`, `pushed`, `pushFailed` or `pushAbandoned`"
         time:
           type: string
           format: date-time
           description: By the clock of the account
         api:
           type: string
-          description: The API that the queue belongs to
+          description: The API that the queue or the topic belongs to
+        account:
+          type: string
+        region:
+          type: string
         queue:
           type: string
+          description: Absent in events of topics. The dead-letter queue of an OCI queue has its name followed by `-dlq`
+        queueKey:
+          type: string
+          description: "Selects the queue in the console's requests: its name, or the last part of its OCID"
+        consumerGroup:
+          type: string
+          description: "In OCI, the display name of the consumer group, or of that whose dead-letter queue it is. Absent if a message was sent to several"
+        consumerGroups:
+          type: array
+          description: "Those that a message was sent to, if there are several"
+          items:
+            type: string
+        topic:
+          type: string
+        subscription:
+          type: string
+          description: The one that the message was pushed to
         messageId:
           type: string
           description: As the API shows it; absent if unknown
@@ -2317,6 +2667,9 @@ components:
         body:
           type: string
           description: Absent if the message was sent before the server's start
+        decodedBody:
+          type: string
+          description: "What is inside the body, if that is Base64 or an envelope"
         attributes:
           type: object
           additionalProperties:
@@ -2336,10 +2689,18 @@ components:
         deadLetterQueue:
           type: string
           description: Where the message is now
+        attempt:
+          type: integer
+          format: int32
+          description: "The number of this attempt to push the message, from 1"
+        reason:
+          type: string
+          description: Why the push failed
       required:
+      - account
       - api
       - number
-      - queue
+      - region
       - time
       - type
     ExecutorView:
@@ -2475,6 +2836,25 @@ components:
       - messages
       - newest
       - oldest
+    MessageCounts:
+      type: object
+      properties:
+        visible:
+          type: integer
+          format: int64
+          description: Messages that can be received now
+        inFlight:
+          type: integer
+          format: int64
+          description: Messages that were received and are still hidden
+        delayed:
+          type: integer
+          format: int64
+          description: Messages that were never received and are still hidden
+      required:
+      - delayed
+      - inFlight
+      - visible
     MessageGroupPage:
       type: object
       description: A page of message groups.
@@ -2561,6 +2941,17 @@ components:
         body:
           type: string
           description: "In a list, at most the first 300 characters. Absent if not asked for"
+        decodedBody:
+          type: string
+          description: "What is inside the body's Base64 or envelope, as long as `body` at most; absent if it has neither"
+        excerpt:
+          type: string
+          description: "In the result of a search, the part of the decoded or original body around the first match"
+        fields:
+          type: object
+          additionalProperties:
+            type: string
+          description: "In a list, the values of the JSON fields that were asked for, by their paths; 300 characters at most"
         binary:
           type: boolean
           description: "Whether the body is no text, but Base64"
@@ -2660,6 +3051,30 @@ components:
       required:
       - account
       - queues
+    PastMessage:
+      type: object
+      description: A message as the history knows it.
+      properties:
+        body:
+          type: string
+          description: "Absent if it was sent before the server's start, or so long ago that it is forgotten"
+        decodedBody:
+          type: string
+          description: "What is inside the body, if that is Base64 or an envelope"
+        messageGroup:
+          type: string
+        attributes:
+          type: object
+          additionalProperties:
+            type: string
+          description: "By name, in Base64 if they are binary"
+        history:
+          type: array
+          description: "Its latest events in all queues, at most 500"
+          items:
+            $ref: "#/components/schemas/EventView"
+      required:
+      - history
     Problem:
       type: object
       description: A problem.
@@ -2704,10 +3119,14 @@ components:
           type: integer
           format: int64
           description: How many messages are in the dead-letter groups of the queue itself
+        blockedMessageGroups:
+          type: integer
+          format: int64
+          description: How many message groups wait for a first message that is hidden; only in FIFO queues
         oldest:
           type: string
           format: date-time
-          description: When the oldest message was sent; absent if there is none
+          description: When the oldest message was sent; absent if there is none. It is as long ago in real time as the message is old by the clock of the account
         deadLetterQueue:
           type: string
           description: The name of its dead-letter queue
@@ -2868,10 +3287,14 @@ components:
           type: integer
           format: int64
           description: How many messages are in the dead-letter groups of the queue itself
+        blockedMessageGroups:
+          type: integer
+          format: int64
+          description: How many message groups wait for a first message that is hidden; only in FIFO queues
         oldest:
           type: string
           format: date-time
-          description: When the oldest message was sent; absent if there is none
+          description: When the oldest message was sent; absent if there is none. It is as long ago in real time as the message is old by the clock of the account
         deadLetterQueue:
           type: string
           description: The name of its dead-letter queue
@@ -2970,6 +3393,184 @@ components:
       - original
       - queue
       - stored
+    RequestView:
+      type: object
+      description: "A request to one of the queue APIs. It has no credentials, signatures, receipt handles or message bodies."
+      properties:
+        number:
+          type: integer
+          format: int64
+          description: "Its position among all events and requests, taken when it was answered"
+        firstNumber:
+          type: integer
+          format: int64
+          description: The number of the first of several empty receives that this entry stands for; else `number`
+        time:
+          type: string
+          format: date-time
+          description: "When it was answered, by the clock of its account"
+        account:
+          type: string
+          description: That of the caller
+        api:
+          type: string
+          description: "`SQS`, `OCI` or `MNS`"
+        action:
+          type: string
+          description: "`unknown` if the API has no such action, or refused the request before it had read it"
+        queue:
+          type: string
+          description: "As the request names it, whether or not it exists. For OCI, the display name if it was found, else the OCID"
+        topic:
+          type: string
+        caller:
+          type: string
+          description: The client's IP address and port
+        status:
+          type: integer
+          format: int32
+          description: The HTTP status; 0 if there was no response
+        outcome:
+          type: string
+          enum:
+          - succeeded
+          - failed
+          - dropped
+        error:
+          type: string
+          description: "The code of the error, or of that of the first entry that failed"
+        errorMessage:
+          type: string
+          description: "The beginning of its text, without what could be secret"
+        fault:
+          type: string
+          description: The ID of the fault that hit it
+        entries:
+          type: integer
+          format: int32
+          description: "How many entries a batch had, or how many messages a receive returned"
+        failedEntries:
+          type: integer
+          format: int32
+          description: How many entries of a batch failed
+        count:
+          type: integer
+          format: int64
+          description: "How many requests this entry stands for. Consecutive empty receives from a queue share one, which describes the latest"
+        durationMillis:
+          type: integer
+          format: int64
+          description: "The time until the response, including the wait of a long poll"
+      required:
+      - account
+      - action
+      - api
+      - caller
+      - count
+      - durationMillis
+      - firstNumber
+      - number
+      - outcome
+      - status
+      - time
+    SearchResult:
+      type: object
+      description: "A message, and where it is."
+      properties:
+        api:
+          type: string
+        account:
+          type: string
+        region:
+          type: string
+        queue:
+          type: string
+          description: The name of the queue
+        key:
+          type: string
+          description: Identifies the queue in its account
+        group:
+          type: string
+          description: Selects the consumer group or dead-letter group in requests; absent if it is the primary one
+        consumerGroup:
+          type: string
+          description: "The display name of the consumer group, or of that whose dead letter it is; absent if the queue has only one"
+        dead:
+          type: boolean
+          description: Whether it is in a dead-letter queue
+        now:
+          type: string
+          format: date-time
+          description: The time of the account
+        message:
+          $ref: "#/components/schemas/MessageView"
+      required:
+      - account
+      - api
+      - dead
+      - key
+      - message
+      - now
+      - queue
+      - region
+    SearchResults:
+      type: object
+      description: "A page of results. It may have fewer than asked for, even none, although there are more."
+      properties:
+        results:
+          type: array
+          items:
+            $ref: "#/components/schemas/SearchResult"
+        queues:
+          type: integer
+          format: int32
+          description: How many queues there are to search
+        remaining:
+          type: integer
+          format: int64
+          description: How many of them are not searched to their end yet
+        next:
+          type: string
+          description: "As `after`, continues the search; absent at its end"
+      required:
+      - queues
+      - remaining
+      - results
+    Seconds:
+      type: object
+      description: "One value for each second, the oldest first."
+      properties:
+        sent:
+          type: array
+          items:
+            type: integer
+            format: int32
+        received:
+          type: array
+          items:
+            type: integer
+            format: int32
+        deleted:
+          type: array
+          items:
+            type: integer
+            format: int32
+        messages:
+          type: array
+          description: "How many were in the queue. With many messages, it changes less often"
+          items:
+            type: integer
+            format: int32
+        secondsAgo:
+          type: integer
+          format: int64
+          description: How long ago the last of these seconds was
+      required:
+      - deleted
+      - messages
+      - received
+      - secondsAgo
+      - sent
     Sent:
       type: object
       description: What became of a message that was valid.
@@ -3100,6 +3701,57 @@ components:
       - dead
       - live
       - name
+    TailEntry:
+      type: object
+      description: An event or a request in the tail.
+      properties:
+        number:
+          type: integer
+          format: int64
+          description: Its position among all events and requests. The events of a purge share one
+        event:
+          $ref: "#/components/schemas/EventView"
+          description: Without its message; absent if it is a request
+        request:
+          $ref: "#/components/schemas/RequestView"
+          description: Absent if it is an event
+        messageId:
+          type: string
+          description: As the API shows it; absent if unknown
+        excerpt:
+          type: string
+          description: "At most 300 characters of the decoded body: its beginning, or the part around what was searched for"
+        fields:
+          type: object
+          additionalProperties:
+            type: string
+          description: "The values of the JSON fields that were asked for, by their paths; 300 characters at most"
+      required:
+      - number
+    TailPage:
+      type: object
+      description: "A part of the tail. It may have fewer entries than asked for, even none, although there are more."
+      properties:
+        entries:
+          type: array
+          description: "The oldest first, in either order"
+          items:
+            $ref: "#/components/schemas/TailEntry"
+        cursor:
+          type: integer
+          format: int64
+          description: Everything that happens later has a higher number
+        next:
+          type: integer
+          format: int64
+          description: "Continues in the same order: as `before` if that is `newest`, else as `after`. Absent if nothing is left to read"
+        forgotten:
+          type: boolean
+          description: "Whether entries that were asked for may have been dropped, because there was no memory for them"
+      required:
+      - cursor
+      - entries
+      - forgotten
     TaskRequest:
       type: object
       properties:

@@ -17,12 +17,14 @@ servers:
 tags:
 - name: Events
   description: Wait for what happens to messages
+- name: Requests
+  description: Wait for what clients do
 - name: Faults
   description: Make requests fail
 - name: Clock
   description: Let time pass
 - name: Accounts
-  description: Start again from a known state
+  description: Get an account of your own and start again from a known state
 paths:
   /_polyqueue/events:
     get:
@@ -30,48 +32,58 @@ paths:
       - Events
       summary: Shows what happened to messages
       description: |-
-        Returns the selected events since the server's start. With `count` or `wait` it responds as soon as there are as many as expected, past ones included. With `none` it succeeds if there are none until the wait is over. A failed check says what came instead, and where the message is now. With `Accept: text/event-stream`, it sends the events as they happen.
+        Returns the selected events since the last reset of the account. With `atLeast` it responds as soon as there are so many, past ones included. With `exactly` it then waits until the account is quiet, and counts again. A failed check says what came instead, and where the messages are now. An unknown queue, consumer group, topic or subscription is a failure, also of a list or a stream. With `Accept: text/event-stream`, it sends the events as they happen.
 
         No request changes a message. The latest events are in memory, up to `POLYQUEUE_HISTORY_SIZE`.
 
-        Events can also be selected by a field of a JSON body, such as `body.customer.id=42`, and by a message attribute, such as `attribute.color=red`.
+        Events can also be selected by a field of a JSON body, such as `body.customer.id=42`, and by a message attribute, such as `attribute.color=red`. Bodies match as they are, inside Base64, and inside the envelopes of SNS, MNS, CloudEvents and Celery.
       operationId: findEvents
       parameters:
       - name: after
         in: query
-        description: Cursor of an earlier response. Only later events count
+        description: "Cursor of an earlier response. Only later events count, whether before or after a reset"
         required: false
         schema:
-          type: integer
+          type:
+          - integer
+          - "null"
           format: int64
-          default: 0
         example: 0
-      - name: count
+      - name: atLeast
         in: query
-        description: How many events are expected at least
+        description: How many events are expected at least; 1 if only `wait` is given
         required: false
         schema:
           type:
           - integer
           - "null"
           format: int32
-      - name: none
+      - name: exactly
         in: query
-        description: Whether no event is expected
+        description: How many events are expected; 0 for none
         required: false
         schema:
-          type: boolean
-          default: false
+          type:
+          - integer
+          - "null"
+          format: int32
       - name: wait
         in: query
-        description: "The longest time to wait, such as `5s` or `200ms`, up to 10 minutes"
+        description: "The longest time to wait for so many, such as `5s` or `200ms`, up to 10 minutes"
         required: false
         schema:
           type: string
           default: 0s
+      - name: settle
+        in: query
+        description: "How long `exactly` waits for the account to be quiet. The time starts again whenever a message is received, until `wait` is over once more"
+        required: false
+        schema:
+          type: string
+          default: 3s
       - name: account
         in: query
-        description: The account that the request is about
+        description: "The account that the request is about, 12 digits or `default`"
         schema:
           type: string
         example: "000000000000"
@@ -123,13 +135,13 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Unexpected"
+                $ref: "#/components/schemas/Problem"
         "409":
-          description: There was an event although none was expected
+          description: "More events than expected, or the check could not have failed"
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Unexpected"
+                $ref: "#/components/schemas/Problem"
   /_polyqueue/queues/{queue}/idle:
     get:
       tags:
@@ -140,11 +152,19 @@ paths:
       parameters:
       - name: queue
         in: path
-        description: "Name of the queue, or the last part of its OCID"
+        description: "Name of the queue, as for events"
         required: true
         schema:
           type: string
         example: empty
+      - name: consumerGroup
+        in: query
+        description: The only consumer group that counts
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
       - name: region
         in: query
         description: "Region of the queue, if there are several with that name"
@@ -162,7 +182,7 @@ paths:
           default: 0s
       - name: account
         in: query
-        description: The account that the request is about
+        description: "The account that the request is about, 12 digits or `default`"
         schema:
           type: string
         example: "000000000000"
@@ -179,6 +199,126 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/NotIdle"
+        "409":
+          description: "There is no such queue, or the application uses another account"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /_polyqueue/requests:
+    get:
+      tags:
+      - Requests
+      summary: Shows the requests to the queue APIs
+      description: |-
+        Returns the selected ones that were answered since the last reset of the account, refused ones included. With `atLeast` it responds as soon as there are so many, past ones included. With `exactly` it then waits until the account is quiet, and counts again. A failed check says what came instead.
+
+        The latest requests are in memory, without credentials, signatures, receipt handles and message bodies. Consecutive empty receives from a queue share one entry, and checks go by its `count`.
+      operationId: findRequests
+      parameters:
+      - name: after
+        in: query
+        description: "Cursor of an earlier response. Only later requests count, whether before or after a reset"
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int64
+        example: 0
+      - name: atLeast
+        in: query
+        description: How many requests are expected at least; 1 if only `wait` is given
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+      - name: exactly
+        in: query
+        description: How many requests are expected; 0 for none
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+      - name: wait
+        in: query
+        description: "The longest time to wait for so many, such as `5s` or `200ms`, up to 10 minutes"
+        required: false
+        schema:
+          type: string
+          default: 0s
+      - name: settle
+        in: query
+        description: "How long `exactly` waits for the account to be quiet. The time starts again whenever a message is received, until `wait` is over once more"
+        required: false
+        schema:
+          type: string
+          default: 3s
+      - name: account
+        in: query
+        description: "The account that the request is about, 12 digits or `default`"
+        schema:
+          type: string
+        example: "000000000000"
+      - name: action
+        in: query
+        description: Name of the action. Also selects its batch form
+        schema:
+          type: string
+        example: SendMessage
+      - name: queue
+        in: query
+        description: Name of the queue
+        schema:
+          type: string
+      - name: topic
+        in: query
+        description: Name of the topic
+        schema:
+          type: string
+      - name: outcome
+        in: query
+        description: How the request has ended
+        schema:
+          type: string
+          enum:
+          - succeeded
+          - failed
+          - dropped
+      - name: error
+        in: query
+        description: Code of the error
+        schema:
+          type: string
+      - name: fault
+        in: query
+        description: "ID of the fault that has hit the request, `true` for any, or `false` for none"
+        schema:
+          type: string
+          pattern: "^(true|false|[0-9]+)$"
+      responses:
+        "200":
+          description: The selected requests
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Requests"
+        "408":
+          description: Fewer requests than expected
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "409":
+          description: "More requests than expected, or the check could not have failed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Problem"
   /_polyqueue/faults:
     get:
       tags:
@@ -188,7 +328,7 @@ paths:
       parameters:
       - name: account
         in: query
-        description: The account that the request is about
+        description: "The account that the request is about, 12 digits or `default`"
         schema:
           type: string
         example: "000000000000"
@@ -204,14 +344,14 @@ paths:
       - Faults
       summary: Makes requests fail
       description: |-
-        Applies to the next requests of the account, to any of the three APIs that have the action and the error. If several faults match a request, the one that was added first applies.
+        Applies to the next requests of the account, to any of the three APIs that have the action and the error. If several faults match a request, the one that was added first applies. A fault for receives also hits those that already wait for messages.
 
         Exactly one of `error`, `drop`, `duplicate` and `reorder` says what happens, or only `delay`.
       operationId: addFault
       parameters:
       - name: account
         in: query
-        description: The account that the request is about
+        description: "The account that the request is about, 12 digits or `default`"
         schema:
           type: string
         example: "000000000000"
@@ -227,6 +367,12 @@ paths:
                   queue: payments
                   error: RequestThrottled
                   times: 2
+              oneEntryOfABatch:
+                value:
+                  action: DeleteMessage
+                  queue: payments
+                  error: true
+                  entries: 1
               lostResponse:
                 value:
                   action: SendMessage
@@ -270,7 +416,7 @@ paths:
       parameters:
       - name: account
         in: query
-        description: The account that the request is about
+        description: "The account that the request is about, 12 digits or `default`"
         schema:
           type: string
         example: "000000000000"
@@ -278,6 +424,61 @@ paths:
         "204":
           description: No Content
   /_polyqueue/faults/{id}:
+    get:
+      tags:
+      - Faults
+      summary: "Shows a fault, or waits for it to hit"
+      description: "With `hits` or `wait` it responds as soon as the fault has hit so many requests, past ones included, and these have been answered. A failed check says which requests came instead."
+      operationId: getFault
+      parameters:
+      - name: id
+        in: path
+        description: ID from `addFault`
+        required: true
+        schema:
+          type: string
+        example: "4711"
+      - name: hits
+        in: query
+        description: How many requests it is expected to hit; 1 if only `wait` is given
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+      - name: wait
+        in: query
+        description: "The longest time to wait, such as `5s` or `200ms`, up to 10 minutes"
+        required: false
+        schema:
+          type: string
+          default: 0s
+      - name: account
+        in: query
+        description: "The account that the request is about, 12 digits or `default`"
+        schema:
+          type: string
+        example: "000000000000"
+      responses:
+        "200":
+          description: The fault
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/FaultView"
+        "404":
+          description: There is no such fault
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "408":
+          description: Fewer hits than expected
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Problem"
     delete:
       tags:
       - Faults
@@ -293,24 +494,47 @@ paths:
         example: "1"
       - name: account
         in: query
-        description: The account that the request is about
+        description: "The account that the request is about, 12 digits or `default`"
         schema:
           type: string
         example: "000000000000"
       responses:
         "204":
           description: No Content
+  /_polyqueue/faults/verify:
+    post:
+      tags:
+      - Faults
+      summary: Checks that every fault has hit
+      description: "Fails if one with `times` has hit no request since the last reset, even if it has expired since: its test has not tested what it was written for. Faults that were removed do not count. Before it fails, it waits until the account is quiet, as an exact check does."
+      operationId: verifyFaults
+      parameters:
+      - name: account
+        in: query
+        description: "The account that the request is about, 12 digits or `default`"
+        schema:
+          type: string
+        example: "100000000001"
+      responses:
+        "204":
+          description: Every fault has hit
+        "409":
+          description: A fault has hit nothing
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Problem"
   /_polyqueue/clock:
     get:
       tags:
       - Clock
       summary: Shows the time of an account
-      description: "Each account has its own clock, which all times of its queues, messages and topics follow. After an hour without requests to the test tools, it shows real time again. Each server has its own clocks."
+      description: "Each account has its own clock, which all times of its queues, messages and topics follow. After an hour without requests to the test tools, it shows real time again. A restart keeps it, but servers that are running do not share their clocks."
       operationId: getClock
       parameters:
       - name: account
         in: query
-        description: The account that the request is about
+        description: "The account that the request is about, 12 digits or `default`"
         schema:
           type: string
         example: "100000000001"
@@ -325,11 +549,12 @@ paths:
       tags:
       - Clock
       summary: Returns to real time
+      description: "Messages that were visible stay visible. Delayed messages and those in flight stay hidden for as long as they had left, unless the clock was frozen and has fallen behind. If it was ahead, receipt handles of MNS from before are void, because they name the time when their message is visible again."
       operationId: resetClock
       parameters:
       - name: account
         in: query
-        description: The account that the request is about
+        description: "The account that the request is about, 12 digits or `default`"
         schema:
           type: string
         example: "100000000001"
@@ -340,6 +565,35 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/ShownClock"
+  /_polyqueue/clock/preview:
+    get:
+      tags:
+      - Clock
+      summary: "Tells what an advance would do, without moving the clock"
+      operationId: previewAdvance
+      parameters:
+      - name: by
+        in: query
+        description: "How far, as in `advanceClock`"
+        required: true
+        schema:
+          type: string
+        example: 14d
+      - name: account
+        in: query
+        description: "The account that the request is about, 12 digits or `default`"
+        schema:
+          type: string
+        example: "100000000001"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Advanced"
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
   /_polyqueue/clock/advance:
     post:
       tags:
@@ -350,7 +604,7 @@ paths:
       parameters:
       - name: account
         in: query
-        description: The account that the request is about
+        description: "The account that the request is about, 12 digits or `default`"
         schema:
           type: string
         example: "100000000001"
@@ -384,7 +638,7 @@ paths:
       parameters:
       - name: account
         in: query
-        description: The account that the request is about
+        description: "The account that the request is about, 12 digits or `default`"
         schema:
           type: string
         example: "100000000001"
@@ -404,7 +658,7 @@ paths:
       parameters:
       - name: account
         in: query
-        description: The account that the request is about
+        description: "The account that the request is about, 12 digits or `default`"
         schema:
           type: string
         example: "100000000001"
@@ -415,17 +669,126 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/ShownClock"
+  /_polyqueue/accounts:
+    post:
+      tags:
+      - Accounts
+      summary: Creates an account
+      description: "It has the queues that the server's files declare for the default accounts, and those of the body. It is deleted when neither the test tools nor an API have been used with it for an hour."
+      operationId: createAccount
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/QueueDeclaration"
+            examples:
+              withQueues:
+                value:
+                  queues: "sqs: {queues: [{name: orders, VisibilityTimeout: 60}]}"
+              refusedWithTypo:
+                value:
+                  queues: "sqs: {queues: [{nane: orders}]}"
+      responses:
+        "201":
+          description: Created
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AccountView"
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
+  /_polyqueue/accounts/{account}:
+    get:
+      tags:
+      - Accounts
+      summary: Shows an account with the queues that exist now
+      operationId: getAccount
+      parameters:
+      - name: account
+        in: path
+        description: "The account that the request is about, 12 digits or `default`"
+        required: true
+        schema:
+          type: string
+        example: "100000000002"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AccountView"
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
+    put:
+      tags:
+      - Accounts
+      summary: Declares queues in an account
+      description: "For applications whose credentials cannot be changed. Creates what is missing and changes what differs, and a reset creates it again if it was deleted. Replaces an earlier declaration, but deletes nothing."
+      operationId: declareQueues
+      parameters:
+      - name: account
+        in: path
+        description: "The account that the request is about, 12 digits or `default`"
+        required: true
+        schema:
+          type: string
+        example: "100000000002"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/QueueDeclaration"
+            examples:
+              withQueues:
+                value:
+                  queues: "mns: {queues: [{name: mails}]}"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AccountView"
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
+    delete:
+      tags:
+      - Accounts
+      summary: Deletes everything in an account
+      description: "Deletes all queues, topics, tasks, faults and snapshots, and returns the clock to real time. Receives that wait for messages fail. If the server has created queues in this account when it started, it creates them again."
+      operationId: deleteAccount
+      parameters:
+      - name: account
+        in: path
+        description: "The account that the request is about, 12 digits or `default`"
+        required: true
+        schema:
+          type: string
+        example: "100000000002"
+      responses:
+        "204":
+          description: No Content
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
   /_polyqueue/reset:
     post:
       tags:
       - Accounts
-      summary: Deletes everything of an account
-      description: "Deletes all queues with their messages, all topics, tasks, events, faults and snapshots, and returns the clock to real time. Clients stay connected. Receives that wait for messages of a deleted queue fail like any other request to it."
+      summary: Empties an account for the next test
+      description: "Ends all faults, and waits until no message is in flight; consumers get no new messages meanwhile. Then removes all messages, deduplication IDs, pushes and snapshots, and returns the clock to real time. Queues, consumer groups, topics, subscriptions and waiting receives remain, and declared ones that were deleted are created again. Checks then see only later events and requests."
       operationId: resetAccount
       parameters:
+      - name: wait
+        in: query
+        description: "The longest time to wait for messages in flight, such as `5s` or `200ms`"
+        required: false
+        schema:
+          type: string
+          default: 3s
       - name: account
         in: query
-        description: The account that the request is about
+        description: "The account that the request is about, 12 digits or `default`"
         schema:
           type: string
         example: "100000000001"
@@ -435,7 +798,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Deleted"
+                $ref: "#/components/schemas/Reset"
   /_polyqueue/snapshots:
     get:
       tags:
@@ -445,7 +808,7 @@ paths:
       parameters:
       - name: account
         in: query
-        description: The account that the request is about
+        description: "The account that the request is about, 12 digits or `default`"
         schema:
           type: string
         example: "100000000001"
@@ -473,7 +836,7 @@ paths:
         example: base
       - name: account
         in: query
-        description: The account that the request is about
+        description: "The account that the request is about, 12 digits or `default`"
         schema:
           type: string
         example: "100000000001"
@@ -501,7 +864,7 @@ paths:
         example: base
       - name: account
         in: query
-        description: The account that the request is about
+        description: "The account that the request is about, 12 digits or `default`"
         schema:
           type: string
         example: "100000000001"
@@ -525,7 +888,7 @@ paths:
         example: base
       - name: account
         in: query
-        description: The account that the request is about
+        description: "The account that the request is about, 12 digits or `default`"
         schema:
           type: string
         example: "100000000001"
@@ -538,8 +901,122 @@ paths:
                 $ref: "#/components/schemas/Snapshot"
         "400":
           $ref: "#/components/responses/InvalidRequest"
+  /_polyqueue/clock/advance-until-dead-lettered:
+    post:
+      tags:
+      - Clock
+      summary: Advances the clock until a message is dead-lettered
+      description: "Waits for a delivery, gives the consumer time to delete the message unless it releases it, advances the clock to the end of the visibility timeout, and repeats that. The message may be sent, received and even dead-lettered before the call, unless another was sent after that."
+      operationId: advanceUntilDeadLettered
+      parameters:
+      - name: account
+        in: query
+        description: "The account that the request is about, 12 digits or `default`"
+        schema:
+          type: string
+        example: "000000000000"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/UntilDeadLettered"
+      responses:
+        "200":
+          description: A message was dead-lettered
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeadLettered"
+        "408":
+          description: Nobody has received the message in time
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "409":
+          description: "The message was deleted, or the queue has no dead-letter queue"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /_polyqueue/report:
+    get:
+      tags:
+      - Events
+      summary: Tells what has happened in an account
+      description: "The text has the latest events and requests since the last reset, the messages that are left, and a link to the console."
+      operationId: getReport
+      parameters:
+      - name: account
+        in: query
+        description: "The account that the request is about, 12 digits or `default`"
+        schema:
+          type: string
+        example: "000000000000"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AccountReport"
 components:
   schemas:
+    AccountQueue:
+      type: object
+      description: A queue of an account.
+      properties:
+        api:
+          type: string
+          description: "`SQS`, `OCI` or `MNS`"
+        name:
+          type: string
+        url:
+          type: string
+          description: Only for SQS
+        id:
+          type: string
+          description: "The OCID, only for OCI Queue"
+      required:
+      - api
+      - name
+    AccountReport:
+      type: object
+      properties:
+        message:
+          type: string
+          description: Several lines for people
+      required:
+      - message
+    AccountView:
+      type: object
+      description: "An account, with credentials that select it. If an API has keys, they decide instead."
+      properties:
+        account:
+          type: string
+          description: "12 digits, or `default`"
+        region:
+          type: string
+          description: The region of declared SQS queues that name none
+        accessKeyId:
+          type: string
+          description: For SQS and MNS
+        secretAccessKey:
+          type: string
+        tenancyId:
+          type: string
+          description: For OCI Queue
+        queues:
+          type: array
+          items:
+            $ref: "#/components/schemas/AccountQueue"
+      required:
+      - accessKeyId
+      - account
+      - queues
+      - region
+      - secretAccessKey
+      - tenancyId
     Advance:
       type: object
       properties:
@@ -565,15 +1042,19 @@ components:
       - expired
       - now
       - visible
-    Deleted:
+    DeadLettered:
       type: object
       properties:
-        queues:
+        deliveries:
           type: integer
           format: int32
-          description: How many were deleted
+          description: How often the message was received before
+        event:
+          $ref: "#/components/schemas/EventView"
+          description: Its `deadLettered` event
       required:
-      - queues
+      - deliveries
+      - event
     Error:
       type: object
       properties:
@@ -594,19 +1075,40 @@ components:
         number:
           type: integer
           format: int64
-          description: Grows with every event
+          description: Grows with every event and request
         type:
           type: string
-          description: "What happened: `sent`, `deduplicated`, `dropped`, `received`, `extended`, `released`, `deadLettered`, `redriven`, `deleted`, `expired` or `purged`"
+          description: "What happened in a queue: `sent` (also the arrival of a dead letter), `deduplicated`, `dropped`, `received`, `extended`, `released`, `deadLettered`, `redriven`, `deleted`, `expired` or `purged`; or in a topic: `published`, `pushed`, `pushFailed` or `pushAbandoned`"
         time:
           type: string
           format: date-time
           description: By the clock of the account
         api:
           type: string
-          description: The API that the queue belongs to
+          description: The API that the queue or the topic belongs to
+        account:
+          type: string
+        region:
+          type: string
         queue:
           type: string
+          description: Absent in events of topics. The dead-letter queue of an OCI queue has its name followed by `-dlq`
+        queueKey:
+          type: string
+          description: "Selects the queue in the console's requests: its name, or the last part of its OCID"
+        consumerGroup:
+          type: string
+          description: "In OCI, the display name of the consumer group, or of that whose dead-letter queue it is. Absent if a message was sent to several"
+        consumerGroups:
+          type: array
+          description: "Those that a message was sent to, if there are several"
+          items:
+            type: string
+        topic:
+          type: string
+        subscription:
+          type: string
+          description: The one that the message was pushed to
         messageId:
           type: string
           description: As the API shows it; absent if unknown
@@ -615,6 +1117,9 @@ components:
         body:
           type: string
           description: Absent if the message was sent before the server's start
+        decodedBody:
+          type: string
+          description: "What is inside the body, if that is Base64 or an envelope"
         attributes:
           type: object
           additionalProperties:
@@ -634,15 +1139,23 @@ components:
         deadLetterQueue:
           type: string
           description: Where the message is now
+        attempt:
+          type: integer
+          format: int32
+          description: "The number of this attempt to push the message, from 1"
+        reason:
+          type: string
+          description: Why the push failed
       required:
+      - account
       - api
       - number
-      - queue
+      - region
       - time
       - type
     Events:
       type: object
-      description: "The events, if they are as the request expects."
+      description: The selected events.
       properties:
         events:
           type: array
@@ -665,17 +1178,22 @@ components:
       - faults
     FaultRequest:
       type: object
-      description: "A fault as tests describe it, in JSON. Everything is optional, but something must happen."
       properties:
         action:
           type: string
-          description: The name of the action that it happens to
+          description: The name of the action that it happens to. It also happens to the batch form of that action
         queue:
           type: string
           description: The name of the queue that it happens to
         error:
-          type: string
-          description: The code of the error with which requests fail
+          type:
+          - string
+          - boolean
+          description: "The code of the error with which requests fail, or `true` for one that the SDKs of each API do not retry"
+        entries:
+          type: integer
+          format: int32
+          description: Lets only so many entries at the beginning of a batch fail with the error. The others are done. A request for one message counts as a batch of one
         delay:
           type: string
           description: "How long requests take longer, or messages are held back"
@@ -702,7 +1220,7 @@ components:
           description: Determines which requests are hit. The same ones are every time
         expiresIn:
           type: string
-          description: "How long it applies at most, in real time"
+          description: "How long it applies at most, in real time, unless a reset ends it before. By default `10m`"
     FaultView:
       type: object
       description: A fault in a response.
@@ -711,13 +1229,19 @@ components:
           type: string
         action:
           type: string
-          description: The name of the action that it happens to
+          description: The name of the action that it happens to. It also happens to the batch form of that action
         queue:
           type: string
           description: The name of the queue that it happens to
         error:
-          type: string
-          description: The code of the error with which requests fail
+          type:
+          - string
+          - boolean
+          description: "The code of the error with which requests fail, or `true` for one that the SDKs of each API do not retry"
+        entries:
+          type: integer
+          format: int32
+          description: Lets only so many entries at the beginning of a batch fail with the error. The others are done. A request for one message counts as a batch of one
         delay:
           type: string
           description: "How long requests take longer, or messages are held back"
@@ -744,7 +1268,7 @@ components:
           description: Determines which requests are hit. The same ones are every time
         expiresIn:
           type: string
-          description: "How long it applies at most, in real time"
+          description: "How long it applies at most, in real time, unless a reset ends it before. By default `10m`"
         remaining:
           type: integer
           format: int32
@@ -758,7 +1282,7 @@ components:
       - id
     Left:
       type: object
-      description: "How many messages are left, in all consumer groups of the queue. Dead letters do not count."
+      description: "How many messages are left, in all selected consumer groups. Dead letters do not count."
       properties:
         visible:
           type: integer
@@ -791,6 +1315,133 @@ components:
       - message
       - messages
       - status
+    Problem:
+      type: object
+      description: "An error of the server's own endpoints, such as `{\"code\":\"NotFound\",\"message\":\"Not Found\",\"status\":404`}. The APIs have their own formats."
+      properties:
+        code:
+          type: string
+          description: A name for programs
+        message:
+          type: string
+          description: "What is wrong, and how to correct it"
+        status:
+          type: integer
+          format: int32
+          description: "The HTTP status, at least 400"
+      required:
+      - code
+      - message
+      - status
+    QueueDeclaration:
+      type: object
+      properties:
+        queues:
+          type: string
+          description: "The text of a queue file, in YAML or JSON"
+    RequestView:
+      type: object
+      description: "A request to one of the queue APIs. It has no credentials, signatures, receipt handles or message bodies."
+      properties:
+        number:
+          type: integer
+          format: int64
+          description: "Its position among all events and requests, taken when it was answered"
+        firstNumber:
+          type: integer
+          format: int64
+          description: The number of the first of several empty receives that this entry stands for; else `number`
+        time:
+          type: string
+          format: date-time
+          description: "When it was answered, by the clock of its account"
+        account:
+          type: string
+          description: That of the caller
+        api:
+          type: string
+          description: "`SQS`, `OCI` or `MNS`"
+        action:
+          type: string
+          description: "`unknown` if the API has no such action, or refused the request before it had read it"
+        queue:
+          type: string
+          description: "As the request names it, whether or not it exists. For OCI, the display name if it was found, else the OCID"
+        topic:
+          type: string
+        caller:
+          type: string
+          description: The client's IP address and port
+        status:
+          type: integer
+          format: int32
+          description: The HTTP status; 0 if there was no response
+        outcome:
+          type: string
+          enum:
+          - succeeded
+          - failed
+          - dropped
+        error:
+          type: string
+          description: "The code of the error, or of that of the first entry that failed"
+        errorMessage:
+          type: string
+          description: "The beginning of its text, without what could be secret"
+        fault:
+          type: string
+          description: The ID of the fault that hit it
+        entries:
+          type: integer
+          format: int32
+          description: "How many entries a batch had, or how many messages a receive returned"
+        failedEntries:
+          type: integer
+          format: int32
+          description: How many entries of a batch failed
+        count:
+          type: integer
+          format: int64
+          description: "How many requests this entry stands for. Consecutive empty receives from a queue share one, which describes the latest"
+        durationMillis:
+          type: integer
+          format: int64
+          description: "The time until the response, including the wait of a long poll"
+      required:
+      - account
+      - action
+      - api
+      - caller
+      - count
+      - durationMillis
+      - firstNumber
+      - number
+      - outcome
+      - status
+      - time
+    Requests:
+      type: object
+      description: The selected requests.
+      properties:
+        requests:
+          type: array
+          items:
+            $ref: "#/components/schemas/RequestView"
+        cursor:
+          type: string
+          description: The value of `after` that selects later requests and events only
+      required:
+      - cursor
+      - requests
+    Reset:
+      type: object
+      properties:
+        inFlight:
+          type: integer
+          format: int64
+          description: How many messages were still in flight when the wait was over. They are gone too
+      required:
+      - inFlight
     ShownClock:
       type: object
       description: "A clock. If the request is about several accounts, it is that of the first one by name."
@@ -833,36 +1484,20 @@ components:
             $ref: "#/components/schemas/Snapshot"
       required:
       - snapshots
-    Unexpected:
+    UntilDeadLettered:
       type: object
-      description: "The events, if they are not as the request expects."
       properties:
-        code:
+        queue:
           type: string
-        message:
+          description: "The queue that the message is received from, named as for events"
+        consumerGroup:
           type: string
-        status:
-          type: integer
-          format: int32
-        events:
-          type: array
-          description: Those that were selected
-          items:
-            $ref: "#/components/schemas/EventView"
-        closest:
-          type: array
-          description: Others that come closest
-          items:
-            $ref: "#/components/schemas/EventView"
-        cursor:
+          description: The only consumer group to watch
+        wait:
           type: string
-      required:
-      - closest
-      - code
-      - cursor
-      - events
-      - message
-      - status
+        processingTime:
+          type: string
+          description: "How long the consumer gets to delete the message, in real time; `1500ms` by default, because frameworks collect deletions for up to a second"
   responses:
     InvalidRequest:
       description: The request cannot be served as it is. Nothing was changed
