@@ -2,7 +2,7 @@ package dev.polyqueue.admin.console;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.polyqueue.admin.testtools.MessageHistory;
+import dev.polyqueue.admin.testtools.history.MessageHistory;
 import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessageGroup;

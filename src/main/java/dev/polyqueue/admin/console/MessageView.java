@@ -3,7 +3,7 @@ package dev.polyqueue.admin.console;
 import dev.polyqueue.admin.MessageBodies;
 import java.util.Objects;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.polyqueue.admin.testtools.EventView;
+import dev.polyqueue.admin.testtools.history.EventView;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.search.FoundMessage;

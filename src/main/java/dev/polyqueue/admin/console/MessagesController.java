@@ -1,8 +1,8 @@
 package dev.polyqueue.admin.console;
 
 import dev.polyqueue.admin.console.MessageSearch.MessagePage;
-import dev.polyqueue.admin.testtools.EventView;
-import dev.polyqueue.admin.testtools.MessageHistory;
+import dev.polyqueue.admin.testtools.history.EventView;
+import dev.polyqueue.admin.testtools.history.MessageHistory;
 import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageSearchService;

@@ -19,11 +19,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.ObjectProvider;
-import dev.polyqueue.admin.testtools.EventView;
-import dev.polyqueue.admin.testtools.MessageHistory;
-import dev.polyqueue.admin.testtools.MessageHistory.NumberedEvent;
-import dev.polyqueue.admin.testtools.RequestJournal;
-import dev.polyqueue.admin.testtools.RequestView;
+import dev.polyqueue.admin.testtools.history.EventView;
+import dev.polyqueue.admin.testtools.history.MessageHistory;
+import dev.polyqueue.admin.testtools.history.MessageHistory.NumberedEvent;
+import dev.polyqueue.admin.testtools.journal.RequestJournal;
+import dev.polyqueue.admin.testtools.journal.RequestView;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 

@@ -5,8 +5,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.nio.charset.StandardCharsets;
-import dev.polyqueue.admin.testtools.EventView;
-import dev.polyqueue.admin.testtools.RequestView;
+import dev.polyqueue.admin.testtools.history.EventView;
+import dev.polyqueue.admin.testtools.journal.RequestView;
 
 /**
  * An event or a request in the tail.

@@ -10,9 +10,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.nio.charset.StandardCharsets;
 import dev.polyqueue.admin.MessageBodies;
-import dev.polyqueue.admin.testtools.EventView;
-import dev.polyqueue.admin.testtools.RequestView;
-import dev.polyqueue.admin.testtools.RequestView.Outcome;
+import dev.polyqueue.admin.testtools.history.EventView;
+import dev.polyqueue.admin.testtools.journal.RequestView;
+import dev.polyqueue.admin.testtools.journal.RequestView.Outcome;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 

@@ -18,7 +18,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Conditional(ConditionalOnTestTools.Enabled.class)
-@interface ConditionalOnTestTools {
+public @interface ConditionalOnTestTools {
 
     final class Enabled implements Condition {
 

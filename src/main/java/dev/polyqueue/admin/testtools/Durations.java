@@ -7,15 +7,15 @@ import java.time.temporal.ChronoUnit;
 import org.springframework.boot.convert.DurationStyle;
 
 /** Reads durations such as {@code 5s}, {@code 200ms}, {@code 14d} and {@code PT15M}. A number without a unit, such as {@code 0.3}, is in seconds. */
-final class Durations {
+public final class Durations {
 
-    static final Duration MAX_WAIT = Duration.ofMinutes(10);
+    public static final Duration MAX_WAIT = Duration.ofMinutes(10);
 
     private static final int MAX_LENGTH = 64;
 
     private Durations() {}
 
-    static Duration parse(String name, String text) {
+    public static Duration parse(String name, String text) {
         if (text.length() > MAX_LENGTH) { // the time to read a number grows with the square of its length
             throw new InvalidRequest(name + " must not have more than " + MAX_LENGTH + " characters");
         }
@@ -32,12 +32,12 @@ final class Durations {
     }
 
     /** Reads the maximum time to wait for something. */
-    static Duration wait(String text) {
+    public static Duration wait(String text) {
         return wait("wait", text);
     }
 
     /** Reads the maximum time to wait for something from a parameter with another name. */
-    static Duration wait(String name, String text) {
+    public static Duration wait(String name, String text) {
         Duration wait = parse(name, text);
         if (wait.isNegative() || wait.compareTo(MAX_WAIT) > 0) {
             throw new InvalidRequest(name + " must be from 0s to " + MAX_WAIT.toMinutes() + "m, not " + text);

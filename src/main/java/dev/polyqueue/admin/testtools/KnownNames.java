@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Checks the names of actions and errors that tests write. */
-final class KnownNames {
+public final class KnownNames {
 
     /** A name that is further from what was written is not suggested. */
     private static final int MAX_TYPOS = 3;
@@ -20,7 +20,7 @@ final class KnownNames {
      *
      * @throws InvalidRequest with a text and a suggestion if none has
      */
-    static List<ApiDescription> apisWith(
+    public static List<ApiDescription> apisWith(
             String name, String otherwise, Function<ApiDescription, Set<String>> names, List<ApiDescription> apis) {
         List<ApiDescription> having =
                 apis.stream().filter(api -> names.apply(api).contains(name)).toList();

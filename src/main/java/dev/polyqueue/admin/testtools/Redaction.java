@@ -8,10 +8,10 @@ import java.util.Set;
 import org.apache.commons.lang3.StringUtils;
 
 /** Makes what clients have sent fit for the journal: short, on one line, and without secrets. */
-final class Redaction {
+public final class Redaction {
 
     /** The longest name that any API allows. */
-    static final int MAX_NAME_LENGTH = 256;
+    public static final int MAX_NAME_LENGTH = 256;
 
     private static final int MAX_MESSAGE_LENGTH = 300;
 
@@ -31,14 +31,14 @@ final class Redaction {
 
     private Redaction() {}
 
-    static @Nullable String name(@Nullable String name) {
+    public static @Nullable String name(@Nullable String name) {
         return name == null
                 ? null
                 : QUERY.matcher(printable(name, MAX_NAME_LENGTH)).replaceFirst("?...");
     }
 
     /** Further lines are left out, because they quote the request as it was signed. */
-    static String message(ApiError error) {
+    public static String message(ApiError error) {
         String line = error.message().lines().findFirst().orElse("");
         Matcher quotation = QUOTATION.matcher(line);
         if (QUOTING.contains(error.code()) && quotation.find()) {

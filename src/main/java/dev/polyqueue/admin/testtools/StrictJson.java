@@ -9,7 +9,7 @@ import tools.jackson.databind.exc.UnrecognizedPropertyException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Reads the bodies of requests. Unlike Spring, it refuses unknown fields: a request with a typo would do something else. */
-final class StrictJson {
+public final class StrictJson {
 
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -18,7 +18,7 @@ final class StrictJson {
     private StrictJson() {}
 
     /** @throws InvalidRequest if a field is unknown or has the wrong type */
-    static <T> T read(Map<String, Object> fields, Class<T> type) {
+    public static <T> T read(Map<String, Object> fields, Class<T> type) {
         try {
             return JSON.convertValue(fields, type);
         } catch (UnrecognizedPropertyException unknown) {

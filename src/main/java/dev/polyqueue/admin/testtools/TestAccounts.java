@@ -26,28 +26,28 @@ import org.springframework.web.method.support.ModelAndViewContainer;
  * The accounts that a request is about: that of the parameter {@code account}, else that of the credentials, else those of all
  * callers whose credentials name none, of which each API has one.
  */
-record TestAccounts(Set<String> names) {
+public record TestAccounts(Set<String> names) {
 
     /** Stands for the default accounts of all APIs. */
-    static final String DEFAULT = "default";
+    public static final String DEFAULT = "default";
 
-    static TestAccounts defaultsOf(List<ApiDescription> apis) {
+    public static TestAccounts defaultsOf(List<ApiDescription> apis) {
         return new TestAccounts(
                 apis.stream().map(ApiDescription::defaultAccount).collect(Collectors.toUnmodifiableSet()));
     }
 
     /** Whether these are the default accounts of all APIs, and not a single account. */
-    boolean isDefault() {
+    public boolean isDefault() {
         return names.size() > 1;
     }
 
     /** The value of the parameter {@code account} that selects these accounts. */
-    String name() {
+    public String name() {
         return isDefault() ? DEFAULT : names.iterator().next();
     }
 
     /** Finds the accounts of a request, for methods of controllers that have a parameter of this type. */
-    static final class Resolver implements HandlerMethodArgumentResolver {
+    public static final class Resolver implements HandlerMethodArgumentResolver {
 
         private static final String ACCOUNT = "account";
 
@@ -58,7 +58,7 @@ record TestAccounts(Set<String> names) {
         private final Consumer<Set<String>> users;
 
         /** @param users is told for which accounts there was a request */
-        Resolver(List<ApiDescription> apis, Consumer<Set<String>> users) {
+        public Resolver(List<ApiDescription> apis, Consumer<Set<String>> users) {
             this.users = users;
             this.defaults = defaultsOf(apis).names();
         }

@@ -1,71 +1,51 @@
 package dev.polyqueue.admin.testtools;
 
-import dev.polyqueue.api.ApiNames;
-import org.springframework.util.function.SingletonSupplier;
-import dev.polyqueue.engine.message.MessageObserver;
-import dev.polyqueue.engine.message.MessageStore;
-import dev.polyqueue.engine.message.Receivers;
-import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.platform.settings.PolyqueueSettings;
-import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.annotation.Qualifier;
+import dev.polyqueue.platform.openapi.ApiDocument;
+import dev.polyqueue.platform.web.PoolThreadFactory;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.springdoc.core.models.GroupedOpenApi;
+import org.springdoc.core.utils.SpringDocUtils;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Primary;
+import org.springframework.web.servlet.config.annotation.AsyncSupportConfigurer;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** What the test tools add to the engine and the queue APIs. */
+/** What all test tools need. Their constructors choose an executor by its name. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnTestTools
 class TestToolsConfiguration {
 
-    /** Where all requests of the test tools are. */
-    static final String PATH = "/_polyqueue";
+    private static final int ACCOUNT_THREADS = 2;
+    private static final int CHECK_THREADS = 8;
 
     @Bean
-    History history(PolyqueueSettings settings) {
-        return new History(settings.historyBytes());
+    WebMvcConfigurer testToolsWebMvc() {
+        return new WebMvcConfigurer() {
+
+            /** Requests say themselves how long they wait. */
+            @Override
+            public void configureAsyncSupport(AsyncSupportConfigurer async) {
+                async.setDefaultTimeout(0);
+            }
+        };
+    }
+
+    /** Finishes the requests that wait. Its tasks never wait for a client or for each other. */
+    @Bean(destroyMethod = "shutdownNow")
+    ExecutorService testToolsExecutor() {
+        return Executors.newFixedThreadPool(CHECK_THREADS, new PoolThreadFactory("test-tools"));
+    }
+
+    /** Runs what blocks for the database. Has few threads, so that many tests at once do not slow down other clients. */
+    @Bean(destroyMethod = "shutdownNow")
+    ExecutorService accountExecutor() {
+        return Executors.newFixedThreadPool(ACCOUNT_THREADS, new PoolThreadFactory("test-accounts"));
     }
 
     @Bean
-    EventRecorder eventRecorder(History history, Clocks clocks) {
-        return new EventRecorder(history, clocks);
-    }
-
-    @Bean
-    Faults faults(ObjectProvider<ApiNames> apis, ObjectProvider<Receivers> receivers) {
-        return new Faults(
-                SingletonSupplier.of(apis::getObject),
-                () -> receivers.getObject().endAbandonedWaits());
-    }
-
-    @Bean
-    RequestJournal requestJournal(
-            History history, Faults faults, Clocks clocks, ObjectProvider<ApiNames> apis, PolyqueueSettings settings) {
-        return new RequestJournal(
-                history, faults, clocks, SingletonSupplier.of(apis::getObject), settings.journalBytes());
-    }
-
-    @Bean
-    Duplicates duplicates(Clocks clocks) {
-        return new Duplicates(clocks);
-    }
-
-    /** What the engine keeps messages in. */
-    @Bean
-    @Primary
-    MessageStore faultyMessageStore(
-            @Qualifier("messageStore") MessageStore store,
-            Faults faults,
-            Duplicates duplicates,
-            Clocks clocks,
-            ObjectProvider<Receivers> receivers) {
-        return new FaultyMessageStore(store, faults, duplicates, clocks, receivers::getObject);
-    }
-
-    /** What the engine reports to. */
-    @Bean
-    @Primary
-    MessageObserver messageObserver(@Qualifier("eventCounts") MessageObserver eventCounts, EventRecorder recorder) {
-        return new MessageObservers(eventCounts, recorder);
+    GroupedOpenApi testToolsDocument() {
+        SpringDocUtils.getConfig().addRequestWrapperToIgnore(TestAccounts.class);
+        return ApiDocument.TEST_TOOLS.generatedFrom(getClass().getPackageName()).build();
     }
 }

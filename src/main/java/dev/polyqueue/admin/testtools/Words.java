@@ -11,7 +11,7 @@ import java.util.Set;
 import org.apache.commons.text.similarity.LevenshteinDistance;
 
 /** Parts of the texts of failed checks. */
-final class Words {
+public final class Words {
 
     private static final int MAX_EXCERPT = 100;
     private static final int MAX_TYPOS = 2;
@@ -20,12 +20,12 @@ final class Words {
     private Words() {}
 
     /** Such as "1 event" or "2 events". */
-    static String count(long number, String noun) {
+    public static String count(long number, String noun) {
         return number + " " + noun + (number == 1 ? "" : "s");
     }
 
     /** Such as "300 ms", "1.5 s" or "15 min", rounded. */
-    static String duration(Duration duration) {
+    public static String duration(Duration duration) {
         long millis = duration.toMillis();
         if (millis < 1_000) {
             return millis + " ms";
@@ -40,19 +40,19 @@ final class Words {
     }
 
     /** Such as " within 10 s"; empty if there was no wait. */
-    static String within(Duration wait) {
+    public static String within(Duration wait) {
         return wait.isZero() ? "" : " within " + duration(wait);
     }
 
     /** The beginning of a text, on one line. */
-    static String excerpt(String text) {
+    public static String excerpt(String text) {
         int[] start = text.codePoints().limit(MAX_EXCERPT).toArray();
         String line = new String(start, 0, start.length);
         return line.replaceAll("[\\s\\p{Cc}\\p{Cf}]+", " ") + (line.length() < text.length() ? "..." : "");
     }
 
     /** A sentence with the name that was probably meant, or else with all names, of which there must be one. */
-    static String suggestion(String name, Collection<String> known) {
+    public static String suggestion(String name, Collection<String> known) {
         List<String> sorted = known.stream().distinct().sorted().toList();
         return didYouMean(name, sorted, MAX_TYPOS)
                 .orElseGet(() -> (sorted.size() == 1 ? "There is only " : "There are ") + list(sorted) + ".");
@@ -70,12 +70,12 @@ final class Words {
     }
 
     /** The sentences for a check that needs events or requests which are no longer kept. */
-    static String dropped(String nouns) {
+    public static String dropped(String nouns) {
         return "Some " + nouns + " were dropped for lack of memory. To keep more, raise POLYQUEUE_HISTORY_SIZE.";
     }
 
     /** Such as "a, b and c". Leaves out the end of a long list. */
-    static String list(List<String> names) {
+    public static String list(List<String> names) {
         if (names.size() <= 1) {
             return String.join("", names);
         }
@@ -85,7 +85,7 @@ final class Words {
     }
 
     /** Such as "account 111122223333", or "the default account" for those of all APIs, which alone come together. */
-    static String accounts(Set<String> accounts) {
+    public static String accounts(Set<String> accounts) {
         return accounts.size() == 1 ? "account " + accounts.iterator().next() : "the default account";
     }
 

@@ -1,22 +1,26 @@
 package dev.polyqueue.admin.testtools;
 
-import org.junit.jupiter.api.AutoClose;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.polyqueue.admin.testtools.TestAccount.Reply;
+import dev.polyqueue.admin.testtools.fault.Faults;
+import dev.polyqueue.admin.testtools.history.History;
+import dev.polyqueue.admin.testtools.journal.RequestJournal;
+import dev.polyqueue.api.oci.conformance.TestQueue;
+import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.testing.TestServer;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.List;
-import dev.polyqueue.engine.message.Receivers;
-import java.util.Set;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import dev.polyqueue.testing.TestServer;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import dev.polyqueue.admin.testtools.TestAccount.Reply;
-import dev.polyqueue.api.oci.conformance.TestQueue;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.SqsException;
-import static org.awaitility.Awaitility.await;
 
 /** Faults that hit consumers which already wait, and tests that wait for faults. */
 class AwaitedFaultsIT {

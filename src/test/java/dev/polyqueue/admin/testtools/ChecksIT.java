@@ -1,21 +1,22 @@
 package dev.polyqueue.admin.testtools;
 
-import java.util.Set;
-import java.util.Map;
 import static dev.polyqueue.admin.testtools.Replies.failure;
 import static dev.polyqueue.admin.testtools.Replies.values;
 import static java.util.Map.entry;
-import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.aliyun.mns.client.CloudTopic;
 import com.aliyun.mns.model.Base64TopicMessage;
 import com.aliyun.mns.model.SubscriptionMeta;
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
+import dev.polyqueue.admin.testtools.journal.RequestJournal;
 import dev.polyqueue.testing.TestServer;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -24,12 +24,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** An account that the server has described, with clients of all three APIs that use the credentials in its answer. */
-final class CreatedAccount implements AutoCloseable {
+public final class CreatedAccount implements AutoCloseable {
 
-    final JsonNode view;
-    final TestAccount tools;
+    public final JsonNode view;
+    public final TestAccount tools;
     final MNSClient mns;
-    final QueueAdminClient ociAdmin;
+    public final QueueAdminClient ociAdmin;
     final QueueClient oci;
 
     private CreatedAccount(TestServer server, Reply reply) {
@@ -46,7 +46,7 @@ final class CreatedAccount implements AutoCloseable {
         this.oci = Clients.data(server.url(), caller);
     }
 
-    static CreatedAccount with(String queueFile) {
+    public static CreatedAccount with(String queueFile) {
         return on(TestServer.shared(), queueFile);
     }
 
@@ -59,12 +59,12 @@ final class CreatedAccount implements AutoCloseable {
                 server, TestAccount.on(server).request("PUT", "accounts/" + account, body(queueFile)));
     }
 
-    static String body(String queueFile) {
+    public static String body(String queueFile) {
         return new JsonMapper().writeValueAsString(Map.of("queues", queueFile));
     }
 
     /** The queues that exist now, such as {@code SQS orders}. */
-    List<String> queues() {
+    public List<String> queues() {
         return tools.get("accounts/" + tools.number)
                 .at("/queues")
                 .valueStream()
@@ -73,11 +73,11 @@ final class CreatedAccount implements AutoCloseable {
                 .toList();
     }
 
-    String url(String name) {
+    public String url(String name) {
         return queue("SQS", name).path("url").stringValue();
     }
 
-    String ocid(String name) {
+    public String ocid(String name) {
         return queue("OCI", name).path("id").stringValue();
     }
 
@@ -90,7 +90,7 @@ final class CreatedAccount implements AutoCloseable {
                 .orElseThrow();
     }
 
-    void put(String ocid, String content) {
+    public void put(String ocid, String content) {
         var entry = PutMessagesDetailsEntry.builder().content(content).build();
         oci.putMessages(PutMessagesRequest.builder()
                 .queueId(ocid)
@@ -109,15 +109,15 @@ final class CreatedAccount implements AutoCloseable {
                 .getMessages();
     }
 
-    List<String> get(String ocid) {
+    public List<String> get(String ocid) {
         return receive(ocid).stream().map(GetMessage::getContent).toList();
     }
 
-    void sendToMns(String queue, String body) {
+    public void sendToMns(String queue, String body) {
         mns.getQueueRef(queue).putMessage(new Message(body));
     }
 
-    Optional<String> receiveFromMns(String queue) {
+    public Optional<String> receiveFromMns(String queue) {
         try {
             return Optional.ofNullable(mns.getQueueRef(queue).popMessage())
                     .map(Message::getMessageBodyAsString);

@@ -1,6 +1,5 @@
 package dev.polyqueue.admin.testtools;
 
-import dev.polyqueue.testing.TestServer;
 import static dev.polyqueue.admin.testtools.Replies.failure;
 import static dev.polyqueue.admin.testtools.Replies.values;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,7 +13,9 @@ import com.oracle.bmc.queue.requests.DeleteQueueRequest;
 import com.oracle.bmc.queue.requests.GetMessagesRequest;
 import com.oracle.bmc.queue.requests.PurgeQueueRequest;
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
+import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.api.oci.Ocid;
+import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

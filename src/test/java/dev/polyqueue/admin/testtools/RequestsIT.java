@@ -1,37 +1,41 @@
 package dev.polyqueue.admin.testtools;
 
-import java.net.http.HttpResponse.BodyHandlers;
-import java.util.concurrent.CompletableFuture;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.util.List;
-import dev.polyqueue.testing.LogCapture;
-import java.util.Map;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
-import dev.polyqueue.testing.TestServer;
-import java.net.URI;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import dev.polyqueue.admin.testtools.TestAccount.Reply;
-import dev.polyqueue.api.mns.conformance.Mns;
-import dev.polyqueue.api.oci.conformance.Oci;
-import dev.polyqueue.api.oci.conformance.TestQueue;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import dev.polyqueue.api.ApiNames;
-import software.amazon.awssdk.services.sqs.model.Message;
-import software.amazon.awssdk.services.sqs.model.SqsException;
 import static dev.polyqueue.admin.testtools.AwaitedFaultsIT.failure;
 import static dev.polyqueue.admin.testtools.BatchFaultsIT.text;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+
 import com.aliyun.mns.client.MNSClient;
 import com.aliyun.mns.common.auth.SignVersion;
 import com.aliyun.mns.model.RawTopicMessage;
-import dev.polyqueue.api.oci.conformance.Clients;
 import com.oracle.bmc.queue.QueueClient;
+import dev.polyqueue.admin.testtools.TestAccount.Reply;
+import dev.polyqueue.admin.testtools.fault.FaultRequest;
+import dev.polyqueue.admin.testtools.fault.Faults;
+import dev.polyqueue.admin.testtools.journal.RequestJournal;
+import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.mns.conformance.Mns;
+import dev.polyqueue.api.oci.conformance.Clients;
+import dev.polyqueue.api.oci.conformance.Oci;
+import dev.polyqueue.api.oci.conformance.TestQueue;
+import dev.polyqueue.testing.LogCapture;
+import dev.polyqueue.testing.TestServer;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import software.amazon.awssdk.services.sqs.model.DeleteMessageBatchRequestEntry;
+import software.amazon.awssdk.services.sqs.model.Message;
+import software.amazon.awssdk.services.sqs.model.SqsException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 class RequestsIT {
 

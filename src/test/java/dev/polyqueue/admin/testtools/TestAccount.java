@@ -27,14 +27,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** An account of its own on a server, with an SQS client and the test tools. */
-final class TestAccount {
+public final class TestAccount {
 
     private static final AtomicLong NUMBERS = new AtomicLong(700_000_000_000L);
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final JsonMapper JSON = new JsonMapper();
 
-    final String number;
-    final SqsClient sqs;
+    public final String number;
+    public final SqsClient sqs;
     private final String url;
 
     private TestAccount(String url, String number) {
@@ -58,7 +58,7 @@ final class TestAccount {
         }
     }
 
-    static TestAccount shared() {
+    public static TestAccount shared() {
         return on(TestServer.shared());
     }
 
@@ -72,23 +72,23 @@ final class TestAccount {
     }
 
     /** A response of the test tools. */
-    record Reply(int status, JsonNode body) {
+    public record Reply(int status, JsonNode body) {
 
-        JsonNode at(String pointer) {
+        public JsonNode at(String pointer) {
             return body.at(pointer);
         }
     }
 
     /** @param path below {@code /_polyqueue/}, with the query; gets the account unless it has one */
-    Reply get(String path) {
+    public Reply get(String path) {
         return request("GET", path, "");
     }
 
-    Reply post(String path, String json) {
+    public Reply post(String path, String json) {
         return request("POST", path, json);
     }
 
-    Reply request(String method, String path, String json) {
+    public Reply request(String method, String path, String json) {
         return begin(method, path, json).join();
     }
 
@@ -118,18 +118,18 @@ final class TestAccount {
                 .queueUrl();
     }
 
-    String send(String queue, String body) {
+    public String send(String queue, String body) {
         return sqs.sendMessage(request -> request.queueUrl(queue).messageBody(body))
                 .messageId();
     }
 
-    List<Message> receive(String queue) {
+    public List<Message> receive(String queue) {
         return sqs.receiveMessage(request -> request.queueUrl(queue).maxNumberOfMessages(10))
                 .messages();
     }
 
     /** Waits for messages for the longest possible time. */
-    CompletableFuture<List<Message>> beginReceive(String queue) {
+    public CompletableFuture<List<Message>> beginReceive(String queue) {
         return CompletableFuture.supplyAsync(
                 () -> sqs.receiveMessage(request -> request.queueUrl(queue).waitTimeSeconds(20))
                         .messages());
@@ -140,7 +140,7 @@ final class TestAccount {
     }
 
     /** Returns when a receive waits for messages of one of the account's queues. */
-    void awaitWaitingReceive(TestServer server) {
+    public void awaitWaitingReceive(TestServer server) {
         Awaitility.await()
                 .until(() -> server.bean(QueueService.class).ofAccount(number).stream()
                         .anyMatch(queue ->

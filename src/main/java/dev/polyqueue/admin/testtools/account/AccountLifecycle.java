@@ -1,0 +1,120 @@
+package dev.polyqueue.admin.testtools.account;
+
+import dev.polyqueue.admin.testtools.AccountState;
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.TestAccounts;
+import dev.polyqueue.admin.testtools.fault.Faults;
+import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.engine.account.AccountService;
+import dev.polyqueue.engine.account.AccountTime;
+import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.platform.web.InvalidRequest;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.random.RandomGenerator;
+import org.springframework.stereotype.Component;
+
+/** Creates, resets and deletes the accounts of tests. */
+@Component
+@ConditionalOnTestTools
+final class AccountLifecycle {
+
+    private static final long FIRST_NUMBER = 100_000_000_000L;
+
+    private final RandomGenerator random = new SecureRandom();
+    private final AccountService store;
+    private final AccountQueues queues;
+    private final AccountTime time;
+    private final QuietAccounts quiet;
+    private final Receivers receivers;
+    private final Faults faults;
+    private final ApiNames apis;
+    private final List<AccountState> states;
+    private final Executor executor;
+
+    /** @param accountExecutor runs what blocks for the database */
+    AccountLifecycle(
+            AccountService store,
+            AccountQueues queues,
+            AccountTime time,
+            QuietAccounts quiet,
+            Receivers receivers,
+            Faults faults,
+            ApiNames apis,
+            List<AccountState> states,
+            Executor accountExecutor) {
+        this.store = store;
+        this.queues = queues;
+        this.time = time;
+        this.quiet = quiet;
+        this.receivers = receivers;
+        this.faults = faults;
+        this.apis = apis;
+        this.states = states;
+        this.executor = accountExecutor;
+    }
+
+    /** Creates a temporary account with the server's declared queues and those of a queue file. */
+    CompletableFuture<TestAccounts> create(String queueFile) {
+        TestAccounts account =
+                new TestAccounts(Set.of(Long.toString(random.nextLong(FIRST_NUMBER, 10 * FIRST_NUMBER))));
+        return run(() -> {
+                    try {
+                        queues.declare(account, queueFile, true);
+                    } catch (InvalidRequest mistakes) {
+                        store.delete(account.name());
+                        queues.forget(account);
+                        throw mistakes;
+                    }
+                })
+                .thenApply(created -> account);
+    }
+
+    /** Declares the queues of a queue file in accounts that exist. */
+    CompletableFuture<Void> declare(TestAccounts accounts, String queueFile) {
+        return run(() -> queues.declare(accounts, queueFile, false));
+    }
+
+    /**
+     * Lets consumers finish what they have received, and then removes everything but queues and topics.
+     *
+     * @return how many messages were still in flight when the time to wait was over
+     */
+    CompletableFuture<Long> reset(Set<String> accounts, Duration wait) {
+        return receivers.whilePaused(accounts, () -> {
+            faults.reset(accounts); // first, so that consumers can delete their messages
+            return run(() -> accounts.forEach(store::discardPushes))
+                    .thenCompose(discarded -> quiet.awaitNothingInFlight(accounts, wait))
+                    .thenCompose(inFlight -> startAfresh(accounts, () -> accounts.forEach(store::purge))
+                            .thenApply(done -> inFlight));
+        });
+    }
+
+    /** Deletes everything in accounts. Those that the server's own files declare queues in get them again. */
+    CompletableFuture<Void> delete(TestAccounts accounts) {
+        return startAfresh(accounts.names(), () -> {
+            accounts.names().forEach(store::delete);
+            queues.forget(accounts);
+        });
+    }
+
+    /** The clocks come first, so that a message that is sent meanwhile is either removed or has the right time. */
+    private CompletableFuture<Void> startAfresh(Set<String> accounts, Runnable remove) {
+        return CompletableFuture.allOf(
+                        accounts.stream().map(time::returnToRealTime).toArray(CompletableFuture[]::new))
+                .thenCompose(returned -> run(() -> {
+                    remove.run();
+                    accounts.forEach(account -> apis.all().forEach(api -> api.forget(account)));
+                    states.forEach(state -> state.reset(accounts));
+                    queues.createMissing(accounts);
+                }));
+    }
+
+    private CompletableFuture<Void> run(Runnable blocking) {
+        return CompletableFuture.runAsync(blocking, executor);
+    }
+}

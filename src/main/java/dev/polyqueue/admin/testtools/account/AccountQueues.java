@@ -1,0 +1,98 @@
+package dev.polyqueue.admin.testtools.account;
+
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.TestAccounts;
+import dev.polyqueue.engine.account.TestAccountService;
+import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.provisioning.AccountMapping;
+import dev.polyqueue.provisioning.DeclaredQueues;
+import dev.polyqueue.provisioning.DialectSection.Declarations;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+/**
+ * The declared queues of accounts. An account that a test has created or declared queues in also gets what the server's
+ * files declare for the default accounts. All methods block for the database.
+ */
+@Component
+@ConditionalOnTestTools
+final class AccountQueues {
+
+    private final DeclaredQueues files;
+    private final TestAccountService store;
+
+    AccountQueues(DeclaredQueues files, TestAccountService store) {
+        this.files = files;
+        this.store = store;
+    }
+
+    /**
+     * Creates and changes the queues of the server's files and of a text, which replaces the one declared before.
+     *
+     * @param temporary whether a new account is deleted when nobody uses it
+     * @throws InvalidRequest if the text has mistakes
+     */
+    void declare(TestAccounts accounts, String text, boolean temporary) {
+        AccountMapping mapping = accounts.isDefault() ? defaultsAmong(accounts.names()) : into(accounts.name());
+        List<Declarations> own = files.of(text, (declared, isDefault) -> {
+            String account = mapping.accountFor(declared, isDefault);
+            if (account == null) {
+                throw new InvalidRequest("The declared queues are created in account " + accounts.name()
+                        + ", so they cannot name the account " + declared + ". Remove it from the file");
+            }
+            return account;
+        });
+        if (temporary) {
+            store.declare(accounts.name(), text, true); // first, so that it is deleted whatever happens next
+        }
+        List<Declarations> ofServer = ofServer(accounts.names());
+        if (!accounts.isDefault()) {
+            ofServer.addAll(0, copiesFor(accounts.name()));
+        }
+        files.createMissing(ofServer);
+        files.apply(own);
+        if (!temporary) {
+            store.declare(accounts.name(), text, false);
+        }
+    }
+
+    /** Creates the declared queues, consumer groups, topics and subscriptions that have been deleted. */
+    void createMissing(Set<String> accounts) {
+        List<Declarations> declared = ofServer(accounts);
+        store.queues(TestAccounts.DEFAULT).ifPresent(text -> declared.addAll(files.of(text, defaultsAmong(accounts))));
+        for (String account : accounts) {
+            store.queues(account).ifPresent(text -> {
+                declared.addAll(0, copiesFor(account));
+                declared.addAll(files.of(text, into(account)));
+            });
+        }
+        files.createMissing(declared);
+    }
+
+    /** Forgets what tests have declared. */
+    void forget(TestAccounts accounts) {
+        accounts.names().forEach(store::remove);
+        if (accounts.isDefault()) {
+            store.remove(TestAccounts.DEFAULT);
+        }
+    }
+
+    /** What the server has created in these accounts when it started. */
+    private List<Declarations> ofServer(Set<String> accounts) {
+        return new ArrayList<>(files.ofServer((declared, isDefault) -> accounts.contains(declared) ? declared : null));
+    }
+
+    private List<Declarations> copiesFor(String account) {
+        return files.ofServer((declared, isDefault) -> isDefault ? account : null);
+    }
+
+    private static AccountMapping defaultsAmong(Set<String> accounts) {
+        return (declared, isDefault) -> isDefault && accounts.contains(declared) ? declared : null;
+    }
+
+    private static AccountMapping into(String account) {
+        return (declared, isDefault) -> isDefault || declared.equals(account) ? account : null;
+    }
+}

@@ -1,0 +1,200 @@
+package dev.polyqueue.admin.testtools.account;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.Durations;
+import dev.polyqueue.admin.testtools.TestAccounts;
+import dev.polyqueue.admin.testtools.TestToolsPaths;
+import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.oci.Tenancies;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.platform.web.ApiRequest;
+import dev.polyqueue.platform.web.InvalidRequest;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Gives tests accounts of their own, and empties them between tests. */
+@Tag(name = "Accounts")
+@RestController
+@ConditionalOnTestTools
+@RequestMapping(TestToolsPaths.BASE)
+class AccountsController {
+
+    /** Any secret will do, and any access key or tenancy without an account number selects the default accounts. */
+    private static final String ANY = "polyqueue";
+
+    private static final Pattern NUMBER = Pattern.compile("[0-9]{12}");
+
+    private final AccountLifecycle lifecycle;
+    private final QueueService queues;
+    private final ApiNames apis;
+    private final UnusedAccounts unused;
+    private final Executor executor;
+
+    /** @param accountExecutor runs what blocks for the database */
+    AccountsController(
+            AccountLifecycle lifecycle,
+            QueueService queues,
+            ApiNames apis,
+            UnusedAccounts unused,
+            Executor accountExecutor) {
+        this.lifecycle = lifecycle;
+        this.queues = queues;
+        this.apis = apis;
+        this.unused = unused;
+        this.executor = accountExecutor;
+    }
+
+    /** @param queues the text of a queue file, in YAML or JSON */
+    record QueueDeclaration(@Nullable String queues) {}
+
+    /**
+     * An account, with credentials that select it. If an API has keys, they decide instead.
+     *
+     * @param account 12 digits, or {@code default}
+     * @param region the region of declared SQS queues that name none
+     * @param accessKeyId for SQS and MNS
+     * @param tenancyId for OCI Queue
+     */
+    record AccountView(
+            String account,
+            String region,
+            String accessKeyId,
+            String secretAccessKey,
+            String tenancyId,
+            List<AccountQueue> queues) {}
+
+    /**
+     * A queue of an account.
+     *
+     * @param api {@code SQS}, {@code OCI} or {@code MNS}
+     * @param url only for SQS
+     * @param id the OCID, only for OCI Queue
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record AccountQueue(
+            String api, String name, @Nullable String url, @Nullable String id) {}
+
+    /** @param inFlight how many messages were still in flight when the wait was over. They are gone too */
+    record Reset(long inFlight) {}
+
+    /**
+     * Creates an account. It has the queues that the server's files declare for the default accounts, and those of the
+     * body. It is deleted when neither the test tools nor an API have been used with it for an hour.
+     */
+    @PostMapping("/accounts")
+    @ResponseStatus(HttpStatus.CREATED)
+    CompletableFuture<AccountView> createAccount(
+            @RequestBody(required = false) @Nullable QueueDeclaration body, HttpServletRequest request) {
+        ApiRequest wire = wire(request);
+        return lifecycle.create(queueFile(body)).thenApplyAsync(account -> view(account, wire), executor);
+    }
+
+    /**
+     * Declares queues in an account. For applications whose credentials cannot be changed. Creates what is missing and
+     * changes what differs, and a reset creates it again if it was deleted. Replaces an earlier declaration, but deletes
+     * nothing.
+     *
+     * @param account {@code default} for the default accounts of all APIs, or 12 digits
+     */
+    @PutMapping("/accounts/{account}")
+    CompletableFuture<AccountView> declareQueues(
+            @PathVariable String account,
+            @RequestBody(required = false) @Nullable QueueDeclaration body,
+            HttpServletRequest request) {
+        TestAccounts accounts = named(account);
+        ApiRequest wire = wire(request);
+        return lifecycle.declare(accounts, queueFile(body)).thenApplyAsync(done -> view(accounts, wire), executor);
+    }
+
+    /**
+     * Shows an account with the queues that exist now.
+     *
+     * @param account {@code default} for the default accounts of all APIs, or 12 digits
+     */
+    @GetMapping("/accounts/{account}")
+    AccountView getAccount(@PathVariable String account, HttpServletRequest request) {
+        return view(named(account), wire(request));
+    }
+
+    /**
+     * Deletes everything in an account. Deletes all queues, topics, tasks, faults and snapshots, and returns the clock to
+     * real time. Receives that wait for messages fail. If the server has created queues in this account when it started,
+     * it creates them again.
+     *
+     * @param account {@code default} for the default accounts of all APIs, or 12 digits
+     */
+    @DeleteMapping("/accounts/{account}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    CompletableFuture<Void> deleteAccount(@PathVariable String account) {
+        return lifecycle.delete(named(account));
+    }
+
+    /**
+     * Empties an account for the next test. Ends all faults, and waits until no message is in flight; consumers get no
+     * new messages meanwhile. Then removes all messages, deduplication IDs, pushes and snapshots, and returns the clock
+     * to real time. Queues, consumer groups, topics, subscriptions and waiting receives remain, and declared ones that
+     * were deleted are created again. Checks then see only later events and requests.
+     *
+     * @param wait the longest time to wait for messages in flight, such as {@code 5s} or {@code 200ms}
+     */
+    @PostMapping("/reset")
+    CompletableFuture<Reset> resetAccount(TestAccounts accounts, @RequestParam(defaultValue = "3s") String wait) {
+        return lifecycle.reset(accounts.names(), Durations.wait(wait)).thenApply(Reset::new);
+    }
+
+    private TestAccounts named(String account) {
+        if (!account.equals(TestAccounts.DEFAULT) && !NUMBER.matcher(account).matches()) {
+            throw new InvalidRequest("An account is 12 digits or " + TestAccounts.DEFAULT + ", not " + account);
+        }
+        TestAccounts accounts = account.equals(TestAccounts.DEFAULT)
+                ? TestAccounts.defaultsOf(apis.all())
+                : new TestAccounts(Set.of(account));
+        unused.used(accounts.names());
+        return accounts;
+    }
+
+    private AccountView view(TestAccounts accounts, ApiRequest request) {
+        String key = accounts.isDefault() ? ANY : accounts.name();
+        List<AccountQueue> all = accounts.names().stream()
+                .flatMap(account -> queues.ofAccount(account).stream())
+                .sorted(Comparator.comparingLong(Queue::id))
+                .map(queue -> new AccountQueue(
+                        queue.key().dialect().name(),
+                        apis.queueName(queue),
+                        apis.of(queue).queueUrl(queue, request),
+                        apis.of(queue).queueId(queue)))
+                .toList();
+        return new AccountView(
+                accounts.name(), apis.of(Dialect.SQS).defaultRegion(), key, ANY, Tenancies.named(key), all);
+    }
+
+    private static String queueFile(@Nullable QueueDeclaration body) {
+        return body == null || body.queues == null ? "" : body.queues;
+    }
+
+    private static ApiRequest wire(HttpServletRequest request) {
+        return Objects.requireNonNull(ApiRequest.find(request));
+    }
+}

@@ -1,0 +1,162 @@
+package dev.polyqueue.admin.testtools.account;
+
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.Durations;
+import dev.polyqueue.admin.testtools.TestAccounts;
+import dev.polyqueue.admin.testtools.TestToolsPaths;
+import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.engine.account.AccountTime;
+import dev.polyqueue.engine.account.Due;
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.Clocks.Times;
+import dev.polyqueue.platform.web.InvalidRequest;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Moves and stops the clocks of accounts. */
+@Tag(name = "Clock")
+@RestController
+@ConditionalOnTestTools
+@RequestMapping(TestToolsPaths.BASE + "/clock")
+class ClockController {
+
+    private static final Duration MAX_ADVANCE = Duration.ofDays(3_650);
+
+    private final Clocks clocks;
+    private final AccountTime time;
+    private final ApiNames apis;
+
+    ClockController(Clocks clocks, AccountTime time, ApiNames apis) {
+        this.clocks = clocks;
+        this.time = time;
+        this.apis = apis;
+    }
+
+    /**
+     * A clock. If the request is about several accounts, it is that of the first one by name.
+     *
+     * @param offset how far it is ahead of real time, in ISO 8601
+     */
+    record ShownClock(Instant now, boolean frozen, String offset) {}
+
+    /** @param by how far, such as {@code 90s}, {@code 15m}, {@code 14d} or {@code PT15M}. A number is in seconds */
+    record Advance(@Nullable String by) {}
+
+    /**
+     * What has happened.
+     *
+     * @param visible messages that were delayed or in flight became visible
+     * @param expired messages were removed because their retention period was over
+     */
+    record Advanced(Instant now, long visible, long expired) {}
+
+    /**
+     * Shows the time of an account. Each account has its own clock, which all times of its queues, messages and topics
+     * follow. After an hour without requests to the test tools, it shows real time again. A restart keeps it, but
+     * servers that are running do not share their clocks.
+     */
+    @GetMapping
+    ShownClock getClock(TestAccounts accounts) {
+        String first = first(accounts);
+        Times times = clocks.times();
+        return new ShownClock(
+                Instant.ofEpochMilli(times.of(first)),
+                clocks.isFrozen(first),
+                Duration.ofMillis(times.of(first) - times.service()).toString());
+    }
+
+    /**
+     * Lets time pass. Moves the clock forward. Responds when everything has happened that is due by then: delayed
+     * messages and messages in flight are visible, and waiting receivers have got them. Expired messages are gone.
+     * Pushes of topics were attempted, each at its time.
+     */
+    @PostMapping("/advance")
+    CompletableFuture<Advanced> advanceClock(
+            TestAccounts accounts, @RequestBody(required = false) @Nullable Advance request) {
+        if (request == null || request.by == null) {
+            throw new InvalidRequest("Say how far to move the clock, such as {\"by\": \"15m\"}");
+        }
+        Duration by = distance(request.by);
+        List<CompletableFuture<Due>> advances = accounts.names().stream()
+                .map(account -> time.advance(account, by))
+                .toList();
+        return CompletableFuture.allOf(advances.toArray(CompletableFuture[]::new))
+                .thenApply(done -> new Advanced(
+                        Instant.ofEpochMilli(clocks.now(first(accounts))),
+                        advances.stream().mapToLong(due -> due.join().visible()).sum(),
+                        advances.stream().mapToLong(due -> due.join().expired()).sum()));
+    }
+
+    /**
+     * Tells what an advance would do, without moving the clock.
+     *
+     * @param by how far, as in {@code advanceClock}
+     */
+    @GetMapping("/preview")
+    Advanced previewAdvance(TestAccounts accounts, @RequestParam String by) {
+        Duration distance = distance(by);
+        List<Due> due = accounts.names().stream()
+                .map(account -> time.preview(account, distance))
+                .toList();
+        return new Advanced(
+                Instant.ofEpochMilli(clocks.now(first(accounts))).plus(distance),
+                due.stream().mapToLong(Due::visible).sum(),
+                due.stream().mapToLong(Due::expired).sum());
+    }
+
+    private static Duration distance(String text) {
+        Duration by = Durations.parse("by", text);
+        if (by.isNegative() || by.compareTo(MAX_ADVANCE) > 0) {
+            throw new InvalidRequest("by must be from 0s to " + MAX_ADVANCE.toDays() + "d, not " + text
+                    + ". To return to real time, send DELETE " + TestToolsPaths.BASE + "/clock");
+        }
+        return by;
+    }
+
+    /** Stops the clock. It then moves only when it is advanced. Receives that wait for messages end in real time. */
+    @PostMapping("/freeze")
+    CompletableFuture<ShownClock> freezeClock(TestAccounts accounts) {
+        return change(accounts, time::freeze);
+    }
+
+    /** Lets a stopped clock continue from the time that it shows. */
+    @PostMapping("/resume")
+    CompletableFuture<ShownClock> resumeClock(TestAccounts accounts) {
+        return change(accounts, time::resume);
+    }
+
+    /**
+     * Returns to real time. Messages that were visible stay visible. Delayed messages and those in flight stay hidden for
+     * as long as they had left, unless the clock was frozen and has fallen behind. If it was ahead, receipt handles of MNS
+     * from before are void, because they name the time when their message is visible again.
+     */
+    @DeleteMapping
+    CompletableFuture<ShownClock> resetClock(TestAccounts accounts) {
+        return change(accounts, this::returnToRealTime);
+    }
+
+    CompletableFuture<?> returnToRealTime(String account) {
+        return time.returnToRealTime(account).thenRun(() -> apis.all().forEach(api -> api.forget(account)));
+    }
+
+    private CompletableFuture<ShownClock> change(TestAccounts accounts, Function<String, CompletableFuture<?>> change) {
+        return CompletableFuture.allOf(accounts.names().stream().map(change).toArray(CompletableFuture[]::new))
+                .thenApply(changed -> getClock(accounts));
+    }
+
+    private static String first(TestAccounts accounts) {
+        return accounts.names().stream().sorted().findFirst().orElseThrow();
+    }
+}

@@ -1,0 +1,176 @@
+package dev.polyqueue.admin.testtools.account;
+
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.fault.Duplicates;
+import dev.polyqueue.admin.testtools.fault.Faults;
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.topic.Dispatcher;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Waits until the consumers of accounts have nothing to do. Holds no thread meanwhile. */
+@Component
+@ConditionalOnTestTools
+public final class QuietAccounts {
+
+    private static final Duration QUIET = Duration.ofMillis(200);
+
+    /** A consumer that has polled so recently is expected to come back for visible messages. */
+    private static final Duration POLLING = Duration.ofSeconds(1);
+
+    private static final long PAUSE_MILLIS = 40;
+
+    private final QueueService queues;
+    private final MessageService messages;
+    private final Receivers receivers;
+    private final Dispatcher pushes;
+    private final Faults faults;
+    private final Duplicates duplicates;
+    private final Executor executor;
+    private final Executor afterAPause;
+
+    /** @param accountExecutor runs what blocks for the database */
+    QuietAccounts(
+            QueueService queues,
+            MessageService messages,
+            Receivers receivers,
+            Dispatcher pushes,
+            Faults faults,
+            Duplicates duplicates,
+            Executor accountExecutor) {
+        this.queues = queues;
+        this.messages = messages;
+        this.receivers = receivers;
+        this.pushes = pushes;
+        this.faults = faults;
+        this.duplicates = duplicates;
+        this.executor = accountExecutor;
+        this.afterAPause = CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, accountExecutor);
+    }
+
+    /**
+     * Waits until no message, push or request that a fault has delayed is in flight. Completes with how many still are
+     * when the time is over, or with 0.
+     */
+    CompletableFuture<Long> awaitNothingInFlight(Set<String> accounts, Duration atMost) {
+        long deadline = System.nanoTime() + atMost.toNanos();
+        return repeat(
+                () -> count(accounts, messages::countInFlight), inFlight -> inFlight == 0 || isOver(deadline));
+    }
+
+    /**
+     * Waits until, for 200 ms, nothing has been in flight, and nothing visible or about to be duplicated where a consumer is
+     * polling. Completes with false if it gives up before. Cancelling it ends the wait.
+     *
+     * @param patience it gives up when no message has been received for so long, such as after a handler has failed
+     * @param atMost it gives up after this time even if messages are still being received
+     */
+    public CompletableFuture<Boolean> awaitQuiet(Set<String> accounts, Duration patience, Duration atMost) {
+        long deadline = System.nanoTime() + atMost.toNanos();
+        QuietPeriod period = new QuietPeriod(accounts);
+        return repeat(
+                period::isLongEnough, quiet -> quiet || isOver(period.busyAt + patience.toNanos()) || isOver(deadline));
+    }
+
+    /** Counts, one after another, that have found nothing to do. */
+    private final class QuietPeriod {
+
+        private final Set<String> accounts;
+
+        /** When the first of them ended, on the scale of {@link System#nanoTime}; null if the last count found work. */
+        private @Nullable Long since;
+
+        private long deliveries;
+
+        /** When it began, or when a count last found that a message had been received. */
+        private long busyAt = System.nanoTime();
+
+        QuietPeriod(Set<String> accounts) {
+            this.accounts = accounts;
+            this.deliveries = deliveries();
+        }
+
+        CompletableFuture<Boolean> isLongEnough() {
+            long startedAt = System.nanoTime();
+            return count(accounts, QuietAccounts.this::work).thenApply(work -> {
+                long before = deliveries; // a message can be received and deleted between two counts
+                deliveries = deliveries();
+                if (deliveries != before) {
+                    busyAt = System.nanoTime();
+                }
+                if (work > 0) {
+                    since = null;
+                } else if (since == null || deliveries != before) {
+                    since = System.nanoTime();
+                }
+                return since != null && startedAt - since >= QUIET.toNanos();
+            });
+        }
+
+        private long deliveries() {
+            return accounts.stream().mapToLong(receivers::deliveries).sum();
+        }
+    }
+
+    private CompletableFuture<Long> work(Queue queue, ConsumerGroup consumerGroup) {
+        return receivers.isPolled(consumerGroup, POLLING)
+                ? messages.counts(queue, consumerGroup)
+                        .thenApply(counts -> counts.inFlight()
+                                + counts.visible()
+                                + duplicates.countOvertaken(consumerGroup.id())
+                                + duplicates.countHeldBack(consumerGroup.id()))
+                : messages.countInFlight(queue, consumerGroup);
+    }
+
+    /** The pushes and delayed requests in progress, plus a count for each consumer group. */
+    private CompletableFuture<Long> count(
+            Set<String> accounts, BiFunction<Queue, ConsumerGroup, CompletableFuture<Long>> count) {
+        CompletableFuture<Long> total = CompletableFuture.completedFuture(
+                accounts.stream().mapToLong(pushes::inProgress).sum() + faults.countDelayedRequests(accounts));
+        for (String account : accounts) {
+            for (Queue queue : queues.ofAccount(account)) {
+                for (ConsumerGroup consumerGroup : queue.allConsumerGroups()) {
+                    // One after another, so that an account with many queues leaves room for the queries of others.
+                    total = total.thenCompose(
+                            sum -> count.apply(queue, consumerGroup).thenApply(more -> sum + more));
+                }
+            }
+        }
+        return total;
+    }
+
+    private <T> CompletableFuture<T> repeat(Supplier<CompletableFuture<T>> step, Predicate<T> isLast) {
+        CompletableFuture<T> last = new CompletableFuture<>();
+        repeat(step, isLast, executor, last);
+        return last;
+    }
+
+    private <T> void repeat(
+            Supplier<CompletableFuture<T>> step, Predicate<T> isLast, Executor when, CompletableFuture<T> last) {
+        CompletableFuture.supplyAsync(step, when).thenCompose(result -> result).whenComplete((result, failure) -> {
+            if (failure != null) {
+                last.completeExceptionally(failure);
+            } else if (isLast.test(result)) {
+                last.complete(result);
+            } else if (!last.isCancelled()) {
+                repeat(step, isLast, afterAPause, last);
+            }
+        });
+    }
+
+    private static boolean isOver(long deadline) {
+        return System.nanoTime() - deadline >= 0;
+    }
+}

@@ -1,0 +1,154 @@
+package dev.polyqueue.admin.testtools.account;
+
+import dev.polyqueue.admin.testtools.AccountState;
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.TestAccounts;
+import dev.polyqueue.admin.testtools.TestToolsPaths;
+import dev.polyqueue.admin.testtools.history.History;
+import dev.polyqueue.engine.account.AccountService;
+import dev.polyqueue.engine.account.Snapshot;
+import dev.polyqueue.platform.web.InvalidRequest;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Keeps and restores what accounts own. */
+@Tag(name = "Accounts")
+@RestController
+@ConditionalOnTestTools
+@RequestMapping(TestToolsPaths.BASE + "/snapshots")
+class SnapshotsController implements AccountState {
+
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,80}");
+
+    private record Key(String account, String name) {}
+
+    private final AccountService accounts;
+
+    private final History history;
+    private final Executor executor;
+    /** The last event before each snapshot that was taken by this server. */
+    private final Map<Key, Long> lastEvents = new ConcurrentHashMap<>();
+
+    /** @param accountExecutor runs what blocks for the database */
+    SnapshotsController(AccountService accounts, History history, Executor accountExecutor) {
+        this.accounts = accounts;
+
+        this.history = history;
+        this.executor = accountExecutor;
+    }
+
+    record Snapshots(Collection<Snapshot> snapshots) {}
+
+    /** Lists the snapshots of an account. */
+    @GetMapping
+    CompletableFuture<Snapshots> listSnapshots(TestAccounts owners) {
+        return CompletableFuture.supplyAsync(
+                () -> new Snapshots(byName(owners.names()).values()), executor);
+    }
+
+    /** The snapshots of some accounts, those with the same name as one. */
+    private Map<String, Snapshot> byName(Set<String> names) {
+        return names.stream()
+                .flatMap(account -> accounts.snapshots(account).stream())
+                .collect(
+                        Collectors.toMap(Snapshot::name, snapshot -> snapshot, SnapshotsController::sum, TreeMap::new));
+    }
+
+    private static Snapshot sum(Snapshot one, Snapshot other) {
+        return new Snapshot(one.name(), one.queues() + other.queues(), one.messages() + other.messages());
+    }
+
+    /**
+     * Keeps what an account has. Keeps all queues with their settings, tags, consumer groups and messages, and all
+     * topics with their subscriptions. Replaces a snapshot with the same name. The snapshots of an account are deleted
+     * after an hour without requests to the test tools.
+     *
+     * @param name 1 to 80 letters, digits, dots, hyphens and underscores
+     */
+    @PostMapping("/{name}")
+    @ResponseStatus(HttpStatus.CREATED)
+    CompletableFuture<Snapshot> keepSnapshot(TestAccounts owners, @PathVariable String name) {
+        if (!NAME.matcher(name).matches()) {
+            throw new InvalidRequest(
+                    "The name of a snapshot has 1 to 80 letters, digits, dots, hyphens and underscores, unlike "
+                            + name);
+        }
+        return CompletableFuture.supplyAsync(
+                () -> owners.names().stream()
+                        .map(account -> {
+                            long lastEvent = history.lastNumber();
+                            Snapshot kept = accounts.keep(account, name);
+                            lastEvents.put(new Key(account, name), lastEvent);
+                            return kept;
+                        })
+                        .reduce(SnapshotsController::sum)
+                        .orElseThrow(),
+                executor);
+    }
+
+    /**
+     * Returns an account to a snapshot. Afterwards, the account has exactly the queues, messages and topics of the
+     * snapshot, whatever has happened since. Delays, visibility timeouts and retention periods go on from where they
+     * were. Events since the snapshot are forgotten. Receipt handles from before are void.
+     *
+     * @param name 1 to 80 letters, digits, dots, hyphens and underscores
+     */
+    @PostMapping("/{name}/restore")
+    CompletableFuture<Snapshot> restoreSnapshot(TestAccounts owners, @PathVariable String name) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    List<Snapshot> restored = new ArrayList<>();
+                    for (String account : owners.names()) {
+                        accounts.restore(account, name).ifPresent(snapshot -> {
+                            restored.add(snapshot);
+                            history.returnTo(lastEvents.getOrDefault(new Key(account, name), 0L), account);
+                        });
+                    }
+                    return restored.stream().reduce(SnapshotsController::sum).orElseThrow(() -> missing(owners, name));
+                },
+                executor);
+    }
+
+    private InvalidRequest missing(TestAccounts owners, String name) {
+        Set<String> known = byName(owners.names()).keySet();
+        return new InvalidRequest("There is no snapshot " + name + " of account "
+                + String.join(", ", owners.names())
+                + (known.isEmpty() ? ", which has none" : ". The snapshots are " + String.join(", ", known)));
+    }
+
+    /**
+     * Deletes a snapshot.
+     *
+     * @param name 1 to 80 letters, digits, dots, hyphens and underscores
+     */
+    @DeleteMapping("/{name}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    CompletableFuture<Void> deleteSnapshot(TestAccounts owners, @PathVariable String name) {
+        return CompletableFuture.runAsync(
+                () -> owners.names().forEach(account -> accounts.remove(account, name)), executor);
+    }
+
+    /** The snapshots themselves are removed with everything else that the accounts own, or by the store after an hour. */
+    @Override
+    public void reset(Set<String> names) {
+        lastEvents.keySet().removeIf(key -> names.contains(key.account));
+    }
+}

@@ -1,0 +1,48 @@
+package dev.polyqueue.admin.testtools.account;
+
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.TestAccounts;
+import dev.polyqueue.admin.testtools.journal.RequestJournal;
+import dev.polyqueue.engine.account.TestAccountService;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+/** Deletes the accounts that were created for tests and that nobody uses any more, because a test run may have been killed. */
+@Component
+@ConditionalOnTestTools
+class TemporaryAccounts {
+
+    private static final Duration KEPT = Duration.ofHours(1);
+
+    /** Each server reports the accounts that it has seen within this time, so that no other server deletes them. */
+    private static final Duration RECENT = Duration.ofMinutes(5);
+
+    private final TestAccountService store;
+    private final AccountLifecycle lifecycle;
+    private final UnusedAccounts testTools;
+    private final RequestJournal apis;
+
+    TemporaryAccounts(
+            TestAccountService store, AccountLifecycle lifecycle, UnusedAccounts testTools, RequestJournal apis) {
+        this.store = store;
+        this.lifecycle = lifecycle;
+        this.testTools = testTools;
+        this.apis = apis;
+    }
+
+    @Scheduled(fixedDelay = 60_000, initialDelay = 60_000)
+    void deleteUnused() {
+        List<String> used = store.unusedFor(RECENT).stream()
+                .filter(account -> testTools.wasUsedWithin(account, RECENT) || apis.wasUsedWithin(account, RECENT))
+                .toList();
+        if (!used.isEmpty()) {
+            store.used(used);
+        }
+        for (String account : store.unusedFor(KEPT)) {
+            lifecycle.delete(new TestAccounts(Set.of(account))).join();
+        }
+    }
+}

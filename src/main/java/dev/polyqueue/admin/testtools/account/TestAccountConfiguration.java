@@ -1,0 +1,71 @@
+package dev.polyqueue.admin.testtools.account;
+
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.TestAccounts;
+import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.engine.account.AccountClockService;
+import dev.polyqueue.engine.account.AccountService;
+import dev.polyqueue.engine.account.AccountTime;
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.topic.Dispatcher;
+import dev.polyqueue.platform.web.BeforeWebServer;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.web.method.support.HandlerMethodArgumentResolver;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+
+/** Finds the accounts of requests, and keeps their clocks. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnTestTools
+class TestAccountConfiguration {
+
+    @Bean
+    WebMvcConfigurer testAccountsWebMvc(ApiNames apis, UnusedAccounts unused) {
+        return new WebMvcConfigurer() {
+
+            @Override
+            public void addArgumentResolvers(List<HandlerMethodArgumentResolver> resolvers) {
+                resolvers.add(new TestAccounts.Resolver(apis.all(), unused::used));
+            }
+        };
+    }
+
+    @Bean
+    AccountTime accountTime(
+            Clocks clocks,
+            AccountService accounts,
+            AccountClockService savedClocks,
+            QueueService queues,
+            MessageService messages,
+            Dispatcher pushes,
+            Receivers receivers,
+            ExecutorService accountExecutor) {
+        return new AccountTime(clocks, accounts, savedClocks, queues, messages, pushes, receivers, accountExecutor);
+    }
+
+    @Bean
+    UnusedAccounts unusedAccounts(
+            AccountService accounts,
+            ClockController clocks,
+            SnapshotsController snapshots,
+            ExecutorService accountExecutor) {
+        return new UnusedAccounts(
+                System::nanoTime,
+                accounts::used,
+                List.of(unused -> unused.forEach(clocks::returnToRealTime), snapshots),
+                CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES, accountExecutor));
+    }
+
+    /** The clocks that tests moved before the server started return to real time after an hour, like all others. */
+    @Bean
+    BeforeWebServer restoreClocks(AccountClockService clocks, UnusedAccounts unused) {
+        return new BeforeWebServer(() -> unused.used(clocks.restoreAll()));
+    }
+}

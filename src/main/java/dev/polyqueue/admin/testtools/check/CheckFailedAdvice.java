@@ -1,0 +1,33 @@
+package dev.polyqueue.admin.testtools.check;
+
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.platform.web.Problem;
+import jakarta.servlet.http.HttpServletRequest;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.RestControllerAdvice;
+
+/** Answers a failed check with the whole text for the author of the test. */
+@RestControllerAdvice(basePackageClasses = CheckFailedAdvice.class)
+@ConditionalOnTestTools
+@Order(Ordered.HIGHEST_PRECEDENCE)
+class CheckFailedAdvice {
+
+    private final Reports reports;
+
+    CheckFailedAdvice(Reports reports) {
+        this.reports = reports;
+    }
+
+    @ExceptionHandler
+    ResponseEntity<Problem> handle(CheckFailed failed, HttpServletRequest request) {
+        String text =
+                reports.complete(String.valueOf(failed.getMessage()), failed.accounts(), Reports.serverUrl(request));
+        return ResponseEntity.status(failed.status())
+                .contentType(MediaType.APPLICATION_JSON)
+                .body(Problem.of(failed.status(), failed.code(), text));
+    }
+}

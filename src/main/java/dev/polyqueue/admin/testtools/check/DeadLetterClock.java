@@ -1,0 +1,233 @@
+package dev.polyqueue.admin.testtools.check;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.Durations;
+import dev.polyqueue.admin.testtools.Words;
+import dev.polyqueue.admin.testtools.history.EventSource;
+import dev.polyqueue.admin.testtools.history.EventType;
+import dev.polyqueue.admin.testtools.history.History;
+import dev.polyqueue.admin.testtools.history.MessageCopy;
+import dev.polyqueue.engine.account.AccountTime;
+import dev.polyqueue.engine.time.Clocks;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Service;
+
+/** Advances the clock of an account one delivery at a time, until a message is dead-lettered. */
+@Service
+@ConditionalOnTestTools
+class DeadLetterClock {
+
+    private final History history;
+    private final SourceFinder finder;
+    private final Waits waits;
+    private final Clocks clocks;
+    private final AccountTime time;
+    private final MessageTexts texts;
+
+    /** The numbers of the events that earlier calls have returned, so that each dead letter satisfies one call only. */
+    private final Set<Long> returned = Collections.newSetFromMap(
+            Caffeine.newBuilder().maximumSize(10_000).<Long, Boolean>build().asMap());
+
+    DeadLetterClock(
+            History history, SourceFinder finder, Waits waits, Clocks clocks, AccountTime time, MessageTexts texts) {
+        this.history = history;
+        this.finder = finder;
+        this.waits = waits;
+        this.clocks = clocks;
+        this.time = time;
+        this.texts = texts;
+    }
+
+    /**
+     * Completes with the message in the consumer group that it has left, or fails with {@link CheckFailed}.
+     *
+     * @param maxWait for the queue to exist, and for each delivery
+     * @param processingTime how long a consumer gets to delete a message
+     */
+    CompletableFuture<MessageCopy> advance(
+            Set<String> accounts, SourceFilter filter, Duration maxWait, Duration processingTime) {
+        long reset = lastReset(accounts);
+        return waits.untilQueried(accounts, maxWait, () -> finder.find(accounts, filter)
+                        .thenApply(found -> !found.isEmpty()))
+                .thenCompose(exists -> finder.require(accounts, filter, 408))
+                .thenCompose(found -> {
+                    List<EventSource> sources =
+                            found.stream().filter(finder::hasDeadLetterQueue).toList();
+                    if (sources.isEmpty()) {
+                        throw CheckFailed.conflict(
+                                "NoDeadLetterQueue",
+                                "No message can be dead-lettered" + filter.after("from") + ", which has no dead-letter queue.",
+                                accounts);
+                    }
+                    return new Run(accounts, reset, filter, sources, maxWait, processingTime).nextDelivery();
+                });
+    }
+
+    private long lastReset(Set<String> accounts) {
+        return accounts.stream().mapToLong(history::resetAt).max().orElse(0);
+    }
+
+    /** One call. Its steps run one after the other. */
+    private final class Run {
+
+        private final Set<String> accounts;
+        private final long reset;
+        private final SourceFilter filter;
+        private final List<EventSource> sources;
+        private final Duration maxWait;
+        private final Duration processingTime;
+        private final long deadline = System.nanoTime() + Durations.MAX_WAIT.toNanos();
+
+        /**
+         * When the last message arrived that was no dead letter at the call. Messages that were gone by then belong to an
+         * earlier step of the test.
+         */
+        private final long goneBefore;
+
+        private final boolean beganWithMessages;
+
+        /** The number of the latest receive or change of visibility that was dealt with. */
+        private long handled;
+
+        private List<MessageCopy> copies = List.of();
+
+        Run(
+                Set<String> accounts,
+                long reset,
+                SourceFilter filter,
+                List<EventSource> sources,
+                Duration maxWait,
+                Duration processingTime) {
+            this.accounts = accounts;
+            this.reset = reset;
+            this.filter = filter;
+            this.sources = sources;
+            this.maxWait = maxWait;
+            this.processingTime = processingTime;
+            read();
+            this.beganWithMessages = pending().findAny().isPresent();
+            this.goneBefore = copies.stream()
+                    .filter(copy -> copy.last().type() != EventType.DEAD_LETTERED)
+                    .mapToLong(MessageCopy::arrival)
+                    .max()
+                    .orElse(0);
+        }
+
+        /** A call goes on after its test has timed out, and must not move the clock of the next one. */
+        private void read() {
+            copies = MessageCopy.in(sources, history.sinceReset(accounts));
+            if (lastReset(accounts) != reset) {
+                throw CheckFailed.conflict("MessageGone", expectation() + "the account was reset.", accounts);
+            }
+        }
+
+        private Stream<MessageCopy> pending() {
+            return copies.stream().filter(MessageCopy::isPending);
+        }
+
+        private Optional<MessageCopy> deadLetter() {
+            return copies.stream()
+                    .filter(copy -> copy.last().type() == EventType.DEAD_LETTERED)
+                    .filter(copy -> copy.last().number() > goneBefore
+                            && !returned.contains(copy.last().number()))
+                    .findFirst();
+        }
+
+        /** The number of the latest event of a message that was received and is still there; 0 if there is none. */
+        private long latestDelivery() {
+            return pending()
+                    .filter(copy -> copy.last().type() != EventType.SENT)
+                    .mapToLong(copy -> copy.last().number())
+                    .max()
+                    .orElse(0);
+        }
+
+        /** Whether the messages that the call has seen are all gone. */
+        private boolean areAllGone() {
+            return (handled > 0 || beganWithMessages) && pending().findAny().isEmpty();
+        }
+
+        CompletableFuture<MessageCopy> nextDelivery() {
+            return finder.moveDueDeadLetters(sources)
+                    .thenCompose(moved -> waits.until(accounts, maxWait, () -> {
+                        read();
+                        return deadLetter().isPresent() || areAllGone() || latestDelivery() > handled;
+                    }))
+                    .thenCompose(this::decide);
+        }
+
+        private CompletableFuture<MessageCopy> decide(boolean inTime) {
+            Optional<MessageCopy> dead = deadLetter();
+            if (dead.isPresent()) {
+                returned.add(dead.get().last().number());
+                return CompletableFuture.completedFuture(dead.get());
+            }
+            if (!inTime || areAllGone() || System.nanoTime() - deadline > 0) {
+                throw failure(inTime);
+            }
+            handled = latestDelivery();
+            int receives = receives();
+            return waits.until(accounts, processingTime, () -> {
+                        read();
+                        return deadLetter().isPresent() || inFlight().findAny().isEmpty();
+                    })
+                    .thenCompose(settled -> settled || receives() > receives // a later delivery gets its time too
+                            ? CompletableFuture.completedFuture(null)
+                            : endVisibilityTimeouts())
+                    .thenCompose(advanced -> nextDelivery());
+        }
+
+        private int receives() {
+            return copies.stream().mapToInt(MessageCopy::receives).sum();
+        }
+
+        private Stream<MessageCopy> inFlight() {
+            return copies.stream()
+                    .filter(copy -> copy.isInFlight(clocks.now(copy.source().account())));
+        }
+
+        private CompletableFuture<Void> endVisibilityTimeouts() {
+            handled = latestDelivery();
+            Map<String, Long> ends = inFlight()
+                    .collect(Collectors.toMap(
+                            copy -> copy.source().account(), copy -> copy.last().visibleAt(), Math::max));
+            return CompletableFuture.allOf(ends.entrySet().stream()
+                    .map(end -> time.advance(
+                            end.getKey(), Duration.ofMillis(Math.max(0, end.getValue() - clocks.now(end.getKey())))))
+                    .toArray(CompletableFuture[]::new));
+        }
+
+        private String expectation() {
+            return "Expected a message to be dead-lettered" + filter.after("from") + ", but ";
+        }
+
+        private CheckFailed failure(boolean inTime) {
+            String expected = expectation();
+            List<MessageCopy> left = pending().toList();
+            if (!left.isEmpty()) {
+                String why = inTime
+                        ? "none was" + Words.within(Durations.MAX_WAIT)
+                        : (receives() == 0 ? "nobody received one" : "nobody received one again") + Words.within(maxWait);
+                return CheckFailed.timeout(expected + why + ":" + texts.states(left), accounts);
+            }
+            List<MessageCopy> gone = copies.stream()
+                    .filter(copy -> copy.last().number() >= goneBefore && copy.last().type() != EventType.DEAD_LETTERED)
+                    .toList();
+            if (gone.isEmpty()) {
+                return CheckFailed.timeout(expected + "none arrived" + Words.within(maxWait) + ".", accounts);
+            }
+            boolean deleted = gone.stream().allMatch(copy -> copy.last().type() == EventType.DELETED);
+            String why = deleted ? "the consumer deleted " + (gone.size() == 1 ? "it" : "them all") : "none is left";
+            return CheckFailed.conflict("MessageGone", expected + why + ":" + texts.states(gone), accounts);
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package dev.polyqueue.admin.testtools.check;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.Durations;
+import dev.polyqueue.admin.testtools.StrictJson;
+import dev.polyqueue.admin.testtools.TestAccounts;
+import dev.polyqueue.admin.testtools.TestToolsPaths;
+import dev.polyqueue.admin.testtools.history.EventView;
+import dev.polyqueue.admin.testtools.history.SourceNames;
+import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.web.Problem;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Lets the retries of a message that its consumer cannot process pass quickly. */
+@Tag(name = "Clock")
+@RestController
+@ConditionalOnTestTools
+@RequestMapping(TestToolsPaths.BASE + "/clock")
+class DeadLetterClockController {
+
+    private final DeadLetterClock clock;
+    private final SourceNames names;
+
+    DeadLetterClockController(DeadLetterClock clock, SourceNames names) {
+        this.clock = clock;
+        this.names = names;
+    }
+
+    /**
+     * @param queue the queue that the message is received from, named as for events
+     * @param consumerGroup the only consumer group to watch
+     * @param maxWait the longest time to wait for each delivery; {@code 10s} by default
+     * @param processingTime how long the consumer gets to delete the message, in real time; {@code 1500ms} by default, because
+     *     frameworks collect deletions for up to a second
+     */
+    record UntilDeadLettered(
+            @Nullable String queue,
+            @Nullable String consumerGroup,
+            @JsonProperty("wait") @Nullable String maxWait,
+            @Nullable String processingTime) {}
+
+    /**
+     * @param deliveries how often the message was received before
+     * @param event its {@code deadLettered} event
+     */
+    record DeadLettered(int deliveries, EventView event) {}
+
+    /**
+     * Advances the clock until a message is dead-lettered. Waits for a delivery, gives the consumer time to delete the
+     * message unless it releases it, advances the clock to the end of the visibility timeout, and repeats that. The
+     * message may be sent, received and even dead-lettered before the call, unless another was sent after that.
+     */
+    @PostMapping("/advance-until-dead-lettered")
+    @ApiResponse(
+            responseCode = "200",
+            description = "A message was dead-lettered",
+            content = @Content(schema = @Schema(implementation = DeadLettered.class)))
+    @ApiResponse(
+            responseCode = "408",
+            description = "Nobody has received the message in time",
+            content = @Content(schema = @Schema(implementation = Problem.class)))
+    @ApiResponse(
+            responseCode = "409",
+            description = "The message was deleted, or the queue has no dead-letter queue",
+            content = @Content(schema = @Schema(implementation = Problem.class)))
+    CompletableFuture<DeadLettered> advanceUntilDeadLettered(
+            TestAccounts accounts,
+            @RequestBody(required = false) @Schema(implementation = UntilDeadLettered.class)
+                    @Nullable Map<String, Object> fields) {
+        UntilDeadLettered request = StrictJson.read(fields == null ? Map.of() : fields, UntilDeadLettered.class);
+        if (request.queue == null) {
+            throw new InvalidRequest("Say which queue to watch, such as {\"queue\": \"orders\"}");
+        }
+        return clock.advance(
+                        accounts.names(),
+                        SourceFilter.ofQueue(request.queue, request.consumerGroup, null),
+                        Durations.wait(Objects.requireNonNullElse(request.maxWait, "10s")),
+                        Durations.wait("processingTime", Objects.requireNonNullElse(request.processingTime, "1500ms")))
+                .thenApply(dead -> new DeadLettered(dead.receives(), EventView.of(dead.last(), names)));
+    }
+}

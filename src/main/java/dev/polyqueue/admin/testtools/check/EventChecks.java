@@ -1,0 +1,149 @@
+package dev.polyqueue.admin.testtools.check;
+
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.Words;
+import dev.polyqueue.admin.testtools.history.EventCursor;
+import dev.polyqueue.admin.testtools.history.EventSource;
+import dev.polyqueue.admin.testtools.history.EventType;
+import dev.polyqueue.admin.testtools.history.History;
+import dev.polyqueue.admin.testtools.history.MessageEvent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+
+/** Lists events, and checks how many there are. */
+@Service
+@ConditionalOnTestTools
+class EventChecks {
+
+    private static final String INCOMPLETE = Words.dropped("events");
+
+    private final History history;
+    private final SourceFinder finder;
+    private final CountedWait countedWait;
+    private final WrongAccount wrongAccount;
+    private final MessageTexts texts;
+    private final Executor executor;
+
+    EventChecks(
+            History history,
+            SourceFinder finder,
+            CountedWait countedWait,
+            WrongAccount wrongAccount,
+            MessageTexts texts,
+            Executor testToolsExecutor) {
+        this.history = history;
+        this.finder = finder;
+        this.countedWait = countedWait;
+        this.wrongAccount = wrongAccount;
+        this.texts = texts;
+        this.executor = testToolsExecutor;
+    }
+
+    /** @param cursor the number up to which events were examined */
+    record Found(List<MessageEvent> events, long cursor) {}
+
+    /**
+     * Completes with the selected events once they are as many as expected. Fails with {@link CheckFailed} if they are not, or if
+     * the check could not have failed.
+     *
+     * @param after the number of the last event that does not count; null for the last reset
+     */
+    CompletableFuture<Found> check(
+            Set<String> accounts, @Nullable Long after, EventFilter filter, ExpectedCount expected) {
+        history.checkCursor(after);
+        Check check = new Check(accounts, new EventCursor(history, accounts, after), filter, expected);
+        return check.findSources()
+                .thenCompose(sources -> countedWait.await(accounts, expected, check::count))
+                .thenCompose(waited -> !expected.isExact() && check.hasEnough()
+                        ? CompletableFuture.completedFuture(check.result())
+                        : check.findSources().thenCompose(check::conclude));
+    }
+
+    private final class Check {
+
+        private final Set<String> accounts;
+        private final EventCursor cursor;
+        private final EventFilter filter;
+        private final ExpectedCount expected;
+        private final List<MessageEvent> selected = new ArrayList<>();
+
+        /** Whether the queue or the topic has had any event, so that it is known even if it was deleted since. */
+        private boolean sourceHasEvents;
+
+        Check(Set<String> accounts, EventCursor cursor, EventFilter filter, ExpectedCount expected) {
+            this.accounts = accounts;
+            this.cursor = cursor;
+            this.filter = filter;
+            this.expected = expected;
+        }
+
+        CompletableFuture<List<EventSource>> findSources() {
+            return finder.find(accounts, filter.sources())
+                    .thenCompose(found -> finder.moveDueDeadLetters(found).thenApplyAsync(moved -> found, executor));
+        }
+
+        synchronized int count() {
+            for (MessageEvent event : cursor.next()) {
+                sourceHasEvents = sourceHasEvents || filter.selectsSource(event.source());
+                if (filter.selects(event)) {
+                    selected.add(event);
+                }
+            }
+            return selected.size();
+        }
+
+        synchronized boolean hasEnough() {
+            return sourceHasEvents && expected.isMetBy(selected.size());
+        }
+
+        synchronized Found result() {
+            return new Found(List.copyOf(selected), cursor.position());
+        }
+
+        synchronized CompletableFuture<Found> conclude(List<EventSource> sources) {
+            count();
+            return sources.isEmpty() && !sourceHasEvents
+                    ? finder.require(accounts, filter.sources(), expected.count() > 0 ? 408 : 409)
+                            .thenApply(this::verdict)
+                    : CompletableFuture.completedFuture(verdict(sources));
+        }
+
+        private synchronized Found verdict(List<EventSource> sources) {
+            boolean isCheck = expected.isExact() || expected.count() > 0;
+            if (isCheck && selected.isEmpty() && filter.selectsOnly(EventType.DEAD_LETTERED)) {
+                checkDeadLetterQueue(sources);
+            }
+            if (!expected.isMetBy(selected.size())) {
+                String text = new EventExplanation(filter, expected, texts).of(selected, cursor.all());
+                throw selected.size() > expected.count()
+                        ? CheckFailed.conflict("UnexpectedEvent", text, accounts)
+                        : CheckFailed.timeout(cursor.isIncomplete() ? text + "\n" + INCOMPLETE : text, accounts);
+            }
+            if (expected.isExact() && cursor.isIncomplete()) {
+                String text = "Cannot count each " + filter.noun() + filter.criteria() + ". " + INCOMPLETE;
+                throw CheckFailed.conflict("HistoryIncomplete", text, accounts);
+            }
+            if (expected.isNone()) {
+                wrongAccount.refuse(accounts, "there is no " + filter.noun() + filter.criteria());
+            }
+            return result();
+        }
+
+        private void checkDeadLetterQueue(List<EventSource> sources) {
+            if (filter.sources().isAboutQueues()
+                    && !sources.isEmpty()
+                    && sources.stream().noneMatch(finder::hasDeadLetterQueue)) {
+                throw CheckFailed.conflict(
+                        "NoDeadLetterQueue",
+                        "There can be no deadLettered event" + filter.sources() + ", which has no dead-letter queue."
+                                + " In a dead-letter queue, the arrival of a message is a sent event.",
+                        accounts);
+            }
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package dev.polyqueue.admin.testtools.check;
+
+import dev.polyqueue.admin.testtools.Words;
+import dev.polyqueue.admin.testtools.history.EventType;
+import dev.polyqueue.admin.testtools.history.MessageCopy;
+import dev.polyqueue.admin.testtools.history.MessageEvent;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The text of a check of events that has failed: what was expected, what came close, and what became of the messages. */
+final class EventExplanation {
+
+    private static final int MAX_NEAR_MISSES = 3;
+
+    /** How many of the latest events are examined. */
+    private static final int MAX_EVENTS = 10_000;
+
+    private final EventFilter filter;
+    private final ExpectedCount expected;
+    private final MessageTexts texts;
+
+    EventExplanation(EventFilter filter, ExpectedCount expected, MessageTexts texts) {
+        this.filter = filter;
+        this.expected = expected;
+        this.texts = texts;
+    }
+
+    /**
+     * @param found the events that the filter selects
+     * @param all the events of the accounts that the check is about
+     */
+    String of(List<MessageEvent> found, List<MessageEvent> all) {
+        List<MessageEvent> latestFirst = new ArrayList<>(all.subList(Math.max(0, all.size() - MAX_EVENTS), all.size()));
+        Collections.reverse(latestFirst);
+        StringBuilder text = new StringBuilder(expected.notMet(filter.noun(), filter.criteria(), found.size()));
+        List<MessageEvent> shown;
+        if (found.size() > expected.count()) {
+            shown = found.stream().limit(MessageTexts.MAX_LINES).toList();
+            text.append(shown.size() < found.size() ? ", beginning with:" : ":");
+            shown.forEach(event -> text.append("\n- ").append(texts.event(event)));
+        } else {
+            shown = nearMisses(latestFirst);
+            text.append(shown.isEmpty() ? "." : ". The closest:");
+            shown.forEach(event ->
+                    text.append("\n- " + texts.message(event) + " has " + Words.list(filter.differences(event)) + "."));
+        }
+        String states = texts.states(telling(latestFirst, shown));
+        if (!states.isEmpty()) {
+            text.append("\nWhat became of the messages:").append(states);
+        } else if (all.isEmpty()) {
+            text.append(" Nothing has happened to any message.");
+        }
+        return text.toString();
+    }
+
+    /** Events of the right kind but of other messages, each with other differences. */
+    private List<MessageEvent> nearMisses(List<MessageEvent> events) {
+        Set<List<String>> seen = new HashSet<>();
+        return events.stream()
+                .filter(event -> filter.selectsType(event) && filter.selectsSource(event.source()))
+                .map(event -> Map.entry(event, filter.differences(event)))
+                .filter(miss -> !miss.getValue().isEmpty() && seen.add(miss.getValue()))
+                .sorted(Comparator.comparingInt(miss -> miss.getValue().size()))
+                .limit(MAX_NEAR_MISSES)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** The messages of which there is more to say than the events that are shown, the likeliest cause first. */
+    private List<MessageCopy> telling(List<MessageEvent> events, List<MessageEvent> shown) {
+        return MessageCopy.of(events).stream()
+                .filter(copy -> shown.stream()
+                        .noneMatch(event -> event.type() == EventType.SENT
+                                && event.number() == copy.last().number()))
+                .map(copy -> Map.entry(copy, rank(copy)))
+                .sorted(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private int rank(MessageCopy copy) {
+        if (filter.selectsSource(copy.source()) && filter.selectsMessage(copy.last())) {
+            return 0;
+        }
+        return switch (copy.last().type()) {
+            case SENT, PUBLISHED -> 2;
+            case PUSHED -> 3;
+            case DELETED -> copy.receives() > 1 ? 1 : 3;
+            default -> 1;
+        };
+    }
+}

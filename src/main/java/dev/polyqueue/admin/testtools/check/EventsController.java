@@ -1,0 +1,142 @@
+package dev.polyqueue.admin.testtools.check;
+
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.TestAccounts;
+import dev.polyqueue.admin.testtools.TestToolsPaths;
+import dev.polyqueue.admin.testtools.history.EventView;
+import dev.polyqueue.admin.testtools.history.History;
+import dev.polyqueue.admin.testtools.history.MessageEvent;
+import dev.polyqueue.admin.testtools.history.SourceNames;
+import dev.polyqueue.platform.web.Problem;
+import dev.polyqueue.platform.web.StreamedResponse;
+import io.swagger.v3.oas.annotations.Hidden;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Shows what happened to messages, and waits for it. Never touches a message. */
+@Tag(name = "Events")
+@RestController
+@ConditionalOnTestTools
+@RequestMapping(TestToolsPaths.BASE + "/events")
+class EventsController {
+
+
+    private final History history;
+    private final EventChecks checks;
+    private final SourceFinder finder;
+    private final SourceNames names;
+    private final Executor executor;
+
+    EventsController(
+            History history, EventChecks checks, SourceFinder finder, SourceNames names, Executor testToolsExecutor) {
+        this.history = history;
+        this.checks = checks;
+        this.finder = finder;
+        this.names = names;
+        this.executor = testToolsExecutor;
+    }
+
+    /**
+     * The selected events.
+     *
+     * @param cursor the value of {@code after} that selects later events only
+     */
+    record Events(
+            @Schema(implementation = EventView[].class) Iterable<EventView> events, String cursor) {}
+
+    /**
+     * Shows what happened to messages. Returns the selected events since the last reset of the account. With
+     * {@code atLeast} it responds as soon as there are so many, past ones included. With {@code exactly} it then waits
+     * until the account is quiet, and counts again. A failed check says what came instead, and where the messages are
+     * now. An unknown queue, consumer group, topic or subscription is a failure, also of a list or a stream. With
+     * {@code Accept: text/event-stream}, it sends the events as they happen.
+     *
+     * <p>No request changes a message. The latest events are in memory, up to {@code POLYQUEUE_HISTORY_SIZE}.
+     *
+     * <p>Events can also be selected by a field of a JSON body, such as {@code body.customer.id=42}, and by a message
+     * attribute, such as {@code attribute.color=red}. Bodies match as they are, inside Base64, and inside the envelopes
+     * of SNS, MNS, CloudEvents and Celery.
+     *
+     * @param after cursor of an earlier response. Only later events count, whether before or after a reset
+     * @param atLeast how many events are expected at least; 1 if only {@code wait} is given
+     * @param exactly how many events are expected; 0 for none
+     * @param wait the longest time to wait for so many, such as {@code 5s} or {@code 200ms}, up to 10 minutes
+     * @param settle how long {@code exactly} waits for the account to be quiet. The time starts again whenever a message
+     *     is received, until {@code wait} is over once more
+     */
+    @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
+    @ApiResponse(
+            responseCode = "200",
+            description = "The selected events",
+            content = @Content(schema = @Schema(implementation = Events.class)))
+    @ApiResponse(
+            responseCode = "408",
+            description = "Fewer events than expected",
+            content = @Content(schema = @Schema(implementation = Problem.class)))
+    @ApiResponse(
+            responseCode = "409",
+            description = "More events than expected, or the check could not have failed",
+            content = @Content(schema = @Schema(implementation = Problem.class)))
+    CompletableFuture<Events> findEvents(
+            TestAccounts accounts,
+            @Parameter(hidden = true) @RequestParam Map<String, String> parameters,
+            @RequestParam(required = false) @Nullable Long after,
+            @RequestParam(required = false) @Nullable Integer atLeast,
+            @RequestParam(required = false) @Nullable Integer exactly,
+            @RequestParam(defaultValue = "0s") String wait,
+            @RequestParam(defaultValue = ExpectedCount.SETTLE) String settle) {
+        EventFilter filter = new EventFilter(parameters, ExpectedCount.PARAMETERS, names);
+        return checks.check(accounts.names(), after, filter, ExpectedCount.of(atLeast, exactly, wait, settle))
+                .thenApply(found -> new Events(views(found.events()), String.valueOf(found.cursor())));
+    }
+
+    /** Sends the selected events as they happen, the past ones first. */
+    @Hidden // described with findEvents, because OpenAPI has one operation for a path and method
+    @GetMapping(produces = MediaType.TEXT_EVENT_STREAM_VALUE)
+    void stream(
+            TestAccounts accounts,
+            @Parameter(hidden = true) @RequestParam Map<String, String> parameters,
+            @RequestParam(required = false) @Nullable Long after,
+            @RequestHeader(name = "Last-Event-ID", required = false) @Nullable Long lastId,
+            HttpServletRequest request,
+            HttpServletResponse response)
+            throws IOException {
+        EventFilter filter = new EventFilter(parameters, Set.of("account", "after"), names);
+        if (lastId == null && !filter.sources().selectsAll()) { // a stream may resume after its queue was deleted
+            finder.requireNow(accounts.names(), filter.sources(), 409);
+        }
+        response.setContentType(MediaType.TEXT_EVENT_STREAM_VALUE);
+        response.setHeader("X-Accel-Buffering", "no"); // else nginx holds the events back
+        EventStream events = new EventStream(
+                history,
+                accounts.names(),
+                lastId == null ? after : lastId,
+                filter,
+                event -> EventView.of(event, names),
+                executor);
+        StreamedResponse.begin(request, events, events::close);
+    }
+
+    /** Each view has a copy of the body, so it is created only when it is written. */
+    private Iterable<EventView> views(List<MessageEvent> events) {
+        return () -> events.stream().map(event -> EventView.of(event, names)).iterator();
+    }
+}

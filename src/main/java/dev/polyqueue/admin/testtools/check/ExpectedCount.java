@@ -1,0 +1,66 @@
+package dev.polyqueue.admin.testtools.check;
+
+import dev.polyqueue.admin.testtools.Durations;
+import dev.polyqueue.admin.testtools.Words;
+import dev.polyqueue.platform.web.InvalidRequest;
+import java.time.Duration;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How many events or requests a check expects.
+ *
+ * @param isExact whether more are a failure too
+ * @param maxWait how long to wait for so many
+ * @param settle how long an exact check then waits for the account to be quiet, from the last receive of a message
+ */
+record ExpectedCount(int count, boolean isExact, Duration maxWait, Duration settle) {
+
+    /** The default of the parameter {@code settle}. */
+    static final String SETTLE = "3s";
+
+    /** The parameters that all checks have, besides their criteria. */
+    static final Set<String> PARAMETERS = Set.of("account", "after", "atLeast", "exactly", "wait", "settle");
+
+    /**
+     * Reads the parameters of a request. Without a count, a wait is for at least one, and no wait is a plain list.
+     *
+     * @throws InvalidRequest if they do not fit together
+     */
+    static ExpectedCount of(@Nullable Integer atLeast, @Nullable Integer exactly, String wait, String settle) {
+        if (atLeast != null && exactly != null) {
+            throw new InvalidRequest("Give either atLeast or exactly, not both");
+        }
+        if (atLeast != null && atLeast < 1) {
+            throw new InvalidRequest("atLeast must be 1 or more, or the check cannot fail. For none, use exactly=0");
+        }
+        if (exactly != null && exactly < 0) {
+            throw new InvalidRequest("exactly must be 0 or more, not " + exactly);
+        }
+        Duration maxWait = Durations.wait(wait);
+        int count = exactly != null ? exactly : atLeast != null ? atLeast : maxWait.isZero() ? 0 : 1;
+        return new ExpectedCount(count, exactly != null, maxWait, Durations.wait("settle", settle));
+    }
+
+    boolean isMetBy(int found) {
+        return isExact ? found == count : found >= count;
+    }
+
+    /** Whether it expects that nothing has happened. */
+    boolean isNone() {
+        return isExact && count == 0;
+    }
+
+    /**
+     * The first sentence of a failure, without its last punctuation mark: "Expected at least 2 sent events in orders within 10 s,
+     * but found 1".
+     *
+     * @param noun in the singular, such as "sent event"
+     * @param criteria empty, or such as " in orders"
+     */
+    String notMet(String noun, String criteria, int found) {
+        return "Expected " + (isNone() ? "no " + noun : (isExact ? "exactly " : "at least ") + Words.count(count, noun))
+                + criteria + (found < count ? Words.within(maxWait) : "") + ", but found "
+                + (found == 0 ? "none" : found);
+    }
+}

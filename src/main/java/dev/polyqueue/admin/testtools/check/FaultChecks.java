@@ -1,0 +1,213 @@
+package dev.polyqueue.admin.testtools.check;
+
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.Durations;
+import dev.polyqueue.admin.testtools.Words;
+import dev.polyqueue.admin.testtools.fault.Fault;
+import dev.polyqueue.admin.testtools.fault.Fault.Effect;
+import dev.polyqueue.admin.testtools.fault.Faults;
+import dev.polyqueue.admin.testtools.journal.RequestJournal;
+import dev.polyqueue.admin.testtools.journal.RequestView;
+import dev.polyqueue.admin.testtools.journal.RequestView.Outcome;
+import dev.polyqueue.engine.EngineException;
+import dev.polyqueue.platform.web.InvalidRequest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Service;
+
+/** Checks that faults have hit, and says why they have not. */
+@Service
+@ConditionalOnTestTools
+class FaultChecks {
+
+    /** Of faults, and of the kinds of requests that came instead. */
+    private static final int MAX_LISTED = 5;
+
+    private static final Duration SETTLE = Durations.wait(ExpectedCount.SETTLE);
+
+    private final Faults faults;
+    private final RequestJournal journal;
+    private final Waits waits;
+    private final CountedWait countedWait;
+    private final SourceFinder finder;
+    private final Executor executor;
+
+    FaultChecks(
+            Faults faults,
+            RequestJournal journal,
+            Waits waits,
+            CountedWait countedWait,
+            SourceFinder finder,
+            Executor testToolsExecutor) {
+        this.faults = faults;
+        this.journal = journal;
+        this.waits = waits;
+        this.countedWait = countedWait;
+        this.finder = finder;
+        this.executor = testToolsExecutor;
+    }
+
+    static InvalidRequest unknown(Set<String> accounts, String id) {
+        return InvalidRequest.notFound(
+                "There is no fault " + id + " in " + Words.accounts(accounts) + ". A reset removes all faults");
+    }
+
+    /** Completes when a fault has hit so many requests and these are over. Fails with {@link CheckFailed} if they are not in time. */
+    CompletableFuture<Fault> awaitHits(Set<String> accounts, String id, int hits, Duration wait) {
+        Fault fault = faults.find(accounts, id).orElseThrow(() -> unknown(accounts, id));
+        Integer times = fault.request().times();
+        if (times != null && hits > times) {
+            throw new InvalidRequest("hits is " + hits + ", but " + fault + " hits only " + Words.count(times, "request")
+                    + ". Add it with times = " + hits);
+        }
+        return waits.until(accounts, wait, () -> fault.answers() >= hits || fault.isOver() && fault.hits() < hits)
+                .thenCompose(over -> fault.answers() >= hits
+                        ? CompletableFuture.completedFuture(fault)
+                        : reason(accounts, fault).thenApply(reason -> {
+                            throw CheckFailed.timeout(notHit(fault, hits, wait, reason), accounts);
+                        }));
+    }
+
+    private static String notHit(Fault fault, int wanted, Duration wait, String reason) {
+        int hits = fault.hits();
+        if (hits >= wanted) {
+            return "Expected the response to " + (wanted == 1 ? "the request" : Words.count(wanted, "request")) + " that "
+                    + fault + " has hit" + Words.within(wait) + ", but a delay or a long poll is not over yet.";
+        }
+        return "Expected " + fault + " to hit " + (wanted == 1 ? "a request" : Words.count(wanted, "request"))
+                + (fault.isOver() ? "" : Words.within(wait)) + ", but it hit " + (hits == 0 ? "none" : hits) + ". " + reason;
+    }
+
+    /**
+     * Fails with {@link CheckFailed} if a fault that is not left to chance has hit nothing. Consumers finish first, or the
+     * outcome would depend on whether their last request comes just before the end of the test or just after it.
+     */
+    CompletableFuture<Void> verify(Set<String> accounts) {
+        BooleanSupplier isDecided = () -> withoutHits(accounts).stream().allMatch(Fault::isOver);
+        return isDecided.getAsBoolean()
+                ? failIfAny(accounts, withoutHits(accounts))
+                : countedWait
+                        .settle(accounts, SETTLE, SETTLE, isDecided)
+                        .thenCompose(settled -> failIfAny(accounts, withoutHits(accounts)));
+    }
+
+    private List<Fault> withoutHits(Set<String> accounts) {
+        return faults.sinceReset(accounts).stream()
+                .filter(fault -> fault.request().times() != null && fault.hits() == 0)
+                .toList();
+    }
+
+    private CompletableFuture<Void> failIfAny(Set<String> accounts, List<Fault> idle) {
+        if (idle.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        List<CompletableFuture<String>> texts = idle.stream()
+                .limit(MAX_LISTED)
+                .map(fault -> reason(accounts, fault)
+                        .thenApply(reason -> "The test added " + fault + ", but it hit no request. " + reason))
+                .toList();
+        String more = idle.size() > MAX_LISTED
+                ? "\n" + Words.count(idle.size() - MAX_LISTED, "more fault") + " hit none either."
+                : "";
+        return CompletableFuture.allOf(texts.toArray(CompletableFuture[]::new)).thenRun(() -> {
+            String text = texts.stream().map(CompletableFuture::join).collect(Collectors.joining("\n"));
+            throw CheckFailed.conflict("FaultNotHit", text + more, accounts);
+        });
+    }
+
+    /** Sentences on why a fault has not hit more requests. */
+    private CompletableFuture<String> reason(Set<String> accounts, Fault fault) {
+        String queue = fault.request().queue();
+        return finder.require(accounts, SourceFilter.ofQueue(queue, null, null), 409)
+                .handleAsync(
+                        (found, failure) -> {
+                            List<RequestView> requests =
+                                    journal.select(accounts, null).requests();
+                            return failure != null
+                                            && EngineException.causeOf(failure) instanceof CheckFailed unknownQueue
+                                            && requests.stream().noneMatch(each -> Objects.equals(queue, each.queue()))
+                                    ? String.valueOf(unknownQueue.getMessage())
+                                    : reason(accounts, fault, requests);
+                        },
+                        executor);
+    }
+
+    private static String reason(Set<String> accounts, Fault fault, List<RequestView> requests) {
+        if (fault.isOver()) {
+            return fault.isRemoved()
+                    ? "It was removed."
+                    : "It expired after " + fault.request().expiresIn() + ". To keep it longer, raise expiresIn.";
+        }
+        List<RequestView> since = requests.stream()
+                .filter(request -> request.number() > fault.addedAfter() && !fault.id().equals(request.fault()))
+                .toList();
+        Optional<String> spared = latest(since, request -> matches(fault, request))
+                .map(request -> whySpared(accounts, fault, request));
+        if (spared.isPresent()) {
+            return spared.get();
+        }
+        String instead = since.isEmpty()
+                ? "No " + (fault.hits() == 0 ? "" : "other ") + "request has come since it was added."
+                : "Since it was added, these requests came instead: " + kinds(since) + ".";
+        return instead
+                + latest(requests, request -> fault.hits() == 0 && matches(fault, request) && request.fault() == null)
+                        .map(early -> " " + early.subject() + " came before it was added: add the fault first.")
+                        .orElse("");
+    }
+
+    private static boolean matches(Fault fault, RequestView request) {
+        return fault.matches(request.dialect(), request.action(), request.queue());
+    }
+
+    private static Optional<RequestView> latest(List<RequestView> requests, Predicate<RequestView> condition) {
+        return requests.stream().filter(condition).reduce((earlier, later) -> later);
+    }
+
+    /** For a request that has the action and the queue of a fault, and was answered after that was added. */
+    private static String whySpared(Set<String> accounts, Fault fault, RequestView request) {
+        String came = request.subject() + " came";
+        if (request.fault() != null && !fault.effect().isForMessages()) {
+            return came + ", but fault " + request.fault() + " hit it first.";
+        }
+        if (fault.request().probability() != null) {
+            return came + ", but chance spared it.";
+        }
+        if (fault.effect().isForMessages()) {
+            return came + ", but this fault needs "
+                    + (fault.effect() == Effect.REORDER ? "two messages" : "a message")
+                    + " to be received from a queue that is not FIFO.";
+        }
+        if (!accounts.contains(request.account())) {
+            return came + " with the credentials of account " + request.account() + ", which this fault does not apply to.";
+        }
+        return request.outcome() == Outcome.FAILED && request.failedEntries() == null
+                ? came + ", but failed with " + request.error() + " before the fault could hit it."
+                : request.subject() + " had begun before it was added: add the fault first.";
+    }
+
+    /** Such as "SendMessage on orders and ReceiveMessage on orders (3 times)". */
+    private static String kinds(List<RequestView> requests) {
+        Map<String, Long> counts = requests.stream()
+                .collect(Collectors.groupingBy(
+                        RequestView::subject, LinkedHashMap::new, Collectors.summingLong(RequestView::count)));
+        List<String> kinds = new ArrayList<>();
+        counts.entrySet().stream()
+                .limit(MAX_LISTED)
+                .forEach(kind -> kinds.add(kind.getKey() + (kind.getValue() == 1 ? "" : " (" + kind.getValue() + " times)")));
+        if (counts.size() > MAX_LISTED) {
+            kinds.add("others");
+        }
+        return Words.list(kinds);
+    }
+}

@@ -1,0 +1,170 @@
+package dev.polyqueue.admin.testtools.check;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.Durations;
+import dev.polyqueue.admin.testtools.StrictJson;
+import dev.polyqueue.admin.testtools.TestAccounts;
+import dev.polyqueue.admin.testtools.TestToolsPaths;
+import dev.polyqueue.admin.testtools.fault.Fault;
+import dev.polyqueue.admin.testtools.fault.FaultRequest;
+import dev.polyqueue.admin.testtools.fault.Faults;
+import dev.polyqueue.admin.testtools.history.History;
+import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.web.Problem;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Adds, awaits, lists and removes faults. */
+@Tag(name = "Faults")
+@RestController
+@ConditionalOnTestTools
+@RequestMapping(TestToolsPaths.BASE + "/faults")
+class FaultsController {
+
+
+    private final Faults faults;
+    private final ApiNames apis;
+    private final History history;
+    private final FaultChecks checks;
+
+    FaultsController(Faults faults, ApiNames apis, History history, FaultChecks checks) {
+        this.checks = checks;
+        this.history = history;
+        this.faults = faults;
+        this.apis = apis;
+    }
+
+    /**
+     * A fault in a response.
+     *
+     * @param remaining how many more requests it will hit; absent if that is left to chance
+     * @param hits how many requests it has hit
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record FaultView(
+            String id,
+            @JsonUnwrapped FaultRequest fault,
+            @Nullable Integer remaining,
+            int hits) {
+
+        static FaultView of(Fault fault) {
+            return new FaultView(fault.id(), fault.request(), fault.remaining(), fault.hits());
+        }
+    }
+
+    record FaultList(List<FaultView> faults) {}
+
+    /**
+     * Makes requests fail. Applies to the next requests of the account, to any of the three APIs that have the action
+     * and the error. If several faults match a request, the one that was added first applies. A fault for
+     * receives also hits those that already wait for messages.
+     *
+     * <p>Exactly one of {@code error}, {@code drop}, {@code duplicate} and {@code reorder} says what happens, or only
+     * {@code delay}.
+     */
+    @PostMapping
+    @ResponseStatus(HttpStatus.CREATED)
+    FaultView addFault(
+            TestAccounts accounts,
+            @RequestBody @Schema(implementation = FaultRequest.class) Map<String, Object> fields) {
+        Fault fault = StrictJson.read(fields, FaultRequest.class).toFault(accounts.names(), apis, history.lastNumber());
+        faults.add(fault);
+        return FaultView.of(fault);
+    }
+
+
+    /** Lists the faults and how many requests they have hit. */
+    @GetMapping
+    FaultList listFaults(TestAccounts accounts) {
+        return new FaultList(
+                faults.active(accounts.names()).stream().map(FaultView::of).toList());
+    }
+
+    /**
+     * Shows a fault, or waits for it to hit. With {@code hits} or {@code wait} it responds as soon as the fault has hit so
+     * many requests, past ones included, and these have been answered. A failed check says which requests came instead.
+     *
+     * @param id ID from {@code addFault}
+     * @param hits how many requests it is expected to hit; 1 if only {@code wait} is given
+     * @param wait the longest time to wait, such as {@code 5s} or {@code 200ms}, up to 10 minutes
+     */
+    @GetMapping("/{id}")
+    @ApiResponse(
+            responseCode = "200",
+            description = "The fault",
+            content = @Content(schema = @Schema(implementation = FaultView.class)))
+    @ApiResponse(
+            responseCode = "404",
+            description = "There is no such fault",
+            content = @Content(schema = @Schema(implementation = Problem.class)))
+    @ApiResponse(
+            responseCode = "408",
+            description = "Fewer hits than expected",
+            content = @Content(schema = @Schema(implementation = Problem.class)))
+    CompletableFuture<FaultView> getFault(
+            TestAccounts accounts,
+            @PathVariable("id") String id,
+            @RequestParam(required = false) @Nullable Integer hits,
+            @RequestParam(defaultValue = "0s") String wait) {
+        if (hits != null && hits < 1) {
+            throw new InvalidRequest("hits must be 1 or more, or the check cannot fail");
+        }
+        Duration maxWait = Durations.wait(wait);
+        int expected = hits != null ? hits : maxWait.isZero() ? 0 : 1;
+        return checks.awaitHits(accounts.names(), id, expected, maxWait).thenApply(FaultView::of);
+    }
+
+    /**
+     * Checks that every fault has hit. Fails if one with {@code times} has hit no request since the last reset, even if it
+     * has expired since: its test has not tested what it was written for. Faults that were removed do not count.
+     * Before it fails, it waits until the account is quiet, as an exact check does.
+     */
+    @PostMapping("/verify")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    @ApiResponse(responseCode = "204", description = "Every fault has hit", content = @Content)
+    @ApiResponse(
+            responseCode = "409",
+            description = "A fault has hit nothing",
+            content = @Content(schema = @Schema(implementation = Problem.class)))
+    CompletableFuture<Void> verifyFaults(TestAccounts accounts) {
+        return checks.verify(accounts.names());
+    }
+
+    /** Ends all faults. */
+    @DeleteMapping
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void removeFaults(TestAccounts accounts) {
+        faults.reset(accounts.names());
+    }
+
+    /**
+     * Ends a fault.
+     *
+     * @param id ID from {@code addFault}
+     */
+    @DeleteMapping("/{id}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void removeFault(TestAccounts accounts, @PathVariable("id") String id) {
+        faults.remove(fault -> fault.id().equals(id) && fault.isOf(accounts.names()));
+    }
+}

@@ -1,0 +1,154 @@
+package dev.polyqueue.admin.testtools.check;
+
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.Durations;
+import dev.polyqueue.admin.testtools.TestAccounts;
+import dev.polyqueue.admin.testtools.TestToolsPaths;
+import dev.polyqueue.admin.testtools.Words;
+import dev.polyqueue.admin.testtools.history.EventSource;
+import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
+import dev.polyqueue.admin.testtools.history.History;
+import dev.polyqueue.admin.testtools.history.MessageCopy;
+import dev.polyqueue.engine.message.MessageCounts;
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.platform.web.Problem;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Waits until the consumers of a queue have nothing left to do. */
+@Tag(name = "Events")
+@RestController
+@ConditionalOnTestTools
+@RequestMapping(TestToolsPaths.BASE + "/queues")
+class IdleController {
+
+    private final MessageService messages;
+    private final History history;
+    private final SourceFinder finder;
+    private final Waits waits;
+    private final WrongAccount wrongAccount;
+    private final MessageTexts texts;
+    private final Reports reports;
+
+    IdleController(
+            MessageService messages,
+            History history,
+            SourceFinder finder,
+            Waits waits,
+            WrongAccount wrongAccount,
+            MessageTexts texts,
+            Reports reports) {
+        this.messages = messages;
+        this.history = history;
+        this.finder = finder;
+        this.waits = waits;
+        this.wrongAccount = wrongAccount;
+        this.texts = texts;
+        this.reports = reports;
+    }
+
+    /** How many messages are left, in all selected consumer groups. Dead letters do not count. */
+    record Left(long visible, long inFlight, long delayed) {
+
+        Left plus(MessageCounts more) {
+            return new Left(visible + more.visible(), inFlight + more.inFlight(), delayed + more.delayed());
+        }
+
+        boolean isNone() {
+            return visible + inFlight + delayed == 0;
+        }
+    }
+
+    /** The response if messages are left when the wait is over. */
+    record NotIdle(String code, String message, int status, Left messages) {}
+
+    /**
+     * Waits until the consumers of a queue are done. Responds when no message of the queue is visible, delayed or in
+     * flight. Dead letters do not count.
+     *
+     * @param name name of the queue, as for events
+     * @param consumerGroup the only consumer group that counts
+     * @param region region of the queue, if there are several with that name
+     * @param wait the longest time to wait, such as {@code 5s} or {@code 200ms}, up to 10 minutes
+     */
+    @GetMapping("/{queue}/idle")
+    @ApiResponse(
+            responseCode = "200",
+            description = "No messages are left",
+            content = @Content(schema = @Schema(implementation = Left.class)))
+    @ApiResponse(
+            responseCode = "408",
+            description = "Messages are left, and the text says where they are",
+            content = @Content(schema = @Schema(implementation = NotIdle.class)))
+    @ApiResponse(
+            responseCode = "409",
+            description = "There is no such queue, or the application uses another account",
+            content = @Content(schema = @Schema(implementation = Problem.class)))
+    CompletableFuture<ResponseEntity<?>> awaitIdle(
+            TestAccounts accounts,
+            @PathVariable("queue") String name,
+            @RequestParam(required = false) @Nullable String consumerGroup,
+            @RequestParam(required = false) @Nullable String region,
+            @RequestParam(defaultValue = "0s") String wait,
+            HttpServletRequest request) {
+        Set<String> owners = accounts.names();
+        SourceFilter filter = SourceFilter.ofQueue(name, consumerGroup, region);
+        Duration maxWait = Durations.wait(wait);
+        String server = Reports.serverUrl(request);
+        AtomicReference<Left> left = new AtomicReference<>();
+        return finder.require(owners, filter, 409).thenCompose(sources -> waits.untilQueried(
+                        owners, maxWait, () -> count(sources).thenApply(counted -> {
+                            left.set(counted);
+                            return counted.isNone();
+                        }))
+                .thenApply(isIdle -> {
+                    Left counted = Objects.requireNonNull(left.get());
+                    if (isIdle) {
+                        wrongAccount.refuse(owners, name + " is idle");
+                        return ResponseEntity.ok(counted);
+                    }
+                    String text = "Expected no message to be left" + filter + Words.within(maxWait)
+                            + explanation(owners, sources, counted);
+                    return ResponseEntity.status(408)
+                            .body(new NotIdle("Timeout", reports.complete(text, owners, server), 408, counted));
+                }));
+    }
+
+    private CompletableFuture<Left> count(List<EventSource> sources) {
+        CompletableFuture<Left> left = finder.moveDueDeadLetters(sources).thenApply(moved -> new Left(0, 0, 0));
+        for (EventSource source : sources) {
+            InQueue in = (InQueue) source;
+            left = left.thenCompose(before ->
+                    messages.counts(in.queue(), in.consumerGroups().get(0)).thenApply(before::plus));
+        }
+        return left;
+    }
+
+    private String explanation(Set<String> accounts, List<EventSource> sources, Left left) {
+        List<String> counts = Stream.of(
+                        left.visible + " visible", left.inFlight + " in flight", left.delayed + " delayed")
+                .filter(count -> !count.startsWith("0"))
+                .toList();
+        String states = texts.states(MessageCopy.in(sources, history.sinceReset(accounts)).stream()
+                .filter(MessageCopy::isPending)
+                .toList());
+        return ", but found " + Words.list(counts) + (states.isEmpty() ? "." : ":" + states);
+    }
+}

@@ -1,0 +1,121 @@
+package dev.polyqueue.admin.testtools.check;
+
+import dev.polyqueue.admin.MessageBodies;
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.Words;
+import dev.polyqueue.admin.testtools.history.MessageCopy;
+import dev.polyqueue.admin.testtools.history.MessageEvent;
+import dev.polyqueue.admin.testtools.history.SourceNames;
+import dev.polyqueue.engine.time.Clocks;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** Says in words what happened to messages and where they are now. */
+@Component
+@ConditionalOnTestTools
+final class MessageTexts {
+
+    /** How many lines a list in a text has at most. */
+    static final int MAX_LINES = 5;
+
+    private final SourceNames names;
+    private final Clocks clocks;
+
+    MessageTexts(SourceNames names, Clocks clocks) {
+        this.names = names;
+        this.clocks = clocks;
+    }
+
+    /** A line for each of the first messages, each after a line break. Those that fared alike share one. */
+    String states(List<MessageCopy> copies) {
+        Map<Object, List<MessageCopy>> alike = copies.stream()
+                .collect(Collectors.groupingBy(this::likeness, LinkedHashMap::new, Collectors.toList()));
+        return alike.values().stream()
+                .limit(MAX_LINES)
+                .map(same -> "\n- " + message(same.get(0).last()) + " " + state(same.get(0))
+                        + (same.size() == 1 ? "." : " (likewise " + Words.count(same.size() - 1, "other") + ")."))
+                .collect(Collectors.joining());
+    }
+
+    private Object likeness(MessageCopy copy) {
+        return List.of(copy.source().identity(), copy.last().type(), copy.receives(), isHidden(copy));
+    }
+
+    /** Such as "Message 7 {"id": "42"}". */
+    String message(MessageEvent event) {
+        return "Message" + idAndBody(event);
+    }
+
+    /** Such as "12:00:01.250 sent in orders: 7 {"id": "42"}", in UTC. */
+    String event(MessageEvent event) {
+        String time = DateTimeFormatter.ofPattern("HH:mm:ss.SSS")
+                .format(Instant.ofEpochMilli(event.time()).atOffset(ZoneOffset.UTC));
+        return time + " " + event.type().label() + " in " + names.label(event.source()) + ":" + idAndBody(event);
+    }
+
+    private String idAndBody(MessageEvent event) {
+        String id = names.messageId(event);
+        byte[] body = event.message().body();
+        String text = body == null
+                ? null
+                : Objects.requireNonNullElse(MessageBodies.decoded(body), new String(body, StandardCharsets.UTF_8));
+        return (id == null ? "" : " " + id) + (text == null ? "" : " " + quoted(Words.excerpt(text)));
+    }
+
+    /** JSON needs no quotes to stand out from a sentence. */
+    private static String quoted(String body) {
+        return body.startsWith("{") || body.startsWith("[") ? body : '"' + body + '"';
+    }
+
+    /** Such as "was received 1 time and never deleted; it is in flight in orders for another 29 s". */
+    private String state(MessageCopy copy) {
+        MessageEvent last = copy.last();
+        String where = names.label(copy.source());
+        String received = "was received " + Words.count(copy.receives(), "time");
+        String receivedAnd = copy.receives() == 0 ? "was " : received + " and ";
+        String remaining = " for another " + Words.duration(Duration.ofMillis(last.visibleAt() - now(copy)));
+        String reason = last.detail() == null ? "" : " (" + last.detail() + ")";
+        return switch (last.type()) {
+            case SENT, DEDUPLICATED ->
+                isHidden(copy) ? "is delayed in " + where + remaining : "waits in " + where + ", where nobody has received it";
+            case RECEIVED, EXTENDED ->
+                copy.receives() == 0 && isHidden(copy)
+                        ? "is hidden in " + where + remaining
+                        : receivedAnd + "never deleted; it is "
+                                + (isHidden(copy) ? "in flight in " + where + remaining : "visible again in " + where);
+            case RELEASED -> receivedAnd + "released instead of deleted; it is visible again in " + where;
+            case DROPPED -> "went to no consumer group of " + where + ", because none is enabled and selects it";
+            case DEAD_LETTERED ->
+                (copy.receives() == 0 ? "was" : received + ", never deleted, and") + " dead-lettered from " + where;
+            case REDRIVEN -> "was moved out of " + where + " by a redrive";
+            case DELETED -> receivedAnd + "deleted from " + where;
+            case EXPIRED -> "has expired in " + where;
+            case PURGED -> "was purged from " + where;
+            case PUBLISHED ->
+                "was published to " + where
+                        + (copy.isPending() ? " and is not pushed yet" : ", but no subscription selects it");
+            case PUSHED -> "was pushed by " + where;
+            case PUSH_FAILED ->
+                "could not be pushed by " + where + " in " + Words.count(last.attempts(), "attempt") + reason;
+            case PUSH_ABANDONED ->
+                "was given up by " + where + " after " + Words.count(last.attempts(), "attempt") + reason;
+        };
+    }
+
+    private boolean isHidden(MessageCopy copy) {
+        return copy.last().visibleAt() > now(copy);
+    }
+
+    private long now(MessageCopy copy) {
+        return clocks.now(copy.source().account());
+    }
+}

@@ -1,0 +1,78 @@
+package dev.polyqueue.admin.testtools.check;
+
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.TestAccounts;
+import dev.polyqueue.admin.testtools.Words;
+import dev.polyqueue.admin.testtools.history.History;
+import dev.polyqueue.admin.testtools.history.MessageCopy;
+import dev.polyqueue.admin.testtools.history.MessageEvent;
+import dev.polyqueue.admin.testtools.journal.RequestJournal;
+import dev.polyqueue.platform.settings.ConsoleSettings;
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.List;
+import java.util.Set;
+import java.util.StringJoiner;
+import org.springframework.stereotype.Component;
+import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
+
+/** What an account has been through, for the author of a test that has failed. */
+@Component
+@ConditionalOnTestTools
+final class Reports {
+
+    private static final int MAX_EVENTS = 15;
+
+    private final History history;
+    private final RequestJournal journal;
+    private final WrongAccount wrongAccount;
+    private final MessageTexts texts;
+    private final boolean hasConsole;
+
+    Reports(
+            History history,
+            RequestJournal journal,
+            WrongAccount wrongAccount,
+            MessageTexts texts,
+            ConsoleSettings console) {
+        this.history = history;
+        this.journal = journal;
+        this.wrongAccount = wrongAccount;
+        this.texts = texts;
+        this.hasConsole = console.isOn();
+    }
+
+    /** The address under which a client has reached this server, without a slash at the end. */
+    static String serverUrl(HttpServletRequest request) {
+        return ServletUriComponentsBuilder.fromContextPath(request).toUriString();
+    }
+
+    /** The latest events since the reset and the messages that are left, {@linkplain #complete completed}. */
+    String of(Set<String> accounts, String serverUrl) {
+        List<MessageEvent> events = history.sinceReset(accounts);
+        if (events.isEmpty()) {
+            return complete("Nothing has happened to any message in " + Words.accounts(accounts) + ".", accounts, serverUrl);
+        }
+        StringBuilder text = new StringBuilder("Latest events in " + Words.accounts(accounts) + ":");
+        events.stream()
+                .skip(Math.max(0, events.size() - MAX_EVENTS))
+                .forEach(event -> text.append("\n- ").append(texts.event(event)));
+        String left = texts.states(
+                MessageCopy.of(events).stream().filter(MessageCopy::isPending).toList());
+        return complete(text + (left.isEmpty() ? "" : "\nMessages that are left:" + left), accounts, serverUrl);
+    }
+
+    /** Adds to a text whether the application seems to use another account, the latest requests, and a link to the console. */
+    String complete(String text, Set<String> accounts, String serverUrl) {
+        StringJoiner lines = new StringJoiner("\n").add(text);
+        wrongAccount.evidence(accounts).ifPresent(lines::add);
+        if (journal.isUsed(accounts)) {
+            lines.add(journal.summary(accounts));
+        }
+        if (hasConsole) {
+            lines.add("See " + serverUrl + ConsoleSettings.PAGE + "#/tail?account="
+                    + new TestAccounts(accounts).name() + "&after="
+                    + accounts.stream().mapToLong(history::resetAt).min().orElse(0));
+        }
+        return lines.toString();
+    }
+}

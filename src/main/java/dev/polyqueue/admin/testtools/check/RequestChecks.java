@@ -1,0 +1,181 @@
+package dev.polyqueue.admin.testtools.check;
+
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.Words;
+import dev.polyqueue.admin.testtools.fault.Faults;
+import dev.polyqueue.admin.testtools.history.EventSource;
+import dev.polyqueue.admin.testtools.history.History;
+import dev.polyqueue.admin.testtools.history.SourceNames;
+import dev.polyqueue.admin.testtools.journal.RequestJournal;
+import dev.polyqueue.admin.testtools.journal.RequestJournal.Selection;
+import dev.polyqueue.admin.testtools.journal.RequestView;
+import dev.polyqueue.engine.EngineException;
+import dev.polyqueue.platform.web.InvalidRequest;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+
+/** Lists requests, and checks how many there are. */
+@Service
+@ConditionalOnTestTools
+class RequestChecks {
+
+    private static final int MAX_LINES = 5;
+
+    private static final String INCOMPLETE = Words.dropped("requests");
+
+    private final History history;
+    private final RequestJournal journal;
+    private final Faults faults;
+    private final CountedWait countedWait;
+    private final SourceFinder finder;
+    private final SourceNames names;
+    private final WrongAccount wrongAccount;
+    private final Executor executor;
+
+    RequestChecks(
+            History history,
+            RequestJournal journal,
+            Faults faults,
+            CountedWait countedWait,
+            SourceFinder finder,
+            SourceNames names,
+            WrongAccount wrongAccount,
+            Executor testToolsExecutor) {
+        this.history = history;
+        this.journal = journal;
+        this.faults = faults;
+        this.countedWait = countedWait;
+        this.finder = finder;
+        this.names = names;
+        this.wrongAccount = wrongAccount;
+        this.executor = testToolsExecutor;
+    }
+
+    /**
+     * Completes with the selected requests once they are as many as expected. Fails with {@link CheckFailed} if they are not,
+     * or if the check could not have failed.
+     *
+     * @param after the number of the last request that does not count; null for the last reset
+     */
+    CompletableFuture<Selection> check(
+            Set<String> accounts, @Nullable Long after, RequestFilter filter, ExpectedCount expected) {
+        history.checkCursor(after);
+        checkFault(accounts, filter);
+        return countedWait
+                .await(accounts, expected, new Counter(accounts, after, filter))
+                .thenCompose(waited -> checkSource(accounts, filter, expected))
+                .thenApplyAsync(known -> verdict(accounts, journal.select(accounts, after), filter, expected), executor);
+    }
+
+    /** Reads only what is new each time, because every request to the APIs needs the lock of the journal. */
+    private final class Counter implements IntSupplier {
+
+        private final Set<String> accounts;
+        private final RequestFilter filter;
+        private @Nullable Long cursor;
+        private long count;
+
+        Counter(Set<String> accounts, @Nullable Long after, RequestFilter filter) {
+            this.accounts = accounts;
+            this.cursor = after;
+            this.filter = filter;
+        }
+
+        @Override
+        public synchronized int getAsInt() {
+            Selection added = journal.select(accounts, cursor);
+            cursor = added.cursor();
+            count += count(selected(added, filter));
+            return (int) Math.min(Integer.MAX_VALUE, count);
+        }
+    }
+
+    private static List<RequestView> selected(Selection all, RequestFilter filter) {
+        return all.requests().stream().filter(filter::selects).toList();
+    }
+
+    private static int count(List<RequestView> requests) {
+        return (int) Math.min(
+                Integer.MAX_VALUE,
+                requests.stream().mapToLong(RequestView::count).sum());
+    }
+
+    private void checkFault(Set<String> accounts, RequestFilter filter) {
+        String id = filter.faultId();
+        if (id != null
+                && journal.after(0, accounts).stream().noneMatch(request -> id.equals(request.fault()))
+                && faults.find(accounts, id).isEmpty()) {
+            throw FaultChecks.unknown(accounts, id);
+        }
+    }
+
+    /** A queue that a request has named is known even if it does not exist: a test may be about just that. */
+    private CompletableFuture<?> checkSource(Set<String> accounts, RequestFilter filter, ExpectedCount expected) {
+        String name = filter.source().name();
+        if (name == null) {
+            return CompletableFuture.completedFuture(null);
+        }
+        List<RequestView> naming =
+                journal.after(0, accounts).stream().filter(filter::selectsSource).toList();
+        if (naming.stream().anyMatch(request -> !expected.isNone() || filter.selectsAction(request))) {
+            return CompletableFuture.completedFuture(null);
+        }
+        CompletableFuture<List<EventSource>> found = naming.isEmpty()
+                ? finder.require(accounts, filter.source(), expected.count() > 0 ? 408 : 409)
+                : finder.find(accounts, filter.source());
+        return found.exceptionallyCompose(failure -> EngineException.causeOf(failure) instanceof InvalidRequest
+                        ? CompletableFuture.completedFuture(List.of()) // the journal does not tell namesakes apart
+                        : CompletableFuture.failedFuture(failure))
+                .thenAccept(sources -> {
+                    if (!sources.isEmpty()) {
+                        checkSelectable(accounts, filter, expected, sources);
+                    }
+                });
+    }
+
+    private void checkSelectable(
+            Set<String> accounts, RequestFilter filter, ExpectedCount expected, List<EventSource> sources) {
+        String plainName = names.name(sources.get(0));
+        if (!plainName.equals(filter.source().name())) {
+            throw new InvalidRequest("Requests are selected by the plain name, which is " + plainName);
+        }
+        if (expected.isNone() && sources.stream().map(EventSource::dialect).noneMatch(filter::hasActionOf)) {
+            String text = "There can be no " + filter.noun() + filter.criteria() + ", because "
+                    + sources.get(0).dialect() + " has no such action.";
+            throw CheckFailed.conflict("WrongApi", text, accounts);
+        }
+    }
+
+    private Selection verdict(Set<String> accounts, Selection all, RequestFilter filter, ExpectedCount expected) {
+        List<RequestView> selected = selected(all, filter);
+        int count = count(selected);
+        if (!expected.isMetBy(count)) {
+            String text = expected.notMet(filter.noun(), filter.criteria(), count);
+            if (count > expected.count()) {
+                throw CheckFailed.conflict("UnexpectedRequest", text + ":" + lines(selected), accounts);
+            }
+            List<RequestView> close = all.requests().stream()
+                    .filter(request -> filter.comesClose(request) && !filter.selects(request))
+                    .toList();
+            text += close.isEmpty() ? "." : ". Instead:" + lines(close);
+            throw CheckFailed.timeout(all.incomplete() ? text + "\n" + INCOMPLETE : text, accounts);
+        }
+        if (expected.isExact() && all.incomplete()) {
+            String text = "Cannot count each " + filter.noun() + filter.criteria() + ". " + INCOMPLETE;
+            throw CheckFailed.conflict("HistoryIncomplete", text, accounts);
+        }
+        if (expected.isNone()) {
+            wrongAccount.refuse(accounts, "there is no " + filter.noun() + filter.criteria());
+        }
+        return new Selection(selected, all.cursor(), all.incomplete());
+    }
+
+    private static String lines(List<RequestView> requests) {
+        return "\n- " + String.join("\n- ", RequestJournal.lines(requests, MAX_LINES));
+    }
+}

@@ -1,0 +1,153 @@
+package dev.polyqueue.admin.testtools.check;
+
+import dev.polyqueue.admin.testtools.KnownNames;
+import dev.polyqueue.admin.testtools.Words;
+import dev.polyqueue.admin.testtools.journal.RequestJournal;
+import dev.polyqueue.admin.testtools.journal.RequestView;
+import dev.polyqueue.admin.testtools.journal.RequestView.Outcome;
+import dev.polyqueue.api.ApiDescription;
+import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.platform.web.ApiError;
+import dev.polyqueue.platform.web.InvalidRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Which requests a check is about. */
+final class RequestFilter {
+
+    static final Set<String> PARAMETERS = Set.of("action", "queue", "topic", "outcome", "fault", "error");
+
+    private static final Pattern FAULT = Pattern.compile("true|false|[0-9]{1,19}");
+
+    private final ApiNames apis;
+    private final @Nullable String action;
+    private final @Nullable String queue;
+    private final @Nullable String topic;
+    private final @Nullable Outcome outcome;
+    private final @Nullable String fault;
+    private final @Nullable String error;
+
+    /** The codes that the APIs have for {@link #error}. SQS has two names for most of its errors. */
+    private final Set<String> errorCodes;
+
+    /**
+     * @param others the parameters that the caller reads itself
+     * @throws InvalidRequest if a parameter is unknown, or has a value that no request can have
+     */
+    RequestFilter(Map<String, String> parameters, Set<String> others, ApiNames apis) {
+        for (String name : parameters.keySet()) {
+            if (!PARAMETERS.contains(name) && !others.contains(name)) {
+                throw new InvalidRequest("There is no parameter " + name + ". Requests are selected by "
+                        + Words.list(PARAMETERS.stream().sorted().toList()));
+            }
+        }
+        this.apis = apis;
+        this.action = parameters.get("action");
+        this.queue = parameters.get("queue");
+        this.topic = parameters.get("topic");
+        this.outcome = outcome(parameters.get("outcome"));
+        this.fault = parameters.get("fault");
+        this.error = parameters.get("error");
+        if (queue != null && topic != null) {
+            throw new InvalidRequest("A request is either for a queue or for a topic");
+        }
+        if (fault != null && !FAULT.matcher(fault).matches()) {
+            throw new InvalidRequest("fault must be the ID of a fault, true or false, not " + fault);
+        }
+        if (error != null && outcome != null && outcome != Outcome.FAILED) {
+            throw new InvalidRequest("Only a request that failed has an error, not one that " + ending(outcome));
+        }
+        List<ApiDescription> candidates = action == null || action.equals(RequestJournal.UNKNOWN_ACTION)
+                ? apis.all()
+                : KnownNames.apisWith(action, "There is no action " + action, ApiDescription::actions, apis.all());
+        this.errorCodes = error == null ? Set.of() : errorCodes(error, candidates);
+    }
+
+    private static @Nullable Outcome outcome(@Nullable String label) {
+        return label == null
+                ? null
+                : Stream.of(Outcome.values())
+                        .filter(each -> each.label().equals(label))
+                        .findFirst()
+                        .orElseThrow(
+                                () -> new InvalidRequest("outcome must be succeeded, failed or dropped, not " + label));
+    }
+
+    private Set<String> errorCodes(String name, List<ApiDescription> candidates) {
+        String otherwise = (action == null ? "There is" : action + " has") + " no error " + name;
+        return KnownNames.apisWith(name, otherwise, ApiDescription::errors, candidates).stream()
+                .map(api -> ((ApiError) api.error(name)).code())
+                .collect(Collectors.toSet());
+    }
+
+    /** The queue or the topic. */
+    SourceFilter source() {
+        return new SourceFilter(queue, null, topic, null, null);
+    }
+
+    /** The ID of the fault, if it selects by one. */
+    @Nullable
+    String faultId() {
+        return "true".equals(fault) || "false".equals(fault) ? null : fault;
+    }
+
+    boolean selects(RequestView request) {
+        return selectsAction(request)
+                && selectsSource(request)
+                && (outcome == null || outcome == request.outcome())
+                && (error == null || request.error() != null && errorCodes.contains(request.error()))
+                && (fault == null || fault.equals(request.fault()) || fault.equals(String.valueOf(request.fault() != null)));
+    }
+
+    boolean selectsAction(RequestView request) {
+        return action == null || apis.of(request.dialect()).covers(action, request.action());
+    }
+
+    /** Whether it can select a request to an API. */
+    boolean hasActionOf(Dialect api) {
+        return action == null
+                || action.equals(RequestJournal.UNKNOWN_ACTION)
+                || apis.of(api).actions().contains(action);
+    }
+
+    boolean selectsSource(RequestView request) {
+        return (queue == null || queue.equals(request.queue())) && (topic == null || topic.equals(request.topic()));
+    }
+
+    /** Whether a request has the action, if there is one, and else the queue or the topic. */
+    boolean comesClose(RequestView request) {
+        return action != null ? selectsAction(request) : source().name() != null && selectsSource(request);
+    }
+
+    /** Such as "DeleteMessage request". */
+    String noun() {
+        return action == null ? "request" : action + " request";
+    }
+
+    /** Such as " on orders that failed with AccessDenied"; empty if it selects by the action at most. */
+    String criteria() {
+        List<String> clauses = new ArrayList<>();
+        if (error != null) {
+            clauses.add(" that failed with " + error);
+        } else if (outcome != null) {
+            clauses.add(" that " + ending(outcome));
+        }
+        if (fault != null) {
+            String which = faultId() != null ? "fault " + fault : fault.equals("true") ? "a fault" : "no fault";
+            clauses.add(" that " + which + " hit");
+        }
+        return (queue != null ? " on " + queue : topic != null ? " on the topic " + topic : "")
+                + String.join(" and", clauses);
+    }
+
+    private static String ending(Outcome outcome) {
+        return outcome == Outcome.DROPPED ? "got no response" : outcome.label();
+    }
+}

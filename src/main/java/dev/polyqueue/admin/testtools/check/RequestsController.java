@@ -1,0 +1,87 @@
+package dev.polyqueue.admin.testtools.check;
+
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.TestAccounts;
+import dev.polyqueue.admin.testtools.TestToolsPaths;
+import dev.polyqueue.admin.testtools.journal.RequestView;
+import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.platform.web.Problem;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Shows which requests clients have made, and waits for them. */
+@Tag(name = "Requests")
+@RestController
+@ConditionalOnTestTools
+@RequestMapping(TestToolsPaths.BASE + "/requests")
+class RequestsController {
+
+
+    private final RequestChecks checks;
+    private final ApiNames apis;
+
+    RequestsController(RequestChecks checks, ApiNames apis) {
+        this.checks = checks;
+        this.apis = apis;
+    }
+
+    /**
+     * The selected requests.
+     *
+     * @param cursor the value of {@code after} that selects later requests and events only
+     */
+    record Requests(List<RequestView> requests, String cursor) {}
+
+    /**
+     * Shows the requests to the queue APIs. Returns the selected ones that were answered since the last reset of the
+     * account, refused ones included. With {@code atLeast} it responds as soon as there are so many, past ones included.
+     * With {@code exactly} it then waits until the account is quiet, and counts again. A failed check says what came
+     * instead.
+     *
+     * <p>The latest requests are in memory, without credentials, signatures, receipt handles and message bodies.
+     * Consecutive empty receives from a queue share one entry, and checks go by its {@code count}.
+     *
+     * @param after cursor of an earlier response. Only later requests count, whether before or after a reset
+     * @param atLeast how many requests are expected at least; 1 if only {@code wait} is given
+     * @param exactly how many requests are expected; 0 for none
+     * @param wait the longest time to wait for so many, such as {@code 5s} or {@code 200ms}, up to 10 minutes
+     * @param settle how long {@code exactly} waits for the account to be quiet. The time starts again whenever a message
+     *     is received, until {@code wait} is over once more
+     */
+    @GetMapping
+    @ApiResponse(
+            responseCode = "200",
+            description = "The selected requests",
+            content = @Content(schema = @Schema(implementation = Requests.class)))
+    @ApiResponse(
+            responseCode = "408",
+            description = "Fewer requests than expected",
+            content = @Content(schema = @Schema(implementation = Problem.class)))
+    @ApiResponse(
+            responseCode = "409",
+            description = "More requests than expected, or the check could not have failed",
+            content = @Content(schema = @Schema(implementation = Problem.class)))
+    CompletableFuture<Requests> findRequests(
+            TestAccounts accounts,
+            @Parameter(hidden = true) @RequestParam Map<String, String> parameters,
+            @RequestParam(required = false) @Nullable Long after,
+            @RequestParam(required = false) @Nullable Integer atLeast,
+            @RequestParam(required = false) @Nullable Integer exactly,
+            @RequestParam(defaultValue = "0s") String wait,
+            @RequestParam(defaultValue = ExpectedCount.SETTLE) String settle) {
+        RequestFilter filter = new RequestFilter(parameters, ExpectedCount.PARAMETERS, apis);
+        return checks.check(accounts.names(), after, filter, ExpectedCount.of(atLeast, exactly, wait, settle))
+                .thenApply(found -> new Requests(found.requests(), String.valueOf(found.cursor())));
+    }
+}

@@ -1,0 +1,93 @@
+package dev.polyqueue.admin.testtools.check;
+
+import dev.polyqueue.admin.testtools.history.EventSource;
+import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
+import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
+import dev.polyqueue.admin.testtools.history.SourceNames;
+import dev.polyqueue.platform.web.InvalidRequest;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Which queues or topics a request is about. Each part that is not null must fit; see {@link SourceNames}. */
+record SourceFilter(
+        @Nullable String queue,
+        @Nullable String consumerGroup,
+        @Nullable String topic,
+        @Nullable String subscription,
+        @Nullable String region) {
+
+    static final Set<String> PARAMETERS = Set.of("queue", "consumerGroup", "topic", "subscription", "region");
+
+    SourceFilter {
+        if ((queue != null || consumerGroup != null) && (topic != null || subscription != null)) {
+            throw new InvalidRequest("An event is either of a queue and its consumer groups, or of a topic and its"
+                    + " subscriptions. What a topic pushes to a queue is a sent event of that queue");
+        }
+    }
+
+    static SourceFilter of(Map<String, String> parameters) {
+        return new SourceFilter(
+                parameters.get("queue"),
+                parameters.get("consumerGroup"),
+                parameters.get("topic"),
+                parameters.get("subscription"),
+                parameters.get("region"));
+    }
+
+    static SourceFilter ofQueue(@Nullable String queue, @Nullable String consumerGroup, @Nullable String region) {
+        return new SourceFilter(queue, consumerGroup, null, null, region);
+    }
+
+    boolean isAboutQueues() {
+        return queue != null || consumerGroup != null;
+    }
+
+    boolean isAboutTopics() {
+        return topic != null || subscription != null;
+    }
+
+    boolean selectsAll() {
+        return !isAboutQueues() && !isAboutTopics() && region == null;
+    }
+
+    /** The name of the queue or the topic; null for any. */
+    @Nullable
+    String name() {
+        return queue != null ? queue : topic;
+    }
+
+    /** The same without a consumer group or a subscription. */
+    SourceFilter whole() {
+        return new SourceFilter(queue, null, topic, null, region);
+    }
+
+    boolean selects(EventSource source, SourceNames names) {
+        String name = name();
+        return !(source instanceof InQueue ? isAboutTopics() : isAboutQueues())
+                && (region == null || region.equals(source.region()))
+                && (name == null || names.isNamed(source, name))
+                && (consumerGroup == null || names.hasConsumerGroup(source, consumerGroup))
+                && (subscription == null
+                        || source instanceof InTopic in && in.subscriptions().contains(subscription));
+    }
+
+    /** Such as " in orders for consumer group billing"; empty if it selects everything. */
+    @Override
+    public String toString() {
+        return after("in");
+    }
+
+    /** The same with another word before the name of the queue, such as "from". */
+    String after(String preposition) {
+        return part(" " + preposition + " ", queue)
+                + part(" in topic ", topic)
+                + part(" for consumer group ", consumerGroup)
+                + part(" for subscription ", subscription)
+                + part(" in region ", region);
+    }
+
+    private static String part(String words, @Nullable String name) {
+        return name == null ? "" : words + name;
+    }
+}

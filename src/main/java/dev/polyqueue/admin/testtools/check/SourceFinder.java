@@ -1,0 +1,219 @@
+package dev.polyqueue.admin.testtools.check;
+
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.TestAccounts;
+import dev.polyqueue.admin.testtools.Words;
+import dev.polyqueue.admin.testtools.history.EventSource;
+import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
+import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
+import dev.polyqueue.admin.testtools.history.SourceNames;
+import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import dev.polyqueue.engine.topic.Topic;
+import dev.polyqueue.engine.topic.TopicService;
+import dev.polyqueue.platform.web.InvalidRequest;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Finds the queues and topics that a check names, or says why there are none. */
+@Component
+@ConditionalOnTestTools
+final class SourceFinder {
+
+    private static final int MAX_TOPICS = 10_000;
+
+    private final QueueService queues;
+    private final TopicService topics;
+    private final MessageService messages;
+    private final SourceNames names;
+    private final Set<String> defaultAccounts;
+    private final Executor executor;
+
+    /** @param accountExecutor runs what blocks for the database */
+    SourceFinder(
+            QueueService queues,
+            TopicService topics,
+            MessageService messages,
+            SourceNames names,
+            ApiNames apis,
+            Executor accountExecutor) {
+        this.queues = queues;
+        this.topics = topics;
+        this.messages = messages;
+        this.names = names;
+        this.defaultAccounts =
+                TestAccounts.defaultsOf(apis.all()).names();
+        this.executor = accountExecutor;
+    }
+
+    /**
+     * What a filter selects now, one source for each consumer group or subscription. Queues of different APIs may share a name and
+     * are all selected. Fails with {@link InvalidRequest} if the name stands for several in one API.
+     */
+    CompletableFuture<List<EventSource>> find(Set<String> accounts, SourceFilter filter) {
+        return CompletableFuture.supplyAsync(() -> findNow(accounts, filter), executor);
+    }
+
+    private List<EventSource> findNow(Set<String> accounts, SourceFilter filter) {
+        List<EventSource> found = selected(existing(accounts, filter), filter);
+        checkUnique(found, filter.name());
+        return found;
+    }
+
+    /**
+     * Like {@link #find}, but fails with {@link CheckFailed} if the filter names something that does not exist.
+     *
+     * @param status of that failure
+     */
+    CompletableFuture<List<EventSource>> require(Set<String> accounts, SourceFilter filter, int status) {
+        return CompletableFuture.supplyAsync(() -> requireNow(accounts, filter, status), executor);
+    }
+
+    /** Like {@link #require}, but blocks for the database. */
+    List<EventSource> requireNow(Set<String> accounts, SourceFilter filter, int status) {
+        List<EventSource> found = findNow(accounts, filter);
+        if (found.isEmpty() && !filter.selectsAll()) {
+            throw unknown(accounts, filter, status);
+        }
+        return found;
+    }
+
+    /**
+     * Moves the messages that clients of OCI would already find in the dead-letter queues of these queues. The engine puts that off
+     * until somebody asks.
+     */
+    CompletableFuture<?> moveDueDeadLetters(List<? extends EventSource> sources) {
+        return CompletableFuture.allOf(sources.stream()
+                .flatMap(source -> source instanceof InQueue in ? Stream.of(in.queue()) : Stream.empty())
+                .distinct()
+                .flatMap(queue -> queue.consumerGroups().stream()
+                        .map(consumerGroup -> messages.deadLetterExhausted(queue, consumerGroup)))
+                .toArray(CompletableFuture[]::new));
+    }
+
+    /** Whether messages that are received too often leave a consumer group. May block for the database. */
+    boolean hasDeadLetterQueue(EventSource source) {
+        if (!(source instanceof InQueue in) || in.isDeadLetterGroup()) {
+            return false;
+        }
+        Queue queue = in.queue();
+        Redrive redrive = queue.settings().redrive();
+        String other = redrive == null ? null : redrive.deadLetterQueue();
+        return other != null
+                ? queues.find(queue.key().sibling(other)).isPresent()
+                : in.consumerGroups().stream().anyMatch(consumerGroup -> queue.maxReceiveCount(consumerGroup) > 0);
+    }
+
+    private List<EventSource> existing(Set<String> accounts, SourceFilter filter) {
+        return filter.isAboutTopics()
+                ? ofTopics(topics.search(accounts, "", MAX_TOPICS))
+                : ofQueues(accounts.stream()
+                        .flatMap(account -> queues.ofAccount(account).stream())
+                        .toList());
+    }
+
+    private static List<EventSource> ofQueues(List<Queue> queues) {
+        return queues.stream()
+                .<EventSource>flatMap(queue -> new InQueue(queue, queue.allConsumerGroups()).split().stream())
+                .toList();
+    }
+
+    private static List<EventSource> ofTopics(List<Topic> topics) {
+        return topics.stream()
+                .<EventSource>flatMap(topic -> InTopic.of(topic, topic.subscriptions()).split().stream())
+                .toList();
+    }
+
+    private List<EventSource> selected(List<EventSource> sources, SourceFilter filter) {
+        return sources.stream().filter(source -> filter.selects(source, names)).toList();
+    }
+
+    private void checkUnique(List<EventSource> found, @Nullable String name) {
+        Map<Object, EventSource> distinct = new LinkedHashMap<>();
+        found.forEach(source -> distinct.putIfAbsent(
+                source instanceof InQueue in ? in.queue().key() : ((InTopic) source).topic(), source));
+        Collection<EventSource> named = distinct.values();
+        if (name != null && named.stream().map(EventSource::dialect).distinct().count() < named.size()) {
+            throw new InvalidRequest("There are " + named.size() + (found.get(0) instanceof InQueue ? " queues" : " topics")
+                    + " named " + name + ". Choose one: "
+                    + named.stream()
+                            .map(source -> unambiguousName(source, named))
+                            .sorted()
+                            .collect(Collectors.joining(" or ")));
+        }
+    }
+
+    private String unambiguousName(EventSource source, Collection<EventSource> rivals) {
+        return names.qualifiers(source).stream()
+                .map(qualifier -> names.name(source) + "@" + qualifier)
+                .filter(name -> rivals.stream().noneMatch(rival -> rival != source && names.isNamed(rival, name)))
+                .findFirst()
+                .orElseGet(() -> source instanceof InQueue in ? names.uniqueName(in) : names.name(source));
+    }
+
+    private CheckFailed unknown(Set<String> accounts, SourceFilter filter, int status) {
+        if (!filter.isAboutQueues() && !filter.isAboutTopics()) {
+            String text = "There is no queue in " + Words.accounts(accounts) + " and region " + filter.region() + ".";
+            return new CheckFailed(status, "UnknownQueue", text, accounts);
+        }
+        List<EventSource> all = existing(accounts, filter);
+        List<EventSource> wholes = selected(all, filter.whole());
+        String name = filter.name();
+        boolean isTopic = filter.isAboutTopics();
+        if (name != null && wholes.isEmpty()) {
+            String kind = isTopic ? "topic" : "queue";
+            String where = Words.accounts(accounts) + (filter.region() == null ? "" : " and region " + filter.region());
+            List<String> known = selected(all, new SourceFilter(null, null, null, null, filter.region())).stream()
+                    .map(names::name)
+                    .toList();
+            String text = missing(kind, name, where, known) + elsewhere(accounts, filter.whole(), name);
+            return new CheckFailed(status, isTopic ? "UnknownTopic" : "UnknownQueue", text, accounts);
+        }
+        List<String> known = wholes.stream()
+                .flatMap(source ->
+                        (source instanceof InTopic in ? in.subscriptions() : names.consumerGroups(source)).stream())
+                .toList();
+        String text = missing(
+                isTopic ? "subscription" : "consumer group",
+                String.valueOf(isTopic ? filter.subscription() : filter.consumerGroup()),
+                name == null ? Words.accounts(accounts) : (isTopic ? "topic " : "queue ") + name,
+                known);
+        return new CheckFailed(status, isTopic ? "UnknownSubscription" : "UnknownConsumerGroup", text, accounts);
+    }
+
+    private static String missing(String kind, String name, String where, List<String> known) {
+        return "There is no " + kind + " " + name + " in " + where
+                + (known.isEmpty() ? ", which has no " + kind + "s." : ". " + Words.suggestion(name, known));
+    }
+
+    /** Names another account that has it, if possible the one that applications end up in by mistake. */
+    private String elsewhere(Set<String> accounts, SourceFilter filter, String name) {
+        List<EventSource> all =
+                filter.isAboutTopics() ? ofTopics(topics.search(null, name, MAX_TOPICS)) : ofQueues(queues.all());
+        List<String> others = selected(all, filter).stream()
+                .map(EventSource::account)
+                .filter(account -> !accounts.contains(account))
+                .distinct()
+                .sorted(Comparator.comparing(account -> !defaultAccounts.contains(account)))
+                .toList();
+        if (others.isEmpty()) {
+            return "";
+        }
+        String first = others.get(0);
+        return " That name exists in " + (defaultAccounts.contains(first) ? "the default account " : "account ") + first
+                + (others.size() == 1 ? "." : " and in " + Words.count(others.size() - 1, "other") + ".");
+    }
+}

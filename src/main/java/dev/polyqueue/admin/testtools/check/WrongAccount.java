@@ -1,0 +1,82 @@
+package dev.polyqueue.admin.testtools.check;
+
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.TestAccounts;
+import dev.polyqueue.admin.testtools.Words;
+import dev.polyqueue.admin.testtools.journal.RequestJournal;
+import dev.polyqueue.admin.testtools.journal.RequestView;
+import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.engine.queue.QueueService;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** Notices that the application under test uses another account than the test, so that nothing can happen in that of the test. */
+@Component
+@ConditionalOnTestTools
+final class WrongAccount {
+
+    private final RequestJournal journal;
+    private final QueueService queues;
+    private final ApiNames apis;
+    private final Set<String> defaultAccounts;
+
+    WrongAccount(RequestJournal journal, QueueService queues, ApiNames apis) {
+        this.journal = journal;
+        this.queues = queues;
+        this.apis = apis;
+        this.defaultAccounts = TestAccounts.defaultsOf(apis.all()).names();
+    }
+
+    /**
+     * Fails a check that something has not happened if it could not have happened. {@link Reports} adds why.
+     *
+     * @param finding such as "there is no sent event in orders"
+     */
+    void refuse(Set<String> accounts, String finding) {
+        if (evidence(accounts).isPresent()) {
+            throw CheckFailed.conflict("WrongAccount", "Cannot confirm that " + finding + ".", accounts);
+        }
+    }
+
+    /** Sentences that say why the application is evidently in another account; empty if it is not. May block for the database. */
+    Optional<String> evidence(Set<String> accounts) {
+        if (journal.hasReceived(accounts)) {
+            return Optional.empty();
+        }
+        String own = Words.accounts(accounts);
+        Optional<String> other = defaultAccountInUse(accounts);
+        boolean isUsed = journal.isUsed(accounts);
+        if (other.isEmpty()) {
+            return isUsed
+                    ? Optional.empty()
+                    : Optional.of("No client has ever used " + own
+                            + ": the application has not started, or has another endpoint or other credentials.");
+        }
+        return Optional.of("The application seems to use the default account " + other.get()
+                + ", where queues of the same names are in use. No client has ever " + (isUsed ? "received in " : "used ")
+                + own + ". Give the application the credentials of the test, or let the test use the default account.");
+    }
+
+    private Optional<String> defaultAccountInUse(Set<String> accounts) {
+        Set<String> names = accounts.stream()
+                .flatMap(account -> queues.ofAccount(account).stream())
+                .map(apis::queueName)
+                .collect(Collectors.toSet());
+        return journal.otherAccounts(accounts, names::contains, startOfTest(accounts)).stream()
+                .filter(defaultAccounts::contains)
+                .findFirst();
+    }
+
+    /** The number at the last reset, or else that of the first request. */
+    private long startOfTest(Set<String> accounts) {
+        long reset = journal.mark(accounts);
+        return reset > 0
+                ? reset
+                : journal.after(0, accounts).stream()
+                        .mapToLong(RequestView::number)
+                        .findFirst()
+                        .orElse(0);
+    }
+}

@@ -1,0 +1,300 @@
+package dev.polyqueue.admin.testtools.fault;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.polyqueue.admin.testtools.AccountState;
+import dev.polyqueue.admin.testtools.fault.Fault.Effect;
+import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.engine.message.Delivery;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.platform.web.ApiCall;
+import dev.polyqueue.platform.web.ConnectionDropped;
+import dev.polyqueue.platform.web.FaultInjector;
+import dev.polyqueue.platform.web.InvalidRequest;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The faults of all accounts on this server. If several match a request, the one that was added first applies. */
+public final class Faults implements FaultInjector, AccountState {
+
+    private static final int MAX_FAULTS = 10_000;
+
+    /** How long a fault is kept after its time is over, so that a test still learns whether it has hit. */
+    private static final long KEPT_NANOS = TimeUnit.HOURS.toNanos(1);
+
+    private final Supplier<ApiNames> apis;
+    private final Runnable endInterruptedWaits;
+    private final Set<Poll> polls = ConcurrentHashMap.newKeySet();
+
+    /** The calls that a fault has delayed, until their actions are done. Without receives, which may wait much longer. */
+    private final Map<ApiCall, Fault> delayed = new ConcurrentHashMap<>();
+
+    /** The faults that have hit the messages of receives, by the identity of the first message. */
+    private final Cache<Delivery, Fault> byDelivery =
+            Caffeine.newBuilder().weakKeys().build();
+
+    /** Replaced with every change, so that requests need no lock. Usually empty. */
+    private volatile List<Fault> all = List.of();
+
+    /**
+     * @param apis not called before the first request
+     * @param endInterruptedWaits lets the engine answer the receives that were interrupted
+     */
+    Faults(Supplier<ApiNames> apis, Runnable endInterruptedWaits) {
+        this.apis = apis;
+        this.endInterruptedWaits = endInterruptedWaits;
+    }
+
+    /**
+     * Adds a fault, and lets it hit the receives that already wait, in the order in which they would get messages.
+     *
+     * @throws InvalidRequest if the server has too many faults
+     */
+    public void add(Fault fault) {
+        synchronized (this) {
+            long kept = all.size() < MAX_FAULTS ? KEPT_NANOS : 0;
+            remove(old -> old.nanosLeft() <= -kept);
+            if (all.size() >= MAX_FAULTS) {
+                throw InvalidRequest.conflict("The server has " + MAX_FAULTS + " faults. End some, or reset their accounts");
+            }
+            all = Stream.concat(all.stream(), Stream.of(fault)).toList();
+        }
+        polls.stream()
+                .sorted(Comparator.comparingLong(poll -> poll.since))
+                .forEach(poll -> poll.offer(fault));
+    }
+
+    /** The faults of some accounts since their reset, also those whose time is over. */
+    public List<Fault> sinceReset(Set<String> accounts) {
+        return all.stream().filter(fault -> fault.isOf(accounts)).toList();
+    }
+
+    /** One of {@link #sinceReset}. */
+    public Optional<Fault> find(Set<String> accounts, String id) {
+        return sinceReset(accounts).stream()
+                .filter(fault -> fault.id().equals(id))
+                .findFirst();
+    }
+
+    /** The faults that have hit a call or its messages. */
+    public List<Fault> thatHit(ApiCall call) {
+        List<Fault> faults = all;
+        if (faults.isEmpty()) {
+            return faults;
+        }
+        List<Delivery> messages = call.entries().deliveries();
+        Fault ofMessages = messages.isEmpty() ? null : byDelivery.getIfPresent(messages.get(0));
+        return call.fault() == null && ofMessages == null
+                ? List.of()
+                : faults.stream()
+                        .filter(fault -> fault.equals(ofMessages) || fault.id().equals(call.fault()))
+                        .toList();
+    }
+
+    /** Reports which messages the receive gets that a fault for messages has hit. */
+    void delivered(Fault fault, List<Delivery> messages) {
+        if (messages.isEmpty()) {
+            fault.answered(); // it goes on waiting, and is not told apart from others
+        } else {
+            byDelivery.put(messages.get(0), fault);
+        }
+    }
+
+
+    /** The faults of some accounts that are not over, in the order in which they were added. */
+    public List<Fault> active(Set<String> accounts) {
+        return all.stream()
+                .filter(fault -> fault.isOf(accounts) && !fault.isOver())
+                .toList();
+    }
+
+    /** Ends all faults of some accounts. */
+    @Override
+    public void reset(Set<String> accounts) {
+        remove(fault -> fault.isOf(accounts));
+    }
+
+    /** Ends faults. Messages that they hold back are still delivered, but not for a second time. */
+    public synchronized void remove(Predicate<Fault> condition) {
+        all.stream().filter(condition).forEach(Fault::remove);
+        all = all.stream().filter(condition.negate()).toList();
+    }
+
+
+
+
+
+    @Override
+    public <R> CompletableFuture<? extends R> run(
+            ApiCall call, Executor worker, Supplier<CompletableFuture<? extends R>> action) {
+        List<Fault> faults = all;
+        String account = faults.isEmpty() ? "" : call.account();
+        for (Fault fault : faults) {
+            if (fault.hit(call, account)) {
+                call.queueName(); // for the journal. The action may never look for the queue, and only this thread may
+                CompletableFuture<R> outcome = after(fault, worker, () -> run(fault, call, action));
+                if (!fault.delay().isZero() && !isReceive(call)) {
+                    delayed.put(call, fault);
+                    outcome.whenComplete((value, failure) -> delayed.remove(call));
+                }
+                return outcome;
+            }
+        }
+        CompletableFuture<? extends R> result = action.get();
+        if (result.isDone() || !isReceive(call)) {
+            return result;
+        }
+        Poll poll = new Poll(call);
+        polls.add(poll);
+        List<Fault> now = all;
+        if (now != faults) {
+            now.stream().filter(added -> !faults.contains(added)).forEach(poll::offer);
+        }
+        return poll.<R>watch(result, worker);
+    }
+
+    /** How many requests of some accounts a fault has delayed that are not done yet, even if it was removed since. */
+    public long countDelayedRequests(Set<String> accounts) {
+        return delayed.values().stream().filter(fault -> fault.isOf(accounts)).count();
+    }
+
+    private boolean isReceive(ApiCall call) {
+        return apis.get().isReceive(call.dialect(), call.action());
+    }
+
+    /** Goes on after the delay of a fault. */
+    private static <R> CompletableFuture<R> after(
+            Fault fault, Executor worker, Supplier<CompletableFuture<? extends R>> next) {
+        Supplier<CompletableFuture<R>> step = () -> next.get().thenApply(result -> result);
+        return fault.delay().isZero() ? step.get() : fault.pause().thenComposeAsync(over -> step.get(), worker);
+    }
+
+    private <R> CompletableFuture<? extends R> run(
+            Fault fault, ApiCall call, Supplier<CompletableFuture<? extends R>> action) {
+        return switch (fault.effect()) {
+            case ERROR ->
+                fault.isForEntriesOf(call)
+                        ? withFailedEntries(fault, call, action)
+                        : CompletableFuture.<R>failedFuture(fault.error(call.dialect()));
+            case DROP_BEFORE -> CompletableFuture.<R>failedFuture(new ConnectionDropped());
+            case DROP_AFTER_COMMIT -> withoutResponse(fault, call, action.get());
+            default -> action.get();
+        };
+    }
+
+    private static <R> CompletableFuture<? extends R> withFailedEntries(
+            Fault fault, ApiCall call, Supplier<CompletableFuture<? extends R>> action) {
+        call.entries().failFirst(Objects.requireNonNull(fault.request().entries()), fault.error(call.dialect()));
+        return action.get().whenComplete((result, failure) -> {
+            if (call.entries().count() == null) { // the batch has failed as a whole, for a reason of its own
+                miss(fault, call);
+            }
+        });
+    }
+
+    /** Keeps the client from hearing how an action has ended. Spares a long poll that has outlasted the fault's test. */
+    private <R> CompletableFuture<R> withoutResponse(Fault fault, ApiCall call, CompletableFuture<? extends R> result) {
+        return result.handle((value, failure) -> fault.isRemoved() && isReceive(call))
+                .thenCompose(spared -> {
+                    if (!spared) {
+                        throw new ConnectionDropped();
+                    }
+                    miss(fault, call);
+                    return result.thenApply(value -> value);
+                });
+    }
+
+    private static void miss(Fault fault, ApiCall call) {
+        fault.miss();
+        call.recordFault(null);
+    }
+
+    /** A receive that no fault has hit at its beginning. One that is added while it waits can still hit it. */
+    private final class Poll {
+
+        private final ApiCall call;
+        private final long since = System.nanoTime();
+        private @Nullable Fault fault;
+        private boolean over;
+
+        Poll(ApiCall call) {
+            this.call = call;
+        }
+
+        void offer(Fault added) {
+            String account = call.account();
+            if (!added.isOf(Set.of(account)) || !call.request().isConnected()) {
+                return;
+            }
+            synchronized (this) {
+                if (over || fault != null || !added.hit(call, account)) {
+                    return;
+                }
+                fault = added;
+            }
+            if (added.effect().preventsAction()) {
+                call.request().interrupt(); // the engine must know first, or it would claim messages for nobody
+                endInterruptedWaits.run();
+            }
+        }
+
+        private synchronized @Nullable Fault end() {
+            over = true;
+            polls.remove(this);
+            return fault;
+        }
+
+        <R> CompletableFuture<R> watch(CompletableFuture<? extends R> result, Executor worker) {
+            return result.handle((value, failure) -> Optional.ofNullable(end())).thenCompose(hit -> {
+                if (hit.isPresent()) {
+                    Fault late = hit.get();
+                    boolean tooLate = late.effect().preventsAction()
+                            && !call.entries().deliveries().isEmpty();
+                    if (!tooLate && !late.isRemoved()) {
+                        return Faults.<R>after(late, worker, () -> run(late, call, () -> result));
+                    }
+                    miss(late, call);
+                }
+                return result.<R>thenApply(value -> value);
+            });
+        }
+    }
+
+    /** Whether the messages of a receive from any queue may be hit. Does not count. */
+    boolean mayHitMessages() {
+        return mayHit(fault -> fault.effect().isForMessages());
+    }
+
+    /** Whether a receive from a queue may be hit. Does not count. */
+    boolean mayHit(Effect effect, Queue queue) {
+        return mayHit(fault -> fault.effect() == effect && fault.matches(queue));
+    }
+
+    private boolean mayHit(Predicate<Fault> condition) {
+        List<Fault> faults = all;
+        return !faults.isEmpty() && faults.stream().anyMatch(fault -> condition.test(fault) && fault.isOpen());
+    }
+
+    /** The fault that hits a receive from a queue, or null. */
+    @Nullable
+    Fault hit(Effect effect, Queue queue) {
+        for (Fault fault : all) {
+            if (fault.effect() == effect && fault.matches(queue) && fault.hit()) {
+                return fault;
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,214 @@
+package dev.polyqueue.admin.testtools.fault;
+
+import dev.polyqueue.admin.testtools.fault.Fault.Effect;
+import dev.polyqueue.engine.message.Claim;
+import dev.polyqueue.engine.message.ClaimRequest;
+import dev.polyqueue.engine.message.Delivery;
+import dev.polyqueue.engine.message.MessageStore;
+import dev.polyqueue.engine.message.Receipt;
+import dev.polyqueue.engine.message.ReceiptRule;
+import dev.polyqueue.engine.message.VisibilityChange;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes the order of messages: claims the next one, but delivers it only after another. Meanwhile it is in flight, so nobody
+ * else gets it, and if this server stops, it becomes visible again.
+ */
+final class LateMessages {
+
+    /** How long a message stays in flight while it is held back. Enough for the next receive to come a little later. */
+    private static final Duration HIDDEN = FaultRequest.MAX_DELAY.plusMinutes(5);
+
+    /** How long to wait for a message that can overtake the only one. */
+    private static final Duration MAX_WAIT = Duration.ofSeconds(1);
+
+    private static final Executor SOON = CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS);
+
+    /** @param readyAt when it can be delivered, on the scale of {@link System#nanoTime} */
+    private record Late(Delivery delivery, long readyAt) {
+
+        boolean fits(ClaimRequest request) {
+            return delivery.receipt().consumerGroupId()
+                            == request.consumerGroup().id()
+                    && (request.channel() == null
+                            || request.channel().equals(delivery.message().channel()))
+                    && System.nanoTime() - readyAt >= 0;
+        }
+
+        boolean isVisibleAgain() {
+            return System.nanoTime() - readyAt >= HIDDEN.toNanos();
+        }
+    }
+
+    /** A claim of messages that the receivers do not get at once. */
+    private record Part(Claim whole, ClaimRequest request, CompletableFuture<List<List<Delivery>>> shares)
+            implements Claim {
+
+        @Override
+        public Queue queue() {
+            return request.queue();
+        }
+
+        @Override
+        public ConsumerGroup consumerGroup() {
+            return request.consumerGroup();
+        }
+
+        /** Nobody has received them yet. */
+        @Override
+        public void committed(List<List<Delivery>> claimed) {}
+
+        @Override
+        public void claimed(List<List<Delivery>> claimed) {
+            shares.complete(claimed);
+        }
+
+        @Override
+        public void failed(RuntimeException failure) {
+            shares.completeExceptionally(failure);
+        }
+
+        @Override
+        public void deadLettered() {
+            whole.deadLettered();
+        }
+    }
+
+    private final MessageStore store;
+    private final Faults faults;
+    private final Wakeup wakeup;
+    private final List<Late> late = new CopyOnWriteArrayList<>();
+
+    /** Wakes the receivers of a group after a delay. */
+    @FunctionalInterface
+    interface Wakeup {
+        void wake(int consumerGroupId, Duration delay);
+    }
+
+    LateMessages(MessageStore store, Faults faults, Wakeup wakeup) {
+        this.store = store;
+        this.faults = faults;
+        this.wakeup = wakeup;
+    }
+
+    boolean isEmpty() {
+        return late.isEmpty();
+    }
+
+    /**
+     * How many messages of a consumer group are in flight although no consumer has them.
+     *
+     * @param now the time of its account, in epoch milliseconds
+     */
+    long count(int consumerGroupId, long now) {
+        return late.stream()
+                .map(held -> held.delivery.receipt())
+                .filter(receipt -> receipt.consumerGroupId() == consumerGroupId && receipt.visibleAt() > now)
+                .count();
+    }
+
+    /** Claims messages of a standard queue, and returns those of each receiver. */
+    CompletableFuture<List<List<Delivery>>> claim(Claim claim, ClaimRequest request) {
+        late.removeIf(Late::isVisibleAgain); // nothing else removes those of a queue that was reset or deleted
+        for (Late next : late) {
+            if (next.fits(request) && late.remove(next)) {
+                return deliver(next.delivery, claim, request);
+            }
+        }
+        return faults.mayHit(Effect.REORDER, request.queue()) ? reorder(claim, request) : claimNow(claim, request);
+    }
+
+    private CompletableFuture<List<List<Delivery>>> claimNow(Claim claim, ClaimRequest request) {
+        CompletableFuture<List<List<Delivery>>> shares = new CompletableFuture<>();
+        store.claim(new Part(claim, request, shares));
+        return shares;
+    }
+
+    private CompletableFuture<List<List<Delivery>>> reorder(Claim claim, ClaimRequest request) {
+        return claimNow(claim, first(request)).thenCompose(shares -> {
+            if (shares.isEmpty()) {
+                return CompletableFuture.completedFuture(
+                        shares); // the claim has stopped early, and the next one goes on
+            }
+            if (isEmpty(shares)) {
+                return CompletableFuture.completedFuture(Collections.nCopies(request.limits().length, List.of()));
+            }
+            Delivery first = shares.get(0).get(0);
+            Fault fault = faults.hit(Effect.REORDER, request.queue());
+            if (fault == null) {
+                return deliver(first, claim, request);
+            }
+            Late held = hold(first, fault.delay());
+            if (!fault.delay().isZero()) {
+                return claimNow(claim, request).thenApply(others -> overtake(fault, others));
+            }
+            return claimNext(claim, request, System.nanoTime()).thenCompose(others -> {
+                if (isEmpty(others) && late.remove(held)) {
+                    fault.miss();
+                    return deliver(first, claim, request);
+                }
+                return CompletableFuture.completedFuture(overtake(fault, others));
+            });
+        });
+    }
+
+    private List<List<Delivery>> overtake(Fault fault, List<List<Delivery>> shares) {
+        faults.delivered(fault, shares.isEmpty() ? List.of() : shares.get(0));
+        return shares;
+    }
+
+    private static ClaimRequest first(ClaimRequest request) {
+        return new ClaimRequest(
+                request.queue(),
+                request.consumerGroup(),
+                request.channel(),
+                new int[] {1},
+                HIDDEN.toMillis(),
+                request.deadLetters(),
+                request.visibleSince());
+    }
+
+    private static boolean isEmpty(List<List<Delivery>> shares) {
+        return shares.stream().allMatch(List::isEmpty);
+    }
+
+    /** Claims the next messages. If there are none, waits a little, because a consumer may be faster than the sender. */
+    private CompletableFuture<List<List<Delivery>>> claimNext(Claim claim, ClaimRequest request, long since) {
+        return claimNow(claim, request)
+                .thenCompose(shares -> !isEmpty(shares) || System.nanoTime() - since >= MAX_WAIT.toNanos()
+                        ? CompletableFuture.completedFuture(shares)
+                        : CompletableFuture.supplyAsync(() -> claimNext(claim, request.since(0), since), SOON)
+                                .thenCompose(next -> next));
+    }
+
+    private Late hold(Delivery delivery, Duration delay) {
+        Late held = new Late(delivery, System.nanoTime() + delay.toNanos());
+        late.add(held);
+        wakeup.wake(delivery.receipt().consumerGroupId(), delay);
+        return held;
+    }
+
+    /** Delivers a message that was held back to the first receiver, for the whole visibility timeout. */
+    private CompletableFuture<List<List<Delivery>>> deliver(Delivery held, Claim claim, ClaimRequest request) {
+        VisibilityChange change = new VisibilityChange(held.receipt(), request.visibilityTimeoutMillis());
+        return store.changeVisibility(
+                        request.queue(), List.of(change), ReceiptRule.IN_FLIGHT, FaultyMessageStore.UNREPORTED)
+                .thenCompose(settled -> {
+                    @Nullable Receipt receipt = settled.get(0).receipt();
+                    return receipt == null // it is visible again or gone, because the clock was moved or the queue
+                            // purged
+                            ? claimNow(claim, request)
+                            : CompletableFuture.completedFuture(
+                                    List.of(List.of(new Delivery(held.message(), receipt, held.firstReceivedAt()))));
+                });
+    }
+}

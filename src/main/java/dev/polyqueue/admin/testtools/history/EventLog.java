@@ -1,0 +1,197 @@
+package dev.polyqueue.admin.testtools.history;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
+
+/**
+ * The events of an account as bytes. As objects, they would take several times the memory, and the garbage collector would copy
+ * them again and again. One thread at a time may write, while others read chunks.
+ */
+final class EventLog {
+
+    private static final int MIN_BYTES = 4 << 10;
+
+    /** An estimate for the definition of a queue, which its events keep in memory even after its deletion. */
+    private static final int SOURCE_BYTES = 1 << 10;
+
+    private static final int CONTEXT_BYTES = 2 << 20;
+
+    /** A part of the log, which never changes once it is written. */
+    static final class Chunk {
+
+        private final EventLog log;
+        private final long firstNumber;
+        private final boolean followsReset;
+        private final byte[] data;
+        private final ByteBuffer writer;
+        private final List<EventSource> sources = Collections.synchronizedList(new ArrayList<>());
+        private final Map<EventSource, Integer> sourceIndexes = new HashMap<>();
+        private long lastNumber;
+        private int events;
+        private volatile int length;
+
+        private Chunk(EventLog log, long firstNumber, boolean followsReset, int capacity) {
+            this.log = log;
+            this.firstNumber = firstNumber;
+            this.followsReset = followsReset;
+            this.data = new byte[capacity];
+            this.writer = ByteBuffer.wrap(data);
+        }
+
+        EventLog log() {
+            return log;
+        }
+
+        /** The number of its first event. */
+        long firstNumber() {
+            return firstNumber;
+        }
+
+        /** Whether the messages of all earlier chunks were gone when it began. */
+        boolean followsReset() {
+            return followsReset;
+        }
+
+        /** How much memory it takes. */
+        int bytes() {
+            return data.length + SOURCE_BYTES * sourceIndexes.size();
+        }
+
+        /** Passes on the events from a position on, with their numbers. Returns the position after the last one. */
+        int read(int position, ObjLongConsumer<LoggedEvent> consumer) {
+            ByteBuffer reader = ByteBuffer.wrap(data, position, length - position);
+            while (reader.hasRemaining()) {
+                long number = reader.getLong();
+                consumer.accept(LoggedEvent.read(reader, sources), number);
+            }
+            return reader.position();
+        }
+
+        private void write(long number, LoggedEvent event) {
+            int source = sourceIndexes.computeIfAbsent(event.source(), added -> {
+                sources.add(added);
+                return sources.size() - 1;
+            });
+            event.write(writer.putLong(number), source);
+            lastNumber = number;
+            events++;
+            length = writer.position();
+        }
+    }
+
+    private final ArrayDeque<Chunk> chunks = new ArrayDeque<>();
+    private final int maxChunk;
+    private final Consumer<Chunk> created;
+    private long resetAt;
+    private long droppedUntil;
+
+    /**
+     * @param maxChunk the size of chunks in bytes, unless a single event is larger
+     * @param created is told of each new chunk
+     */
+    EventLog(int maxChunk, Consumer<Chunk> created) {
+        this.maxChunk = maxChunk;
+        this.created = created;
+    }
+
+    /** Writes an event. Returns how many more bytes the log takes. */
+    int add(long number, LoggedEvent event) {
+        Chunk last = chunks.peekLast();
+        int needed = Long.BYTES + event.maxBytes();
+        boolean followsReset = lastNumber() <= resetAt;
+        int before = 0;
+        if (last == null || followsReset || last.writer.remaining() < needed) {
+            int next = last == null || followsReset ? MIN_BYTES : Math.min(2 * last.data.length, maxChunk);
+            last = new Chunk(this, number, followsReset, Math.max(next, needed));
+            chunks.add(last);
+            created.accept(last);
+        } else {
+            before = last.bytes();
+        }
+        last.write(number, event);
+        return last.bytes() - before;
+    }
+
+    /** Notes that all messages were removed after the event with the given number. */
+    void reset(long number) {
+        resetAt = number;
+    }
+
+    /** The number that was given to {@link #reset} last; 0 if none was. */
+    long resetAt() {
+        return resetAt;
+    }
+
+    /** The parts in their order. */
+    List<Chunk> chunks() {
+        return List.copyOf(chunks);
+    }
+
+    /** The parts that are needed to understand the events after a number: those since the reset before these events. */
+    List<Chunk> chunksFor(long after) {
+        ArrayDeque<Chunk> needed = new ArrayDeque<>();
+        for (Iterator<Chunk> latestFirst = chunks.descendingIterator(); latestFirst.hasNext(); ) {
+            Chunk chunk = latestFirst.next();
+            if (chunk.lastNumber <= after && (needed.isEmpty() || needed.element().followsReset)) {
+                break;
+            }
+            needed.addFirst(chunk);
+        }
+        return List.copyOf(needed);
+    }
+
+    /** Those of {@link #chunksFor} that have the latest events, and some before them, which have the content of their messages. */
+    List<Chunk> latestChunksFor(long after, int limit) {
+        List<Chunk> needed = chunksFor(after);
+        int first = needed.size();
+        for (long events = 0; first > 0 && events < limit && needed.get(first - 1).lastNumber > after; ) {
+            events += needed.get(--first).events;
+        }
+        for (long context = 0; first > 0 && context < CONTEXT_BYTES; ) {
+            context += needed.get(--first).length;
+        }
+        return needed.subList(first, needed.size());
+    }
+
+    /** The number of the latest event; 0 if there is none. */
+    long lastNumber() {
+        Chunk last = chunks.peekLast();
+        return last == null ? 0 : last.lastNumber;
+    }
+
+    /** Drops the oldest part. */
+    void removeFirst() {
+        droppedUntil = chunks.remove().lastNumber;
+    }
+
+    /** The number of the latest event that was dropped; 0 if none was. */
+    long droppedUntil() {
+        return droppedUntil;
+    }
+
+    /** The events up to the given number, as a new log. */
+    EventLog until(long until) {
+        EventLog copy = new EventLog(maxChunk, created);
+        for (Chunk chunk : chunks) {
+            if (chunk.followsReset) {
+                copy.reset(chunk.firstNumber - 1);
+            }
+            chunk.read(0, (event, number) -> {
+                if (number <= until) {
+                    copy.add(number, event);
+                }
+            });
+        }
+        copy.droppedUntil = droppedUntil;
+        copy.resetAt = resetAt;
+        return copy;
+    }
+}

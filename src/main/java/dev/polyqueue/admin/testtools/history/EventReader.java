@@ -1,0 +1,130 @@
+package dev.polyqueue.admin.testtools.history;
+
+import dev.polyqueue.admin.testtools.history.EventLog.Chunk;
+import dev.polyqueue.admin.testtools.history.LoggedEvent.LoggedMessage;
+import dev.polyqueue.engine.message.Attributes;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Reads an {@link EventLog}, each time what is new since the last time, and joins the events of each message. */
+final class EventReader {
+
+    /** What receipts of FIFO queues call a message. */
+    private record FifoName(@Nullable String messageGroup, long sequence) {}
+
+    private final ArrayDeque<MessageEvent> events = new ArrayDeque<>();
+
+    /** By id and, on FIFO queues, by {@link FifoName}. */
+    private final Map<Object, TracedMessage> messages = new HashMap<>();
+
+    private @Nullable Chunk current;
+    private int position;
+
+    /** The events of the chunks that have higher numbers than the given one. */
+    synchronized List<MessageEvent> read(List<Chunk> chunks, long after) {
+        for (Chunk chunk : chunks) {
+            if (current == null || chunk.firstNumber() > current.firstNumber()) {
+                current = chunk;
+                position = 0;
+                if (chunk.followsReset()) {
+                    messages.clear();
+                }
+            }
+            if (chunk == current) {
+                position = chunk.read(position, this::add);
+            }
+        }
+        while (!chunks.isEmpty()
+                && !events.isEmpty()
+                && events.element().number() < chunks.get(0).firstNumber()) {
+            forgetOldestEvent(events.remove().message());
+        }
+        List<MessageEvent> found = new ArrayList<>();
+        for (Iterator<MessageEvent> latestFirst = events.descendingIterator(); latestFirst.hasNext(); ) {
+            MessageEvent event = latestFirst.next();
+            if (event.number() <= after) {
+                break;
+            }
+            found.add(event);
+        }
+        Collections.reverse(found);
+        return found;
+    }
+
+    private void add(LoggedEvent logged, long number) {
+        if (logged.type() == EventType.PURGED) { // logged once for all messages
+            messages.values().stream()
+                    .distinct()
+                    .sorted(Comparator.comparingLong(TracedMessage::id))
+                    .forEach(message -> addToPendingCopies(number, logged, message));
+            return;
+        }
+        TracedMessage message = message(logged);
+        if (logged.type() == EventType.EXPIRED && !message.copies().isEmpty()) { // logged without its consumer group
+            addToPendingCopies(number, logged, message);
+        } else {
+            add(number, logged, logged.source(), message);
+        }
+    }
+
+    private void addToPendingCopies(long number, LoggedEvent logged, TracedMessage message) {
+        for (MessageCopy copy : message.copies()) {
+            for (EventSource source : logged.source().split()) {
+                if (copy.isPending() && source.identity().equals(copy.source().identity())) {
+                    add(number, logged, source, message);
+                }
+            }
+        }
+    }
+
+    private void add(long number, LoggedEvent logged, EventSource source, TracedMessage message) {
+        MessageEvent event = new MessageEvent(
+                number,
+                logged.type(),
+                logged.time(),
+                source,
+                message,
+                logged.visibleAt(),
+                logged.attempts(),
+                logged.detail().isEmpty() ? null : logged.detail());
+        message.add(event);
+        events.add(event);
+    }
+
+    private TracedMessage message(LoggedEvent event) {
+        LoggedMessage logged = event.message();
+        String messageGroup = logged.messageGroup().isEmpty() ? null : logged.messageGroup();
+        FifoName name = new FifoName(messageGroup, logged.sequence());
+        TracedMessage message = messages.get(logged.id() == 0 ? name : logged.id());
+        if (message == null || message.body() == null && logged.body() != null) {
+            TracedMessage origin = logged.origin() == 0 ? null : messages.get(logged.origin());
+            message = origin == null
+                    ? new TracedMessage(
+                            logged.id(), messageGroup, logged.body(), new Attributes(logged.attributes(), Map.of()))
+                    : new TracedMessage(logged.id(), origin.messageGroup(), origin.body(), origin.attributes());
+            if (logged.id() != 0) {
+                messages.put(logged.id(), message);
+            }
+        }
+        if (logged.sequence() != 0 && event.type() != EventType.DEDUPLICATED) { // changes when the message is moved
+            messages.remove(new FifoName(messageGroup, message.sequence()), message);
+            message.sequence(logged.sequence());
+            messages.put(name, message);
+        }
+        return message;
+    }
+
+    private void forgetOldestEvent(TracedMessage message) {
+        if (message.forgetOldest()) {
+            messages.remove(message.id(), message);
+            messages.remove(new FifoName(message.messageGroup(), message.sequence()), message);
+        }
+    }
+}

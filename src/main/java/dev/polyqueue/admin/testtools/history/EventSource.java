@@ -1,0 +1,130 @@
+package dev.polyqueue.admin.testtools.history;
+
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.topic.Subscription;
+import dev.polyqueue.engine.topic.Topic;
+import dev.polyqueue.engine.topic.Topic.TopicKey;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Where an event happens: in some consumer groups of a queue, or for some subscriptions of a topic. */
+public sealed interface EventSource {
+
+    Dialect dialect();
+
+    String account();
+
+    String region();
+
+    /** One source for each consumer group or subscription; itself if it has none. */
+    List<? extends EventSource> split();
+
+    /** Is equal for the same consumer groups or subscriptions, even if their queue was changed or purged in between. */
+    Object identity();
+
+    /** @param consumerGroups empty if the message has reached none */
+    record InQueue(Queue queue, List<ConsumerGroup> consumerGroups) implements EventSource {
+
+        public InQueue(Queue queue, ConsumerGroup consumerGroup) {
+            this(queue, List.of(consumerGroup));
+        }
+
+        static InQueue of(Queue queue, int consumerGroupId) {
+            for (ConsumerGroup consumerGroup : queue.allConsumerGroups()) {
+                if (consumerGroup.id() == consumerGroupId) {
+                    return new InQueue(queue, consumerGroup);
+                }
+            }
+            return new InQueue(queue, List.of());
+        }
+
+        /** Whether it is a dead-letter queue that is part of its source queue, as in OCI. */
+        public boolean isDeadLetterGroup() {
+            return !consumerGroups.isEmpty() && consumerGroups.get(0).isDeadLetterGroup();
+        }
+
+        @Override
+        public Dialect dialect() {
+            return queue.key().dialect();
+        }
+
+        @Override
+        public String account() {
+            return queue.account();
+        }
+
+        @Override
+        public String region() {
+            return queue.key().region();
+        }
+
+        @Override
+        public List<InQueue> split() {
+            return consumerGroups.size() <= 1
+                    ? List.of(this)
+                    : consumerGroups.stream()
+                            .map(consumerGroup -> new InQueue(queue, consumerGroup))
+                            .toList();
+        }
+
+        @Override
+        public Object identity() {
+            return List.of(
+                    queue.key(), consumerGroups.stream().map(ConsumerGroup::name).toList());
+        }
+
+        /** Every event is looked up by its source, so this does not read the whole definition of the queue. */
+        @Override
+        public int hashCode() {
+            return Long.hashCode(queue.id());
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof InQueue that
+                    && queue.id() == that.queue.id()
+                    && queue.version() == that.queue.version()
+                    && consumerGroups.equals(that.consumerGroups);
+        }
+    }
+
+    /** @param subscriptions their names; empty if the message is for none */
+    record InTopic(TopicKey topic, List<String> subscriptions) implements EventSource {
+
+        public static InTopic of(Topic topic, List<Subscription> subscriptions) {
+            return new InTopic(
+                    topic.key(), subscriptions.stream().map(Subscription::name).toList());
+        }
+
+        @Override
+        public Dialect dialect() {
+            return topic.dialect();
+        }
+
+        @Override
+        public String account() {
+            return topic.account();
+        }
+
+        @Override
+        public String region() {
+            return topic.region();
+        }
+
+        @Override
+        public List<InTopic> split() {
+            return subscriptions.size() <= 1
+                    ? List.of(this)
+                    : subscriptions.stream()
+                            .map(subscription -> new InTopic(topic, List.of(subscription)))
+                            .toList();
+        }
+
+        @Override
+        public Object identity() {
+            return this;
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package dev.polyqueue.admin.testtools.history;
+
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.engine.message.MessageObserver;
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.platform.settings.PolyqueueSettings;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Primary;
+
+/** Records what the engine reports. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnTestTools
+class HistoryConfiguration {
+
+    @Bean
+    History history(PolyqueueSettings settings) {
+        return new History(settings.historyBytes());
+    }
+
+    @Bean
+    EventRecorder eventRecorder(History history, Clocks clocks) {
+        return new EventRecorder(history, clocks);
+    }
+
+    /** What the engine reports to. */
+    @Bean
+    @Primary
+    MessageObserver messageObserver(@Qualifier("eventCounts") MessageObserver eventCounts, EventRecorder recorder) {
+        return new MessageObservers(eventCounts, recorder);
+    }
+}

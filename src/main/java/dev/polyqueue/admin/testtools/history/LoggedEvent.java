@@ -1,0 +1,142 @@
+package dev.polyqueue.admin.testtools.history;
+
+import dev.polyqueue.engine.message.Attributes.Attribute;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An event as it is written to an {@link EventLog}. The content of a message is written with its first event only.
+ *
+ * @param detail empty if there is none
+ * @see MessageEvent
+ */
+record LoggedEvent(
+        EventType type,
+        long time,
+        EventSource source,
+        LoggedMessage message,
+        long visibleAt,
+        int attempts,
+        String detail) {
+
+    private static final EventType[] TYPES = EventType.values();
+
+    /** The size of all numbers and lengths. */
+    private static final int FIXED_BYTES = 68;
+
+    /**
+     * What an event says about its message.
+     *
+     * @param id 0 if only its sequence number is known
+     * @param sequence 0 if unknown
+     * @param origin id of the message that this one is a copy of, or 0
+     * @param messageGroup empty if there is none
+     * @param body null if it was written before, or is unknown
+     */
+    record LoggedMessage(
+            long id,
+            long sequence,
+            long origin,
+            String messageGroup,
+            byte @Nullable [] body,
+            List<Attribute> attributes) {
+
+        /** A message of which nothing else is known. */
+        LoggedMessage(long id) {
+            this(id, 0, 0, "", null, List.of());
+        }
+    }
+
+    /** An event that has no details. */
+    LoggedEvent(EventType type, long time, EventSource source, LoggedMessage message) {
+        this(type, time, source, message, 0, 0, "");
+    }
+
+    LoggedEvent withoutContent() {
+        LoggedMessage known =
+                new LoggedMessage(message.id, message.sequence, message.origin, message.messageGroup, null, List.of());
+        return new LoggedEvent(type, time, source, known, visibleAt, attempts, detail);
+    }
+
+    /** The number of bytes that {@link #write} needs at most. */
+    int maxBytes() {
+        int bytes = FIXED_BYTES + maxBytes(detail) + maxBytes(message.messageGroup);
+        for (Attribute attribute : message.attributes) {
+            bytes += 13 + maxBytes(attribute.name()) + maxBytes(attribute.type()) + attribute.value().length;
+        }
+        return bytes + (message.body == null ? 0 : message.body.length);
+    }
+
+    /** @param sourceIndex stands for its source */
+    void write(ByteBuffer to, int sourceIndex) {
+        to.put((byte) type.ordinal()).putLong(time).putInt(sourceIndex);
+        to.putLong(message.id).putLong(message.sequence).putLong(message.origin);
+        write(message.messageGroup, to);
+        if (message.body == null) {
+            to.putInt(-1);
+        } else {
+            write(message.body, to);
+        }
+        to.putInt(message.attributes.size());
+        for (Attribute attribute : message.attributes) {
+            write(attribute.name(), to);
+            write(attribute.type(), to);
+            write(attribute.value(), to);
+            to.put((byte) (attribute.binary() ? 1 : 0));
+        }
+        to.putLong(visibleAt).putInt(attempts);
+        write(detail, to);
+    }
+
+    /** Reads everything in the order in which it was written. */
+    static LoggedEvent read(ByteBuffer from, List<EventSource> sources) {
+        return new LoggedEvent(
+                TYPES[from.get()],
+                from.getLong(),
+                sources.get(from.getInt()),
+                new LoggedMessage(
+                        from.getLong(), from.getLong(), from.getLong(), text(from), bytes(from), attributes(from)),
+                from.getLong(),
+                from.getInt(),
+                text(from));
+    }
+
+    private static int maxBytes(String text) {
+        return 3 * text.length();
+    }
+
+    private static void write(String text, ByteBuffer to) {
+        write(text.getBytes(StandardCharsets.UTF_8), to);
+    }
+
+    private static void write(byte[] bytes, ByteBuffer to) {
+        to.putInt(bytes.length).put(bytes);
+    }
+
+    private static List<Attribute> attributes(ByteBuffer from) {
+        int count = from.getInt();
+        List<Attribute> attributes = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            attributes.add(new Attribute(text(from), text(from), Objects.requireNonNull(bytes(from)), from.get() == 1));
+        }
+        return attributes;
+    }
+
+    private static String text(ByteBuffer from) {
+        return new String(Objects.requireNonNull(bytes(from)), StandardCharsets.UTF_8);
+    }
+
+    private static byte @Nullable [] bytes(ByteBuffer from) {
+        int length = from.getInt();
+        if (length < 0) {
+            return null;
+        }
+        byte[] bytes = new byte[length];
+        from.get(bytes);
+        return bytes;
+    }
+}

@@ -1,0 +1,96 @@
+package dev.polyqueue.admin.testtools.history;
+
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.engine.queue.Queue;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** What happened to messages, as far as this node knows. */
+@Component
+@ConditionalOnTestTools
+public final class MessageHistory {
+
+    private final History history;
+    private final SourceNames names;
+
+    MessageHistory(History history, SourceNames names) {
+        this.history = history;
+        this.names = names;
+    }
+
+    /**
+     * The events of a message in their order, including those in the queues that it was dead-lettered from.
+     *
+     * @param queue the queue that it is or was in
+     */
+    public List<EventView> of(Queue queue, long messageId) {
+        List<MessageEvent> events = history.of(queue.account(), messageId);
+        Set<Long> arrivals = events.stream() // each says the same as the event before it
+                .filter(event -> event.type() == EventType.DEAD_LETTERED)
+                .map(event -> event.number() + 1)
+                .collect(Collectors.toSet());
+        return events.stream()
+                .filter(event -> !arrivals.contains(event.number()))
+                .map(event -> EventView.of(event, names))
+                .toList();
+    }
+
+    /** The addresses of the clients that were the last to receive messages of a queue, by the id of the message, as far as known. */
+    public Map<Long, String> lastClients(Queue queue, Set<Long> messageIds) {
+        return history.lastClients(queue.account(), messageIds);
+    }
+
+    /** The latest number that an event or a request has got; 0 if there was none. */
+    public long lastNumber() {
+        return history.lastNumber();
+    }
+
+    /**
+     * An event that is described only on demand, since that decodes its body.
+     *
+     * @param number its position among all events and requests
+     */
+    public record NumberedEvent(long number, Supplier<EventView> view) {}
+
+    /**
+     * The latest events with higher numbers than the given one, the oldest first, whether before or after a reset.
+     *
+     * @param accounts null for all
+     */
+    public List<NumberedEvent> after(long number, @Nullable Set<String> accounts, int limit) {
+        return history.latest(number, accounts, limit).stream()
+                .map(event -> new NumberedEvent(event.number(), () -> EventView.of(event, names)))
+                .toList();
+    }
+
+    /**
+     * Whether events with higher numbers than the given one were dropped, because there was no memory for them.
+     *
+     * @param accounts null for all
+     */
+    public boolean isIncomplete(long number, @Nullable Set<String> accounts) {
+        return accounts == null
+                ? history.isIncomplete(number)
+                : accounts.stream().anyMatch(account -> history.isIncomplete(account, number));
+    }
+
+    /**
+     * The latest events of a message in their order.
+     *
+     * @param messageId as its API shows it
+     */
+    public List<EventView> of(String account, String messageId, int limit) {
+        List<MessageEvent> events = history.read(Set.of(account), name -> 0).stream()
+                .filter(event -> messageId.equals(names.messageId(event)))
+                .toList();
+        return events.stream()
+                .skip(Math.max(0, events.size() - limit))
+                .map(event -> EventView.of(event, names))
+                .toList();
+    }
+}

@@ -1,0 +1,123 @@
+package dev.polyqueue.admin.testtools.history;
+
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
+import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
+import dev.polyqueue.api.ApiDescription.ConsumerGroupActions;
+import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** The names that tests use for queues, consumer groups, topics and subscriptions. */
+@Component
+@ConditionalOnTestTools
+public final class SourceNames {
+
+    /** Ends the name of a dead-letter queue that is part of its source queue, as it ends its OCID. */
+    private static final String DEAD_LETTERS = "-dlq";
+
+    private final ApiNames apis;
+
+    SourceNames(ApiNames apis) {
+        this.apis = apis;
+    }
+
+    /** The name of the queue or the topic. */
+    public String name(EventSource source) {
+        return source instanceof InQueue in
+                ? apis.queueName(in.queue()) + suffix(in)
+                : ((InTopic) source).topic().name();
+    }
+
+    /** A name that no other queue of its API and region has: in OCI, the last part of its OCID. */
+    public String uniqueName(InQueue source) {
+        return source.queue().key().name() + suffix(source);
+    }
+
+    /** The name of the dead-letter queue of a queue that has one. */
+    String deadLetterQueue(InQueue source) {
+        Redrive redrive = source.queue().settings().redrive();
+        String other = redrive == null ? null : redrive.deadLetterQueue();
+        return other != null ? other : name(source) + DEAD_LETTERS;
+    }
+
+    private static String suffix(InQueue source) {
+        return source.isDeadLetterGroup() ? DEAD_LETTERS : "";
+    }
+
+    /** What tells it from others with its name, and may follow that name after an {@code @}: API, region and compartment. */
+    public List<String> qualifiers(EventSource source) {
+        String compartment = source instanceof InQueue in && source.dialect() == Dialect.OCI
+                ? apis.of(in.queue()).attributes(in.queue()).get("compartmentId")
+                : null;
+        return compartment == null
+                ? List.of(source.dialect().name(), source.region())
+                : List.of(source.dialect().name(), source.region(), compartment);
+    }
+
+    /** Whether a text is its name, its name with a qualifier, or its OCID. */
+    public boolean isNamed(EventSource source, String text) {
+        String name = name(source);
+        if (text.equals(name)) {
+            return true;
+        }
+        if (text.startsWith(name + "@")) {
+            return qualifiers(source).stream().anyMatch(text.substring(name.length() + 1)::equalsIgnoreCase);
+        }
+        return source instanceof InQueue in && source.dialect() == Dialect.OCI && isOcidOf(uniqueName(in), text);
+    }
+
+    private static boolean isOcidOf(String lastPart, String text) {
+        return text.equals(lastPart) || text.endsWith("." + lastPart);
+    }
+
+    /** The display names of its consumer groups, or of those whose dead letters it has; none in APIs without them. */
+    public List<String> consumerGroups(EventSource source) {
+        return source instanceof InQueue in && apis.of(in.queue()) instanceof ConsumerGroupActions api
+                ? owners(in).map(owner -> api.groupName(in.queue(), owner)).toList()
+                : List.of();
+    }
+
+    /** Whether a text is the display name or the OCID of one of its {@link #consumerGroups}, or {@code primary}. */
+    public boolean hasConsumerGroup(EventSource source, String text) {
+        return consumerGroups(source).contains(text)
+                || source instanceof InQueue in
+                        && owners(in)
+                                .anyMatch(owner -> isOcidOf(owner.name(), text)
+                                        || owner.primary()
+                                                && text.endsWith("." + in.queue().key().name()));
+    }
+
+    private static Stream<ConsumerGroup> owners(InQueue source) {
+        return source.consumerGroups().stream()
+                .map(consumerGroup -> Optional.ofNullable(consumerGroup.deadLettersOf())
+                        .flatMap(source.queue()::consumerGroup)
+                        .orElse(consumerGroup));
+    }
+
+    /** For texts, such as "orders", "orders (consumer group billing)" or "topic news (subscription mail)". */
+    public String label(EventSource source) {
+        if (source instanceof InTopic in) {
+            return "topic " + name(in) + inBrackets("subscription", in.subscriptions());
+        }
+        boolean hasSeveral = ((InQueue) source).queue().consumerGroups().size() > 1;
+        return name(source) + (hasSeveral ? inBrackets("consumer group", consumerGroups(source)) : "");
+    }
+
+    private static String inBrackets(String kind, List<String> names) {
+        return names.size() == 1 ? " (" + kind + " " + names.get(0) + ")" : "";
+    }
+
+    /** The id of the message of an event as its API shows it; null if unknown. */
+    @Nullable
+    public String messageId(MessageEvent event) {
+        long id = event.message().id();
+        return id == 0 ? null : apis.of(event.source().dialect()).messageId(id);
+    }
+}

@@ -1,0 +1,84 @@
+package dev.polyqueue.admin.testtools.history;
+
+import dev.polyqueue.engine.message.Attributes;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A message with its events, which share it. One thread at a time may add events, while others read. */
+public final class TracedMessage {
+
+    private final long id;
+    private final @Nullable String messageGroup;
+    private final byte @Nullable [] body;
+    private final Attributes attributes;
+    private final Deque<MessageEvent> events = new ArrayDeque<>(4);
+    private long sequence;
+
+    /**
+     * @param id 0 if only the sequence number is known
+     * @param body null if unknown
+     */
+    TracedMessage(long id, @Nullable String messageGroup, byte @Nullable [] body, Attributes attributes) {
+        this.id = id;
+        this.messageGroup = messageGroup;
+        this.body = body;
+        this.attributes = attributes;
+    }
+
+    long id() {
+        return id;
+    }
+
+    /** Its number in the FIFO queue that it was last seen in; 0 if unknown. */
+    long sequence() {
+        return sequence;
+    }
+
+    void sequence(long number) {
+        sequence = number;
+    }
+
+    @Nullable
+    public String messageGroup() {
+        return messageGroup;
+    }
+
+    public byte @Nullable [] body() {
+        return body;
+    }
+
+    public Attributes attributes() {
+        return attributes;
+    }
+
+    synchronized void add(MessageEvent event) {
+        events.add(event);
+    }
+
+    /** Forgets its oldest event; true if it was the last one. */
+    synchronized boolean forgetOldest() {
+        events.remove();
+        return events.isEmpty();
+    }
+
+    /** What has become of it in each consumer group or subscription that it has reached, in this order. */
+    synchronized List<MessageCopy> copies() {
+        Map<Object, MessageCopy> copies = new LinkedHashMap<>();
+        for (MessageEvent event : events) {
+            if (event.type() != EventType.DEDUPLICATED) {
+                for (EventSource source : event.source().split()) {
+                    MessageCopy before = copies.get(source.identity());
+                    int receives = (before == null ? 0 : before.receives())
+                            + (event.type() == EventType.RECEIVED ? 1 : 0);
+                    long arrival = before == null ? event.number() : before.arrival();
+                    copies.put(source.identity(), new MessageCopy(source, arrival, event, receives));
+                }
+            }
+        }
+        return List.copyOf(copies.values());
+    }
+}

@@ -1,0 +1,182 @@
+package dev.polyqueue.admin.testtools.journal;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.function.BiConsumer;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import java.util.TreeMap;
+/**
+ * The latest requests of all accounts, and what is known of these accounts, in a bounded number of bytes. Not thread-safe:
+ * {@link RequestJournal} holds the lock.
+ */
+final class RequestLog {
+
+    /** About 200 bytes each. Those that were not used for the longest time are forgotten. */
+    static final int MAX_ACCOUNTS = 10_000;
+
+    /** An entry and its node in the map, without the characters of its texts. */
+    private static final int ENTRY_BYTES = 400;
+
+    /** Of how many empty receives in an entry the numbers are known. */
+    private static final int REPEATS = 128;
+
+    /** What outlasts the requests of an account. */
+    static final class Usage {
+        long lastUseNanos;
+        boolean received;
+
+        /** The number of the latest request that was dropped for lack of memory. */
+        long droppedUntil;
+    }
+
+    private record QueueName(String account, String api, @Nullable String queue) {
+        static QueueName of(RequestView request) {
+            return new QueueName(request.account(), request.api(), request.queue());
+        }
+    }
+
+    /**
+     * @param owner the account of the queue. The request belongs to that too, if it is not the caller's
+     * @param repeats if the entry stands for several receives, the numbers of the latest, as a ring
+     */
+    private record Entry(RequestView request, String owner, long @Nullable [] repeats) {
+
+        int bytes() {
+            int characters = length(request.queue()) + length(request.topic()) + length(request.errorMessage());
+            return ENTRY_BYTES + Character.BYTES * characters + (repeats == null ? 0 : REPEATS * Long.BYTES);
+        }
+
+        private static int length(@Nullable String text) {
+            return text == null ? 0 : text.length();
+        }
+
+        Entry followedBy(RequestView next) {
+            long[] numbers = repeats == null ? new long[REPEATS] : repeats;
+            numbers[(int) ((request.count() - 1) % REPEATS)] = request.number();
+            return new Entry(next.repeated(request.firstNumber(), request.count() + 1), owner, numbers);
+        }
+
+        /** The request, counting only those of its repetitions that have higher numbers. */
+        RequestView after(long number) {
+            if (repeats == null || request.firstNumber() > number) {
+                return request;
+            }
+            long earlier = Arrays.stream(repeats).filter(each -> each > number).count();
+            return request.repeated(request.firstNumber(), earlier + 1);
+        }
+    }
+
+    private final long maxBytes;
+    private final NavigableMap<Long, Entry> entries = new TreeMap<>();
+
+    /** The queues whose latest request is an empty receive, with its entry. */
+    private final Map<QueueName, Entry> emptyReceives = new HashMap<>();
+
+    private final Map<String, Usage> usages = latestAccounts();
+
+    /** Apart from the usages, so that requests with ever new accounts cannot displace them. */
+    private final Map<String, Long> marks = latestAccounts();
+
+    private long bytes;
+    private long droppedUntil;
+
+    RequestLog(long maxBytes) {
+        this.maxBytes = maxBytes;
+    }
+
+    private static <V> Map<String, V> latestAccounts() {
+        return new LinkedHashMap<>(16, 0.75f, true) {
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<String, V> eldest) {
+                return size() > MAX_ACCOUNTS;
+            }
+        };
+    }
+
+    /** @param request has a higher number than all before */
+    void add(RequestView request, String owner, boolean isEmptyReceive) {
+        QueueName queue = QueueName.of(request);
+        Entry entry = new Entry(request, owner, null);
+        Entry before = emptyReceives.remove(queue);
+        if (isEmptyReceive) {
+            if (before != null
+                    && before.owner.equals(owner)
+                    && before.request.action().equals(request.action())) {
+                entries.remove(before.request.number());
+                bytes -= before.bytes();
+                entry = before.followedBy(request);
+            }
+            emptyReceives.put(queue, entry);
+        }
+        entries.put(request.number(), entry);
+        bytes += entry.bytes();
+        while (bytes > maxBytes) {
+            drop(Objects.requireNonNull(entries.pollFirstEntry()).getValue());
+        }
+    }
+
+    private void drop(Entry oldest) {
+        bytes -= oldest.bytes();
+        droppedUntil = oldest.request.number();
+        emptyReceives.remove(QueueName.of(oldest.request), oldest);
+        for (String account : List.of(oldest.request.account(), oldest.owner)) {
+            Usage usage = usages.get(account);
+            if (usage != null) {
+                usage.droppedUntil = oldest.request.number();
+            }
+        }
+    }
+
+    /** The number of the latest request that was dropped for lack of memory; 0 if none was. */
+    long droppedUntil() {
+        return droppedUntil;
+    }
+
+    /** Notes that a client uses an account now. */
+    void use(String account, boolean receives) {
+        Usage usage = usages.computeIfAbsent(account, unknown -> new Usage());
+        usage.lastUseNanos = System.nanoTime();
+        usage.received |= receives;
+    }
+
+    /** The usages of those accounts that have been used. */
+    Stream<Usage> usages(Set<String> accounts) {
+        return accounts.stream().flatMap(account -> Stream.ofNullable(usages.get(account)));
+    }
+
+    void mark(Set<String> accounts, long number) {
+        accounts.forEach(account -> marks.put(account, number));
+        emptyReceives.values().removeIf(entry -> accounts.contains(entry.request.account()) || accounts.contains(entry.owner));
+    }
+
+    long mark(String account) {
+        return marks.getOrDefault(account, 0L);
+    }
+
+
+    /** Passes each request with a higher number than the given one to a consumer, with the account of its queue. */
+    void forEach(long after, BiConsumer<RequestView, String> consumer) {
+        entries.tailMap(after, false).values().forEach(entry -> consumer.accept(entry.request, entry.owner));
+    }
+
+    /** The requests of some accounts that have higher numbers than that of their account, in their order. */
+    List<RequestView> after(Map<String, Long> numbers) {
+        List<RequestView> found = new ArrayList<>();
+        long lowest = numbers.values().stream().min(Long::compare).orElse(Long.MAX_VALUE);
+        for (Entry entry : entries.tailMap(lowest, false).values()) {
+            Long after = numbers.getOrDefault(entry.request.account(), numbers.get(entry.owner));
+            if (after != null && entry.request.number() > after) {
+                found.add(entry.after(after));
+            }
+        }
+        return found;
+    }
+}
