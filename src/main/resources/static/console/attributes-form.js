@@ -97,7 +97,6 @@ export class AttributesForm extends Component {
     return [
       input({ value: value ?? '', placeholder: initial, inputmode: maximum && 'numeric', class: maximum ? 'short' : '', autocomplete: 'off',
         ...choicesOf && { list: `${name}-choices` }, onInput: set }),
-      unit(name) && span({ class: 'note' }, unit(name)),
       choicesOf && datalist({ id: `${name}-choices` }, choicesOf.map(choice => option({ value: choice })))];
   }
 
@@ -120,7 +119,8 @@ function isUsual(value, usual) {
 function hint(name, { description = '', minimum, maximum }, value) {
   const measured = value > 0 && /^\d+$/.test(value) && (unit(name) === 'seconds' && value >= 60 ? `${period(value)}. `
     : unit(name) === 'bytes' ? `${size(value)}. ` : '');
-  return [measured, description, maximum !== undefined && `${description ? '. ' : ''}From ${count(minimum)} to ${count(maximum)}`];
+  const unnamedUnit = unit(name) && !description.toLowerCase().includes(unit(name)) && `In ${unit(name)}${description ? '. ' : ''}`;
+  return [measured, unnamedUnit, description, maximum !== undefined && `${description || unnamedUnit ? '. ' : ''}From ${count(minimum)} to ${count(maximum)}`];
 }
 
 function texts(values) {

@@ -27,7 +27,7 @@ export function columnsOf({ columns = '' }) {
  */
 export function columnHeads(paths, valuesOf) {
   const characters = path => Math.min(MAX_CHARACTERS / paths.length, 32, Math.max(path.length, ...valuesOf(path).map(value => value?.length ?? 0)));
-  return paths.map(path => th({ key: path, class: 'field', title: path, style: valuesOf && { '--characters': characters(path) } }, path));
+  return paths.map(path => th({ key: path, class: 'field', title: path, style: valuesOf && { '--characters': characters(path), '--columns': paths.length } }, path));
 }
 
 /**
