@@ -258,7 +258,7 @@ class LoginIT {
             assertThat(pages.browser.driver().findElements(By.tagName("button")))
                     .map(WebElement::getText)
                     .filteredOn(text -> !text.isEmpty())
-                    .containsExactly("Log out");
+                    .containsExactly("Shortcuts", "Log out");
             pages.browser
                     .driver()
                     .executeCdpCommand(

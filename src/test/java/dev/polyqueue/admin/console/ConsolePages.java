@@ -63,7 +63,7 @@ final class ConsolePages implements AutoCloseable {
     }
 
     List<String> buttons() {
-        return browser.driver().findElements(By.tagName("button")).stream()
+        return browser.driver().findElements(By.cssSelector("main button")).stream()
                 .filter(WebElement::isDisplayed)
                 .map(WebElement::getText)
                 .filter(text -> !text.isEmpty())
