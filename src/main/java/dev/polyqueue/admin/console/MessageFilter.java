@@ -103,6 +103,10 @@ record MessageFilter(
                         + " body.<field>, attribute.<name>, withoutAttribute and withoutSource");
             }
         }
+        String messageGroup = parameters.getOrDefault("messageGroup", "");
+        if (!messageGroup.isEmpty()) { // the database selects it only in FIFO queues
+            exact = exact.and(message -> messageGroup.equals(MessageView.messageGroup(message)));
+        }
         String search = parameters.getOrDefault("search", "").strip();
         List<Long> ids = search.isEmpty() ? List.of() : api.idsOf(search);
         if (!search.isEmpty()) {
@@ -119,7 +123,7 @@ record MessageFilter(
                 ids,
                 inBody,
                 inAttributes,
-                parameters.getOrDefault("messageGroup", ""),
+                messageGroup,
                 parameters.getOrDefault("source", ""),
                 time("sentAfter", parameters.get("sentAfter"), 0),
                 time("sentBefore", parameters.get("sentBefore"), Long.MAX_VALUE),

@@ -213,7 +213,7 @@ record MessageView(
                 Instant.ofEpochMilli(found.position().visibleAt()),
                 found.receiveCount(),
                 found.firstReceivedAt() == 0 ? null : Instant.ofEpochMilli(found.firstReceivedAt()),
-                message.messageGroup() == null ? message.attributes().system().get(GROUP) : message.messageGroup(),
+                messageGroup(message),
                 attributes == null ? null : message.attributes().system().get(DEDUPLICATION),
                 message.channel() == null ? null : message.channel().name(),
                 message.priority() == 0 ? null : message.priority(),
@@ -221,6 +221,11 @@ record MessageView(
                 attributes,
                 systemAttributes,
                 history);
+    }
+
+    /** Messages of standard queues can have one too. Null if it has none. */
+    static @Nullable String messageGroup(Message message) {
+        return message.messageGroup() == null ? message.attributes().system().get(GROUP) : message.messageGroup();
     }
 
     private static String name(MessageState state) {

@@ -137,6 +137,21 @@ class SearchIT {
     }
 
     @Test
+    void aMessageGroupSelectsInAStandardQueueToo() {
+        String queue = client.createQueue("fair");
+        client.send(queue, "none");
+        for (String name : List.of("a", "b")) {
+            client.sqs.sendMessage(
+                    message -> message.queueUrl(queue).messageBody(name).messageGroupId(name));
+        }
+
+        assertThat(bodies("/fair/messages?messageGroup=b")).containsExactly("b");
+        assertThat(client.read("/search?messageGroup=b").at("/results")).hasSize(1);
+        client.post("/fair/tasks?messageGroup=b", "{\"action\":\"delete\"}");
+        await().untilAsserted(() -> assertThat(bodies("/fair/messages")).containsExactlyInAnyOrder("none", "a"));
+    }
+
+    @Test
     void messagesAreFoundByAnAttributeThatTheyLack() {
         String queue = client.createQueue("lacking");
         client.sendWithAttribute(queue, "with", "error", "Timeout");
