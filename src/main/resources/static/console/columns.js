@@ -36,7 +36,8 @@ export function columnHeads(paths, valuesOf) {
  * @param {string} [searched] is highlighted
  */
 export function columnCells(paths, valueOf, searched) {
-  return paths.map(path => td({ key: path, class: 'field', dir: 'auto' }, excerpt(valueOf(path) ?? '', searched)));
+  const text = value => typeof value === 'string' ? value : ''; // every object has a field such as "constructor"
+  return paths.map(path => td({ key: path, class: 'field', dir: 'auto' }, excerpt(text(valueOf(path)), searched)));
 }
 
 /**
