@@ -14,6 +14,8 @@ const COUNT = ['atLeast', 'exactly', 'wait', 'settle'];
 const EVENT = ['fields', 'attributes', 'body', 'bodyContains', 'messageId', 'messageGroup', 'consumerGroup', 'subscription', 'after'];
 const REQUEST = ['queue', 'outcome', 'error', 'fault', 'after'];
 const FAULT = ['queue', 'error', 'entries', 'delay', 'drop', 'duplicate', 'reorder', 'times', 'probability', 'seed', 'expiresIn'];
+/** Without one of these, a check or a fault would select more than was meant. */
+const SELECTING = [...EVENT, ...REQUEST, 'topic', 'atLeast', 'exactly', 'hits'];
 const DURATIONS = ['wait', 'settle', 'delay', 'expiresIn', 'processingTime', 'resetTimeout', 'by'];
 
 class CheckFailed extends Error {
@@ -86,6 +88,7 @@ class Polyqueue {
   }
 
   async expect(source, ...rest) {
+    if (source === undefined) throw new TypeError('The queue is undefined');
     const [type = source?.topic ? 'published' : 'sent', options] = textAndOptions(rest);
     const query = eventQuery(source, type, checked(options, [...EVENT, ...COUNT]));
     return (await this.#call('GET', 'events', this.#counted(query))).events;
@@ -239,10 +242,23 @@ function resultOf({ status, text }) {
   throw status === 400 ? new TypeError(message) : new Error(`Polyqueue responded with ${status}: ${message}`);
 }
 
-/** Refuses what would silently weaken a check: a misspelled option, or a duration whose unit is a guess. */
+/** Not with instanceof, because Jest gives each file its own Object. */
+function kindOf(value) {
+  return Object.prototype.toString.call(value).slice('[object '.length, -1);
+}
+
+/**
+ * Refuses what would silently weaken a check: a misspelled option, a criterion that is undefined or cannot be sent to the server,
+ * or a duration whose unit is a guess.
+ */
 function checked(options = {}, known) {
+  if (kindOf(options) !== 'Object') throw new TypeError(`The options must be an object with any of: ${known.join(', ')}`);
   for (const [name, value] of Object.entries(options)) {
     if (!known.includes(name)) throw new TypeError(`Unknown option ${name}. The options are: ${known.join(', ')}`);
+    const kinds = ['fields', 'attributes', 'fault'].includes(name) ? ['Object'] : ['String', 'Number', 'Boolean'];
+    if (SELECTING.includes(name) && !kinds.includes(kindOf(value))) {
+      throw new TypeError(`The option ${name} cannot be ${value === undefined || value === null ? value : `of the type ${kindOf(value)}`}`);
+    }
     if (DURATIONS.includes(name) && typeof value === 'number') {
       throw new TypeError(`The duration ${value} needs a unit, such as '${value}ms' or '${value}s'`);
     }
@@ -252,7 +268,9 @@ function checked(options = {}, known) {
 
 /** For the arguments (text?, options?). */
 function textAndOptions([first, second]) {
-  return typeof first === 'object' ? [undefined, first] : [first, second];
+  if (typeof first !== 'object') return [first, second];
+  if (second !== undefined) throw new TypeError('All options must be in one object');
+  return [undefined, first];
 }
 
 function eventQuery(source, type, { fields = {}, attributes = {}, ...others }) {
@@ -264,6 +282,9 @@ function prefixed(prefix, values) {
   return Object.fromEntries(
     Object.entries(values).map(([name, value]) => {
       if (value === undefined) throw new TypeError(`The expected value of ${prefix}${name} is undefined`);
+      if (['RegExp', 'Function', 'AsyncFunction', 'Promise'].includes(kindOf(value)) || value?.asymmetricMatch) {
+        throw new TypeError(`The server compares ${prefix}${name}, so it takes a plain value, and no pattern, matcher or promise`);
+      }
       return [prefix + name, typeof value === 'object' ? JSON.stringify(value) : String(value)];
     }),
   );

@@ -57,6 +57,14 @@ test('what would weaken a check is refused', async (t) => {
 
   await assert.rejects(account.expect('orders', 'sent', { exacty: 1 }), /Unknown option exacty/);
   await assert.rejects(account.expectNone('orders', { fields: { id: undefined } }), /body.id is undefined/);
+  await assert.rejects(account.expect(undefined), /queue is undefined/);
+  await assert.rejects(account.expect('orders', { messageId: undefined }), /messageId cannot be undefined/);
+  await assert.rejects(account.expectRequest({ fault: undefined }), /fault cannot be undefined/);
+  await assert.rejects(account.expect('orders', 'sent', 2), /must be an object/);
+  await assert.rejects(account.expect('orders', 'sent', (event) => event.body === 'a'), /must be an object/);
+  await assert.rejects(account.expect('orders', { exactly: 1 }, { body: 'a' }), /in one object/);
+  await assert.rejects(account.expectNone('orders', { bodyContains: /a/ }), /of the type RegExp/);
+  await assert.rejects(account.expectNone('orders', { fields: { id: /4/ } }), /takes a plain value/);
   await assert.rejects(account.advance(30_000), /needs a unit/);
 });
 
@@ -68,6 +76,7 @@ test('a fault hits entries of a batch and is in the journal', async (t) => {
   const { Failed } = await sqs.sendMessageBatch({ QueueUrl, Entries: ['a', 'b'].map((Id) => ({ Id, MessageBody: Id })) });
 
   await fault.awaitHit();
+  await assert.rejects(fault.awaitHit(2), /must be an object/);
   await account.verifyFaults();
   assert.deepEqual(Failed.map(({ Id }) => Id), ['a']);
   assert.equal((await account.expectRequest('SendMessage', { outcome: 'failed', fault }))[0].failedEntries, 1);

@@ -385,7 +385,8 @@ class _Connection:
     def __init__(self, url: str) -> None:
         parts = urllib.parse.urlsplit(url)
         login, _, self._host = parts.netloc.rpartition("@")
-        if parts.scheme not in ("http", "https") or not self._host:
+        # An @ after the host means that a password has a character such as /, and errors would show it as the host
+        if parts.scheme not in ("http", "https") or not self._host or url.count("@") != parts.netloc.count("@"):
             raise ValueError("The URL of Polyqueue must look like http://localhost:9324")
         self._type = http.client.HTTPSConnection if parts.scheme == "https" else http.client.HTTPConnection
         self._path = parts.path.rstrip("/")

@@ -48,12 +48,15 @@ def _replace_default_session(session: object) -> object:
     return earlier
 
 
-def has_client_of_real_sqs() -> bool:
-    """Whether an SQS client of botocore exists whose requests would go to AWS."""
+def clients_of_real_sqs() -> set[object]:
+    """The SQS clients of botocore whose requests would go to AWS."""
     botocore = sys.modules.get("botocore.client")
-    return botocore is not None and any(
-        issubclass(type(candidate), botocore.BaseClient)
+    if botocore is None:
+        return set()
+    return {
+        candidate
+        for candidate in gc.get_objects()
+        if issubclass(type(candidate), botocore.BaseClient)
         and candidate.meta.service_model.service_name == "sqs"
         and re.search(r"\.(amazonaws\.com(\.cn)?|api\.aws)$", candidate.meta.endpoint_url)
-        for candidate in gc.get_objects()
-    )
+    }

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from .client import CheckFailed, Polyqueue
-from .environment import has_client_of_real_sqs, pointing_at
+from .environment import clients_of_real_sqs, pointing_at
 from .server import Server
 
 ACCOUNT_MODES = ("test", "session", "default")
@@ -24,7 +24,7 @@ class Run:
         self._url = os.environ.get("POLYQUEUE_URL")
         self._start_failure: RuntimeError | None = None
         self._session_account: Polyqueue | None = None
-        self.imported_client_of_real_sqs = False
+        self.real_sqs_created: str | None = None  # when a client was created that would call AWS
         self.mode = config.getini("polyqueue_account") or ("session" if config.getini("polyqueue_queues") else "test")
         if self.mode not in ACCOUNT_MODES:
             raise pytest.UsageError(f"polyqueue_account is {self.mode!r}, not one of {', '.join(ACCOUNT_MODES)}")
@@ -97,8 +97,22 @@ def _set_up(config: pytest.Config, options: object) -> None:
 
 def pytest_collection_finish(session: pytest.Session) -> None:
     run = session.config.stash[RUN]
-    if run.mode == "test" and any(map(_uses_polyqueue, session.items)):
-        run.imported_client_of_real_sqs = has_client_of_real_sqs()
+    if run.mode == "test" and any(map(_uses_polyqueue, session.items)) and clients_of_real_sqs():
+        run.real_sqs_created = "while the tests were imported"
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_fixture_setup(request: pytest.FixtureRequest) -> Generator[None, object, object]:
+    """Watches the fixtures of a class, module or session, which are set up before the account of a test."""
+    run = request.config.stash[RUN]
+    is_for_polyqueue = not {"polyqueue", "polyqueue_session"}.isdisjoint(request.fixturenames)
+    if run.mode != "test" or request.scope == "function" or not is_for_polyqueue:
+        return (yield)
+    earlier = clients_of_real_sqs()
+    result = yield
+    if clients_of_real_sqs() - earlier:
+        run.real_sqs_created = f"by the fixture {request.fixturename}"
+    return result
 
 
 def _uses_polyqueue(item: pytest.Item) -> bool:
@@ -108,9 +122,9 @@ def _uses_polyqueue(item: pytest.Item) -> bool:
 
 def _safe_run(config: pytest.Config) -> Run:
     run = config.stash[RUN]
-    if run.imported_client_of_real_sqs:
+    if run.real_sqs_created:
         pytest.fail(
-            "An SQS client was created while the tests were imported, and would call AWS. Add polyqueue_queues ="
+            f"An SQS client was created {run.real_sqs_created}, and would call AWS. Add polyqueue_queues ="
             " queues.yaml or polyqueue_account = session to pytest's settings, so that Polyqueue is set up before that",
             pytrace=False,
         )

@@ -115,3 +115,5 @@ def test_queues_have_addresses(account):
 def test_a_server_that_is_not_there_is_named_without_its_password():
     with pytest.raises(ConnectionError, match="Polyqueue at http://127.0.0.1:1 does not respond"):
         Polyqueue("http://name:password@127.0.0.1:1")
+    with pytest.raises(ValueError, match="must look like"):
+        Polyqueue("http://name:pass/word@127.0.0.1:1")

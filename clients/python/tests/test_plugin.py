@@ -99,6 +99,27 @@ def test_a_client_that_would_call_aws_stops_the_tests(project):
     result.stdout.fnmatch_lines(["*would call AWS*polyqueue_account = session*"])
 
 
+def test_a_fixture_whose_client_would_call_aws_stops_the_tests(project):
+    project.makepyfile(
+        """
+        import boto3, pytest
+
+        @pytest.fixture(scope="module")
+        def sqs():
+            return boto3.client("sqs", region_name="eu-west-1")
+
+        @pytest.mark.parametrize("time", [1, 2])
+        def test_it(polyqueue, sqs, time):
+            pass
+        """
+    )
+
+    result = project.runpytest_subprocess()
+
+    result.assert_outcomes(errors=2)
+    result.stdout.fnmatch_lines(["*by the fixture sqs, and would call AWS*"])
+
+
 def test_failures_are_explained_once(project):
     project.makeini("[pytest]\npolyqueue_queues = queues.yaml")
     project.makepyfile(

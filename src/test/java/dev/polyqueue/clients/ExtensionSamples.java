@@ -146,6 +146,11 @@ final class ExtensionSamples {
             assertThat(finished.add(polyqueue)).isTrue();
         }
 
+        @BeforeAll
+        static void noClientWouldCallAws() {
+            assertThat(System.getProperty("aws.endpointUrlSqs")).endsWith(".invalid");
+        }
+
         @RepeatedTest(2)
         void hasItsOwnAccount(Polyqueue polyqueue) {
             assertThat(polyqueue).isSameAs(ofConstructor);

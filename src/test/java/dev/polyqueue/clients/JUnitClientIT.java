@@ -198,6 +198,10 @@ class JUnitClientIT {
         assertThatIllegalStateException()
                 .isThrownBy(() -> Polyqueue.createAccount(URI.create("http://user:secret@localhost:1")))
                 .withMessageContaining("There is no Polyqueue at http://localhost:1.");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Polyqueue.createAccount(URI.create("http://user:se@cret@localhost:1")))
+                .withMessageNotContaining("cret");
+        assertThatThrownBy(() -> sent("orders").messageId(null)).hasMessage("messageId");
     }
 
     @Test

@@ -17,37 +17,58 @@ final class AwsSystemProperties {
     private static final String REGION = "aws.region";
     private static final String ACCESS_KEY = "aws.accessKeyId";
     private static final String SECRET = "aws.secretAccessKey";
-    private static final List<String> NAMES = List.of(ENDPOINT, REGION, ACCESS_KEY, SECRET, "aws.sessionToken");
+    private static final String TOKEN = "aws.sessionToken";
+    private static final List<String> NAMES = List.of(ENDPOINT, REGION, ACCESS_KEY, SECRET, TOKEN);
 
-    private static final Deque<Polyqueue> selected = new ArrayDeque<>();
+    /** No such host can exist, and the SDK's error quotes the advice in its name. */
+    private static final String NO_ACCOUNT = "http://add-a-polyqueue-parameter-to-beforeall.invalid";
+
+    private record Selection(Object owner, Map<String, String> values) {}
+
+    private static final Deque<Selection> selected = new ArrayDeque<>();
     private static final Map<String, @Nullable String> original = new HashMap<>();
 
     private AwsSystemProperties() {}
 
-    static synchronized void select(Polyqueue account) {
+    static void select(Polyqueue account) {
+        select(
+                account,
+                Map.of(
+                        ENDPOINT, account.endpoint().toString(),
+                        REGION, account.region(),
+                        ACCESS_KEY, account.accessKeyId(),
+                        SECRET, account.secretAccessKey()));
+    }
+
+    /** Keeps SQS clients away from AWS while there is no account, until the owner is released. */
+    static void selectNone(Object owner) {
+        select(owner, Map.of(ENDPOINT, NO_ACCOUNT));
+    }
+
+    private static synchronized void select(Object owner, Map<String, String> values) {
         if (selected.isEmpty()) {
             NAMES.forEach(name -> original.put(name, System.getProperty(name)));
         }
-        selected.remove(account);
-        selected.push(account);
+        selected.removeIf(selection -> selection.owner.equals(owner));
+        selected.push(new Selection(owner, values));
         update();
     }
 
-    static synchronized void release(Polyqueue account) {
-        if (selected.remove(account)) {
+    static synchronized void release(Object owner) {
+        if (selected.removeIf(selection -> selection.owner.equals(owner))) {
             update();
         }
     }
 
     private static void update() {
-        Polyqueue account = selected.peek();
-        Map<String, @Nullable String> values = account == null
-                ? original
-                : Map.of(
-                        ENDPOINT, account.endpoint().toString(),
-                        REGION, account.region(),
-                        ACCESS_KEY, account.accessKeyId(),
-                        SECRET, account.secretAccessKey());
+        Map<String, @Nullable String> values = new HashMap<>(original);
+        Selection latest = selected.peek();
+        if (latest != null) {
+            if (latest.values.containsKey(ACCESS_KEY)) {
+                values.remove(TOKEN);
+            }
+            values.putAll(latest.values);
+        }
         for (String name : NAMES) {
             String value = values.get(name);
             if (value == null) {

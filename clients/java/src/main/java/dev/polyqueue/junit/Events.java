@@ -2,6 +2,7 @@ package dev.polyqueue.junit;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Describes events for {@link Polyqueue#expect(Events)}, {@link Polyqueue#expectNone(Events)} and
@@ -150,7 +151,7 @@ public final class Events {
      * @param value a string, number or boolean
      */
     public Events field(String path, Object value) {
-        return with("body." + path, value);
+        return with("body." + path, String.valueOf(value));
     }
 
     /** The message has this attribute. */
@@ -177,7 +178,7 @@ public final class Events {
     }
 
     private Events with(String name, Object value) {
-        return new Events(TestTools.with(parameters, name, value));
+        return new Events(TestTools.with(parameters, name, Objects.requireNonNull(value, name)));
     }
 
     Map<String, Object> parameters() {

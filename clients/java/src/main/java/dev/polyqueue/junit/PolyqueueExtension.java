@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -32,6 +33,7 @@ final class PolyqueueExtension
                 BeforeTestExecutionCallback,
                 AfterTestExecutionCallback,
                 AfterEachCallback,
+                AfterAllCallback,
                 LifecycleMethodExecutionExceptionHandler,
                 InvocationInterceptor,
                 ParameterResolver {
@@ -53,9 +55,17 @@ final class PolyqueueExtension
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        if (scope(context) == AccountScope.CLASS) {
+        AccountScope scope = scope(context);
+        if (scope == AccountScope.CLASS) {
             find(context);
+        } else if (scope == AccountScope.TEST && annotation(context).systemProperties()) {
+            AwsSystemProperties.selectNone(context.getUniqueId()); // or a client built in @BeforeAll would call AWS
         }
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) {
+        AwsSystemProperties.release(context.getUniqueId());
     }
 
     @Override

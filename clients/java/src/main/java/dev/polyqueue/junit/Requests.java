@@ -2,6 +2,7 @@ package dev.polyqueue.junit;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Describes requests for {@link Polyqueue#expect(Requests)}, {@link Polyqueue#expectNone(Requests)} and
@@ -74,7 +75,7 @@ public final class Requests {
     }
 
     private Requests with(String name, Object value) {
-        return new Requests(TestTools.with(parameters, name, value));
+        return new Requests(TestTools.with(parameters, name, Objects.requireNonNull(value, name)));
     }
 
     Map<String, Object> parameters() {

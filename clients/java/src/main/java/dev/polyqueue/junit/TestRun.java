@@ -2,6 +2,7 @@ package dev.polyqueue.junit;
 
 import java.lang.System.Logger.Level;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.Optional;
@@ -38,10 +39,14 @@ final class TestRun {
     }
 
     private static URI parse(String url) {
-        if (!url.matches("https?://.+")) {
-            throw new IllegalArgumentException("POLYQUEUE_URL must be a URL such as http://localhost:9324");
+        try {
+            if (url.matches("https?://.+")) {
+                return new URI(url);
+            }
+        } catch (URISyntaxException e) {
+            // refused below without this text, which would show a password
         }
-        return URI.create(url);
+        throw new IllegalArgumentException("POLYQUEUE_URL must be a URL such as http://localhost:9324");
     }
 
     private static synchronized URI localServer() {

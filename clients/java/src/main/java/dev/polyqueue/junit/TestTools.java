@@ -39,6 +39,14 @@ record TestTools(URI url, @Nullable String account) {
             .connectTimeout(Duration.ofSeconds(30))
             .build();
 
+    TestTools {
+        // Otherwise the login cannot be told from the rest, and errors would show the password
+        if (url.getHost() == null) {
+            throw new IllegalArgumentException("The URL of Polyqueue must look like http://localhost:9324, without _ in"
+                    + " its host. Percent-encode special characters in a password");
+        }
+    }
+
     /** The URL without a login, and without a slash at the end. */
     URI server() {
         String text = url.toString().replaceFirst("/$", "");
