@@ -850,6 +850,41 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/Error"
+  /_polyqueue/tail/message:
+    get:
+      tags:
+      - Messages
+      summary: "Shows a message of the tail with its whole body, whether or not it is still in a queue"
+      description: Needs the test tools.
+      operationId: showPastMessage
+      parameters:
+      - name: id
+        in: query
+        description: As its API shows it
+        required: true
+        schema:
+          type: string
+        example: 5fea7756-0ea4-451a-a703-a558b933e274
+      - name: account
+        in: query
+        description: That of its queue or topic
+        required: true
+        schema:
+          type: string
+        example: "000000000000"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PastMessage"
+        "404":
+          description: "The server does not remember the message, or the test tools are off"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Error"
   /_polyqueue/queues/{queue}/messages/{message}/replace:
     post:
       tags:
@@ -2265,33 +2300,6 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/TailPage"
-  /_polyqueue/tail/message:
-    get:
-      tags:
-      - Messages
-      summary: "Shows a message of the tail with its whole body, whether or not it is still in a queue"
-      description: Needs the test tools.
-      operationId: showPastMessage
-      parameters:
-      - name: id
-        in: query
-        description: As its API shows it
-        required: true
-        schema:
-          type: string
-      - name: account
-        in: query
-        description: That of its queue or topic
-        required: true
-        schema:
-          type: string
-      responses:
-        "200":
-          description: OK
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/PastMessage"
 components:
   schemas:
     About:

@@ -89,10 +89,25 @@ paths:
         example: "000000000000"
       - name: queue
         in: query
-        description: Name of the queue
+        description: "Name of the queue. If several have it, add `@` and the region or compartment"
         schema:
           type: string
         example: peeked
+      - name: consumerGroup
+        in: query
+        description: Name of a consumer group of that queue
+        schema:
+          type: string
+      - name: topic
+        in: query
+        description: Name of the topic
+        schema:
+          type: string
+      - name: subscription
+        in: query
+        description: Name of a subscription of that topic
+        schema:
+          type: string
       - name: type
         in: query
         description: What happened; several separated by commas
@@ -107,7 +122,7 @@ paths:
           type: string
       - name: messageGroup
         in: query
-        description: Message group of a FIFO queue
+        description: Message group
         schema:
           type: string
       - name: body
@@ -628,6 +643,52 @@ paths:
                 $ref: "#/components/schemas/Advanced"
         "400":
           $ref: "#/components/responses/InvalidRequest"
+  /_polyqueue/clock/advance-until-dead-lettered:
+    post:
+      tags:
+      - Clock
+      summary: Advances the clock until a message is dead-lettered
+      description: "Waits for a delivery, gives the consumer time to delete the message unless it releases it, advances the clock to the end of the visibility timeout, and repeats that. The message may be sent, received and even dead-lettered before the call, unless another was sent after that."
+      operationId: advanceUntilDeadLettered
+      parameters:
+      - name: account
+        in: query
+        description: "The account that the request is about, 12 digits or `default`"
+        schema:
+          type: string
+        example: "000000000000"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/UntilDeadLettered"
+            examples:
+              ofAQueue:
+                value:
+                  queue: retried
+              refusedWithoutQueue:
+                value: {}
+      responses:
+        "200":
+          description: A message was dead-lettered
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeadLettered"
+        "408":
+          description: Nobody has received the message in time
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "409":
+          description: "The message was deleted, or the queue has no dead-letter queue"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
   /_polyqueue/clock/freeze:
     post:
       tags:
@@ -743,6 +804,9 @@ paths:
               withQueues:
                 value:
                   queues: "mns: {queues: [{name: mails}]}"
+              refusedWithTypo:
+                value:
+                  queues: "mns: {queues: [{nane: mails}]}"
       responses:
         "200":
           description: OK
@@ -901,44 +965,6 @@ paths:
                 $ref: "#/components/schemas/Snapshot"
         "400":
           $ref: "#/components/responses/InvalidRequest"
-  /_polyqueue/clock/advance-until-dead-lettered:
-    post:
-      tags:
-      - Clock
-      summary: Advances the clock until a message is dead-lettered
-      description: "Waits for a delivery, gives the consumer time to delete the message unless it releases it, advances the clock to the end of the visibility timeout, and repeats that. The message may be sent, received and even dead-lettered before the call, unless another was sent after that."
-      operationId: advanceUntilDeadLettered
-      parameters:
-      - name: account
-        in: query
-        description: "The account that the request is about, 12 digits or `default`"
-        schema:
-          type: string
-        example: "000000000000"
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/UntilDeadLettered"
-      responses:
-        "200":
-          description: A message was dead-lettered
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/DeadLettered"
-        "408":
-          description: Nobody has received the message in time
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-        "409":
-          description: "The message was deleted, or the queue has no dead-letter queue"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/Problem"
   /_polyqueue/report:
     get:
       tags:
@@ -997,7 +1023,7 @@ components:
           description: "12 digits, or `default`"
         region:
           type: string
-          description: The region of declared SQS queues that name none
+          description: The region of its SQS queues if they all have the same; else that of declared ones that name none
         accessKeyId:
           type: string
           description: For SQS and MNS

@@ -116,6 +116,12 @@ operations:
       '404':
         description: There is no such queue, or the message is no longer there
         content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
+  showPastMessage:
+    parameters: {id: {example: 5fea7756-0ea4-451a-a703-a558b933e274}, account: {example: '000000000000'}}
+    responses:
+      '404':
+        description: The server does not remember the message, or the test tools are off
+        content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
   replaceMessage:
     parameters:
       queue: {example: peeked}

@@ -29,9 +29,12 @@ operations:
     parameters:
       queue:
         in: query
-        description: Name of the queue
+        description: Name of the queue. If several have it, add `@` and the region or compartment
         schema: {type: string}
         example: peeked
+      consumerGroup: {in: query, description: Name of a consumer group of that queue, schema: {type: string}}
+      topic: {in: query, description: Name of the topic, schema: {type: string}}
+      subscription: {in: query, description: Name of a subscription of that topic, schema: {type: string}}
       type:
         in: query
         description: What happened; several separated by commas
@@ -44,7 +47,7 @@ operations:
         schema: {type: string}
       messageGroup:
         in: query
-        description: Message group of a FIFO queue
+        description: Message group
         schema: {type: string}
       body: {in: query, description: The complete body, schema: {type: string}}
       bodyContains: {in: query, description: A part of the body, schema: {type: string}}
@@ -101,6 +104,9 @@ operations:
     parameters: {account: {example: '100000000001'}}
     examples: {quarterOfAnHour: {value: {by: 15m}}, refusedWithoutDuration: {value: {}}}
     responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
+  advanceUntilDeadLettered:
+    examples: {ofAQueue: {value: {queue: retried}}, refusedWithoutQueue: {value: {}}}
+    responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
   freezeClock:
     parameters: {account: {example: '100000000001'}}
   resumeClock:
@@ -113,7 +119,9 @@ operations:
     responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
   declareQueues:
     parameters: {account: {example: '100000000002'}}
-    examples: {withQueues: {value: {queues: 'mns: {queues: [{name: mails}]}'}}}
+    examples:
+      withQueues: {value: {queues: 'mns: {queues: [{name: mails}]}'}}
+      refusedWithTypo: {value: {queues: 'mns: {queues: [{nane: mails}]}'}}
     responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
   getAccount:
     parameters: {account: {example: '100000000002'}}

@@ -73,7 +73,7 @@ final class ExtensionSamples {
     public static void main(String[] args) {
         ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).setLevel(Level.WARN);
         run(
-                PerTest.class,
+                OwnAccounts.class,
                 Parallel.class,
                 PerClass.class,
                 OneInstance.class,
@@ -136,12 +136,12 @@ final class ExtensionSamples {
 
     @PolyqueueTest(queues = QUEUES)
     @Execution(CONCURRENT)
-    static class PerTest {
+    static class OwnAccounts {
 
         final SqsClient sqs = withDefaults().build();
         final Polyqueue ofConstructor;
 
-        PerTest(Polyqueue polyqueue) {
+        OwnAccounts(Polyqueue polyqueue) {
             ofConstructor = polyqueue;
             assertThat(finished.add(polyqueue)).isTrue();
         }

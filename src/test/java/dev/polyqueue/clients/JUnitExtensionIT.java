@@ -95,7 +95,7 @@ class JUnitExtensionIT {
 
     @Test
     void eachTestHasAnAccountThatClientsWithDefaultsUse() {
-        assertPassed("PerTest", 3);
+        assertPassed("OwnAccounts", 3);
         assertThat(output).contains("access key afterwards: original");
     }
 

@@ -21,6 +21,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.sqs.model.Message;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import software.amazon.awssdk.services.sqs.SqsClient;
+import java.net.URI;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.services.sqs.model.SqsException;
 
 /** Checks fail when they should, and say why. */
@@ -154,6 +159,38 @@ class ChecksIT {
             test.tools.receive(test.url(name));
             assertThat(values(test.tools.get(none + "&settle=0"), "type")).isEmpty();
             application.sqs.deleteQueue(delete -> delete.queueUrl(queue));
+        }
+    }
+
+    @Test
+    void anApplicationInAnotherRegionIsNoticedAlthoughTheTestUsesTheAccount() {
+        try (CreatedAccount test = CreatedAccount.with("sqs: {queues: [{name: orders, region: eu-west-1}]}");
+                SqsClient european = SqsClient.builder()
+.endpointOverride(URI.create(TestServer.shared().url()))
+.region(Region.EU_WEST_1)
+.credentialsProvider(() -> AwsBasicCredentials.create(test.tools.number, "any"))
+.build()) {
+            assertThat(test.view.path("region").asString()).isEqualTo("eu-west-1");
+            european.sendMessage(order -> order.queueUrl(test.url("orders")).messageBody("order"));
+
+            assertThatExceptionOfType(SqsException.class).isThrownBy(() -> test.tools.receive(test.url("orders")));
+
+            assertThat(failure(test.tools.get("events?queue=orders&type=deleted&exactly=0"), 409, "WrongAccount"))
+                    .contains("Every receive in account " + test.tools.number + " was refused")
+                    .contains("Its SQS queues are in eu-west-1");
+        }
+    }
+
+    @Test
+    void aClientThatFindsNoQueueInTheDefaultAccountIsMentioned() {
+        try (CreatedAccount test = CreatedAccount.with("sqs: {queues: [{name: never-named}]}")) {
+            test.tools.send(test.url("never-named"), "order");
+            TestAccount application = TestAccount.on(TestServer.shared(), "credentials-of-its-own");
+
+            assertThatExceptionOfType(SqsException.class).isThrownBy(() -> application.receive(""));
+
+            assertThat(failure(test.tools.get("events?type=deleted&atLeast=1"), 408, "Timeout"))
+                    .contains("one tries to in the default account");
         }
     }
 

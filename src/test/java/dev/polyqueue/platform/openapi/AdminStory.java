@@ -24,11 +24,7 @@ final class AdminStory extends Story {
             case "listMessageGroups" ->
                 create("{\"QueueName\":\"ordered.fifo\",\"Attributes\":{\"FifoQueue\":\"true\"}}");
             case "removeQueue", "emptyQueue" -> send("CreateQueue", "unused");
-            case "startRedrive" -> {
-                send("CreateQueue", "failed");
-                create("{\"QueueName\":\"failing\",\"Attributes\":{\"RedrivePolicy\":\"{\\\"deadLetterTargetArn\\\":"
-                        + "\\\"arn:aws:sqs:us-east-1:000000000000:failed\\\",\\\"maxReceiveCount\\\":1}\"}}");
-            }
+            case "startRedrive" -> createWithDeadLetterQueue("failing", "failed");
             case "startTask" -> {
                 Operation show = find(ApiDocument.CONSOLE, "showTask");
                 await().until(() -> caller.send(show, show.examples().get(0), this::fill)
@@ -42,6 +38,7 @@ final class AdminStory extends Story {
                         find(ApiDocument.OCI_QUEUE, "CreateQueue"),
                         "{\"displayName\":\"grouped\",\"compartmentId\":\"any\",\"capabilities\":[{\"type\":\"CONSUMER_GROUPS\"}]}",
                         UnaryOperator.identity());
+            case "advanceUntilDeadLettered" -> deadLetter("retried");
             case "awaitIdle" -> send("CreateQueue", "empty");
             case "restoreSnapshot" -> {
                 Operation keep = find(ApiDocument.TEST_TOOLS, "keepSnapshot");
@@ -55,6 +52,7 @@ final class AdminStory extends Story {
     void learnFrom(Operation operation, Operation.Example example, Answer answer) {
         if (operation.id().equals("listMessages")) {
             know("0.1797740548791.1", answer.json().at("/messages/0/key").stringValue());
+            know("5fea7756-0ea4-451a-a703-a558b933e274", answer.json().at("/messages/0/id").stringValue());
         } else if (operation.id().equals("addConsumerGroup")) {
             Operation show = find(ApiDocument.CONSOLE, "showQueue");
             Answer queue = caller.send(show, show.examples().get(0), text -> text.replace("peeked", "grouped"));
@@ -65,7 +63,7 @@ final class AdminStory extends Story {
             });
         }
         if (operation.id().equals("addFault")) {
-            know("faults/4711", "faults/" + answer.json().at("/id").stringValue());
+            know("4711", answer.json().at("/id").stringValue());
         }
         if (operation.id().equals("createTask") && answer.json().has("perSecond")) { // the one that waits for its start
             know("3b0c1c3e-0000-4000-8000-000000000000", answer.json().at("/id").stringValue());
@@ -75,6 +73,21 @@ final class AdminStory extends Story {
     private void send(String action, String queue) {
         Operation operation = find(ApiDocument.SQS, action);
         caller.send(operation, operation.examples().get(0), text -> text.replace("orders", queue));
+    }
+
+    private void deadLetter(String queue) {
+        createWithDeadLetterQueue(queue, queue + "-dead");
+        send("SendMessage", queue);
+        String receive = "{\"QueueUrl\":\"http://localhost/000000000000/" + queue + "\",\"VisibilityTimeout\":0}";
+        for (int i = 0; i < 2; i++) {
+            caller.send(find(ApiDocument.SQS, "ReceiveMessage"), receive, UnaryOperator.identity());
+        }
+    }
+
+    private void createWithDeadLetterQueue(String queue, String deadLetterQueue) {
+        send("CreateQueue", deadLetterQueue);
+        create("{\"QueueName\":\"" + queue + "\",\"Attributes\":{\"RedrivePolicy\":\"{\\\"deadLetterTargetArn\\\":"
+                + "\\\"arn:aws:sqs:us-east-1:000000000000:" + deadLetterQueue + "\\\",\\\"maxReceiveCount\\\":1}\"}}");
     }
 
     private void create(String queue) {

@@ -98,7 +98,7 @@ class ExamplesIT {
         return document.operations().stream()
                 .sorted(Comparator.comparingInt(operation -> switch (operation.id()) {
                     case "DeleteQueue", "DeleteTopic" -> 2;
-                    case "DeleteConsumerGroup", "Unsubscribe" -> 1;
+                    case "DeleteConsumerGroup", "Unsubscribe", "removeFaults" -> 1;
                     default -> 0;
                 }))
                 .toList();

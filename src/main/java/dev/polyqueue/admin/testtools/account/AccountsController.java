@@ -32,6 +32,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
+import dev.polyqueue.engine.queue.QueueKey;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Gives tests accounts of their own, and empties them between tests. */
@@ -73,7 +74,7 @@ class AccountsController {
      * An account, with credentials that select it. If an API has keys, they decide instead.
      *
      * @param account 12 digits, or {@code default}
-     * @param region the region of declared SQS queues that name none
+     * @param region the region of its SQS queues if they all have the same; else that of declared ones that name none
      * @param accessKeyId for SQS and MNS
      * @param tenancyId for OCI Queue
      */
@@ -177,9 +178,11 @@ class AccountsController {
 
     private AccountView view(TestAccounts accounts, ApiRequest request) {
         String key = accounts.isDefault() ? ANY : accounts.name();
-        List<AccountQueue> all = accounts.names().stream()
+        List<Queue> existing = accounts.names().stream()
                 .flatMap(account -> queues.ofAccount(account).stream())
                 .sorted(Comparator.comparingLong(Queue::id))
+                .toList();
+        List<AccountQueue> all = existing.stream()
                 .map(queue -> new AccountQueue(
                         queue.key().dialect().name(),
                         apis.queueName(queue),
@@ -187,7 +190,17 @@ class AccountsController {
                         apis.of(queue).queueId(queue)))
                 .toList();
         return new AccountView(
-                accounts.name(), apis.of(Dialect.SQS).defaultRegion(), key, ANY, Tenancies.named(key), all);
+                accounts.name(), region(existing), key, ANY, Tenancies.named(key), all);
+    }
+
+    private String region(List<Queue> existing) {
+        List<String> regions = existing.stream()
+                .map(Queue::key)
+                .filter(key -> key.dialect() == Dialect.SQS)
+                .map(QueueKey::region)
+                .distinct()
+                .toList();
+        return regions.size() == 1 ? regions.get(0) : apis.of(Dialect.SQS).defaultRegion();
     }
 
     private static String queueFile(@Nullable QueueDeclaration body) {

@@ -64,7 +64,7 @@ final class Reports {
     /** Adds to a text whether the application seems to use another account, the latest requests, and a link to the console. */
     String complete(String text, Set<String> accounts, String serverUrl) {
         StringJoiner lines = new StringJoiner("\n").add(text);
-        wrongAccount.evidence(accounts).ifPresent(lines::add);
+        wrongAccount.hint(accounts).ifPresent(lines::add);
         if (journal.isUsed(accounts)) {
             lines.add(journal.summary(accounts));
         }

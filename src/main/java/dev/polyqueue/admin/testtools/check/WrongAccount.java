@@ -10,6 +10,13 @@ import dev.polyqueue.engine.queue.QueueService;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.List;
+import java.util.Collections;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.platform.settings.PolyqueueSettings;
+import dev.polyqueue.admin.testtools.history.History;
 import org.springframework.stereotype.Component;
 
 /** Notices that the application under test uses another account than the test, so that nothing can happen in that of the test. */
@@ -17,15 +24,24 @@ import org.springframework.stereotype.Component;
 @ConditionalOnTestTools
 final class WrongAccount {
 
+    private static final String REMEDY =
+            "Give the application the credentials of the test, or let the test use the default account.";
+
     private final RequestJournal journal;
     private final QueueService queues;
     private final ApiNames apis;
+    private final History history;
     private final Set<String> defaultAccounts;
 
-    WrongAccount(RequestJournal journal, QueueService queues, ApiNames apis) {
+    /** Whether all requests come from one test run. On other servers, a request may have nothing to do with the test. */
+    private final boolean isEphemeral;
+
+    WrongAccount(RequestJournal journal, QueueService queues, ApiNames apis, History history, PolyqueueSettings settings) {
         this.journal = journal;
         this.queues = queues;
         this.apis = apis;
+        this.history = history;
+        this.isEphemeral = settings.ephemeral();
         this.defaultAccounts = TestAccounts.defaultsOf(apis.all()).names();
     }
 
@@ -50,13 +66,52 @@ final class WrongAccount {
         boolean isUsed = journal.isUsed(accounts);
         if (other.isEmpty()) {
             return isUsed
-                    ? Optional.empty()
+                    ? refusedReceives(accounts).or(() -> refusedInDefaultAccount(accounts).filter(text -> isEphemeral))
                     : Optional.of("No client has ever used " + own
                             + ": the application has not started, or has another endpoint or other credentials.");
         }
         return Optional.of("The application seems to use the default account " + other.get()
                 + ", where queues of the same names are in use. No client has ever " + (isUsed ? "received in " : "used ")
-                + own + ". Give the application the credentials of the test, or let the test use the default account.");
+                + own + ". " + REMEDY);
+    }
+
+    /** The {@link #evidence}, or else what suggests the same without proving it. */
+    Optional<String> hint(Set<String> accounts) {
+        return evidence(accounts)
+                .or(() -> journal.hasReceived(accounts) ? Optional.empty() : refusedInDefaultAccount(accounts));
+    }
+
+    /** Clients that look for their queue in a list, as Apache Camel does, never name it if they do not find it. */
+    private Optional<String> refusedReceives(Set<String> accounts) {
+        if (!journal.hasRefusedReceive(accounts, journal.mark(accounts)) || !hasMessages(accounts)) {
+            return Optional.empty();
+        }
+        List<String> regions = accounts.stream()
+                .flatMap(account -> queues.ofAccount(account).stream())
+                .map(Queue::key)
+                .filter(key -> key.dialect() == Dialect.SQS)
+                .map(QueueKey::region)
+                .distinct()
+                .sorted()
+                .toList();
+        return Optional.of("Every receive in " + Words.accounts(accounts) + " was refused."
+                + (regions.isEmpty()
+                        ? ""
+                        : " Its SQS queues are in " + Words.list(regions) + ", and clients of other regions do not find them."));
+    }
+
+    private Optional<String> refusedInDefaultAccount(Set<String> accounts) {
+        if (!Collections.disjoint(accounts, defaultAccounts)
+                || !hasMessages(accounts)
+                || !journal.hasRefusedReceive(defaultAccounts, startOfTest(accounts))) {
+            return Optional.empty();
+        }
+        return Optional.of("No client has ever received in " + Words.accounts(accounts)
+                + ", but one tries to in the default account, which may be the application. " + REMEDY);
+    }
+
+    private boolean hasMessages(Set<String> accounts) {
+        return !history.sinceReset(accounts).isEmpty();
     }
 
     private Optional<String> defaultAccountInUse(Set<String> accounts) {

@@ -125,8 +125,9 @@ public final class RequestJournal implements CallListener, AccountState {
                     1,
                     TimeUnit.NANOSECONDS.toMillis(call.elapsedNanos()));
             polls.remove(call);
-            log.use(account, isReceive);
-            log.use(owner, isReceive);
+            boolean hasReceived = isReceive && (error == null || fault != null);
+            log.use(account, hasReceived);
+            log.use(owner, hasReceived);
             log.add(request, owner, foundNothing && fault == null);
         }
         hitBy.forEach(Fault::answered);
@@ -210,7 +211,7 @@ public final class RequestJournal implements CallListener, AccountState {
         return log.usages(accounts).findAny().isPresent();
     }
 
-    /** Whether any client has ever asked for messages of one of some accounts, even if it still waits. */
+    /** Whether any client has ever asked for messages of one of some accounts and was not refused, even if it still waits. */
     public synchronized boolean hasReceived(Set<String> accounts) {
         return log.usages(accounts).anyMatch(usage -> usage.received);
     }
@@ -234,6 +235,14 @@ public final class RequestJournal implements CallListener, AccountState {
                 .forEach(poll -> others.add(poll.owner));
         others.removeAll(accounts);
         return others;
+    }
+
+    /** Whether a receive in some accounts was refused after a number, other than by a fault. */
+    public boolean hasRefusedReceive(Set<String> accounts, long after) {
+        return after(after, accounts).stream()
+                .anyMatch(request -> request.outcome() == Outcome.FAILED
+                        && request.fault() == null
+                        && apis.get().isReceive(request.dialect(), request.action()));
     }
 
     /** The queue of each receive in some accounts that has begun and not been answered yet. */
