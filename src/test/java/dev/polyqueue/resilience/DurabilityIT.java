@@ -18,6 +18,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.sqs.SqsClient;
+import dev.polyqueue.testing.LongRun;
 import software.amazon.awssdk.services.sqs.model.Message;
 
 /** What a response says is on disk before it is sent: a receive as well as a send. */
@@ -60,6 +61,7 @@ class DurabilityIT {
     }
 
     @Test
+    @LongRun
     void receivesSurviveAKillOfTheServer() {
         TestDatabase database = postgres.newDatabase();
         Map<SqsQueue, Message> held = new HashMap<>();

@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.sqs.SqsClient;
+import dev.polyqueue.testing.LongRun;
 import software.amazon.awssdk.services.sqs.model.SendMessageBatchRequestEntry;
 
 /** A long poll holds no thread. */
+@LongRun
 class IdleLongPollsIT {
 
     private static final int QUEUES = 20;

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
+import dev.polyqueue.testing.LongRun;
 import software.amazon.awssdk.services.sqs.model.SqsException;
 
 /** A server with 256 MB of heap and messages of the largest size. The test tools are on, because their history takes memory too. */
@@ -84,6 +85,7 @@ class MemoryLimitIT {
     }
 
     @Test
+    @LongRun
     void twentySendersAndConsumersOfTheLargestMessagesAreAtMostThrottled() {
         String queueUrl = Clients.createQueue(sqs, "load");
         Set<String> sent = ConcurrentHashMap.newKeySet();
@@ -150,6 +152,7 @@ class MemoryLimitIT {
 
     /** Far more than the heap has room for. The oldest are cut, so that new connections are still accepted. */
     @Test
+    @LongRun
     void sevenThousandRequestsThatAnnounceABodyAndSendNothingDoNoHarm() {
         String queueUrl = Clients.createQueue(sqs, "beside-silent");
         for (int i = 1; i <= 7_000; i++) {
@@ -220,6 +223,7 @@ class MemoryLimitIT {
     }
 
     @Test
+    @LongRun
     void anOutOfMemoryErrorEndsTheProcessAndItsDatabase() {
         Map<String, String> tooGenerous = Map.of("POLYQUEUE_MEMORY_BUDGET", "100GB", "_JAVA_OPTIONS", "-Xmx256m");
         try (ServerProcess doomed = ServerProcess.start(DataDirectory.fresh(), tooGenerous);

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.sqs.model.SqsException;
+import dev.polyqueue.testing.LongRun;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Ready means that a send would work. Readiness and a metric show a writer that makes no progress. */
@@ -88,6 +89,7 @@ class ReadinessIT {
 
     /** Only a commit finds this out: a write that is rolled back does not wait for the standby. */
     @Test
+    @LongRun
     void aServerIsNotReadyWhileItsSynchronousStandbyDoesNotAnswer() {
         configure("SET synchronous_standby_names = 'absent'");
         try {

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
+import dev.polyqueue.testing.LongRun;
 import software.amazon.awssdk.services.sqs.model.SqsException;
 
 /** Connections to the database go silent: no bytes, no error and no close. */
@@ -73,6 +74,7 @@ class SilentConnectionIT {
 
     /** A change of a queue may take minutes, but must not wait that long for a connection that was silent before. */
     @Test
+    @LongRun
     void aLongTransactionDoesNotWaitForASilentConnection() {
         Runnable change = () -> queue.set(QueueAttributeName.DELAY_SECONDS, "0");
         await("a change").pollDelay(Duration.ZERO).ignoreExceptions().untilAsserted(change::run);
@@ -84,6 +86,7 @@ class SilentConnectionIT {
 
     /** A socket's timeout covers only reading. */
     @Test
+    @LongRun
     void sendsWorkAgainAfterASilenceInTheMiddleOfAStatement() {
         CompletableFuture<?> silenced = network.silenceDuringLongTransfer(TcpProxy.Direction.TO_DATABASE);
         await("a send that meets the silence").pollDelay(Duration.ZERO).until(() -> {

@@ -141,8 +141,11 @@ public final class Browser implements AutoCloseable {
                 .isEqualTo(List.of());
     }
 
-    /** Saves a screenshot of the page below {@code target}. */
+    /** With {@code -Dscreenshots}, saves a screenshot of the page below {@code target}. */
     public void picture(String name) {
+        if (!Boolean.getBoolean("screenshots")) {
+            return;
+        }
         try {
             Files.write(Path.of("target", name + ".png"), driver.getScreenshotAs(OutputType.BYTES));
         } catch (IOException e) {

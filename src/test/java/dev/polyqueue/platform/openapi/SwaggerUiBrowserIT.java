@@ -25,6 +25,7 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.support.ui.ExpectedConditions;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import org.openqa.selenium.support.ui.Select;
 
 /**
@@ -106,6 +107,9 @@ class SwaggerUiBrowserIT {
     @ParameterizedTest
     @MethodSource("sending")
     void messagesCanBeSentWithSwaggerUi(ApiDocument document, List<Step> steps) throws IOException {
+        assumeTrue(
+                Boolean.getBoolean("longRuns") || document == ApiDocument.SQS || document == ApiDocument.TEST_TOOLS,
+                "runs only with -DlongRuns");
         String url = server.url()
                 + (Document.supplement(document).exists() ? "/v3/api-docs/" + document.id() : document.path());
         // The first request generates the document, for which a busy machine needs longer than the browser waits.

@@ -18,6 +18,7 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Order;
+import dev.polyqueue.testing.LongRun;
 import org.junit.jupiter.api.Test;
 
 /** Tests a server with tracing enabled and an OpenTelemetry collector. */
@@ -82,6 +83,7 @@ class TracingIT {
     }
 
     @Test
+    @LongRun
     void invalidOpenTelemetrySettingsPreventTheStart() {
         Map<String, String> wrong =
                 Map.of("POLYQUEUE_TRACING_ENABLED", "true", "OTEL_EXPORTER_OTLP_TIMEOUT", "a while");

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import dev.polyqueue.testing.LongRun;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The server keeps no socket for a client that has left or says nothing, however far the client had got. */
@@ -142,6 +143,7 @@ class AbandonedConnectionsIT {
 
     /** Each write to a client that has left fails, while Tomcat is looking for objects to reuse for the next connection. */
     @Test
+    @LongRun
     void aStreamWhoseClientHasLeftBreaksNoOtherConnection() throws Exception {
         HttpClient http = HttpClient.newHttpClient();
         get(http, plain.url() + "/?Action=CreateQueue&QueueName=q");

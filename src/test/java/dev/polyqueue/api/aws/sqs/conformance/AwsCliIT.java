@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import dev.polyqueue.testing.LongRun;
 import org.junit.jupiter.api.Timeout;
 
 /**
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
         value = {"1.8", "1.9", "2"},
         evidence = Evidence.OBSERVED)
 @Order(1)
+@LongRun
 class AwsCliIT {
 
     private record Outcome(int exit, String output) {}
