@@ -112,7 +112,9 @@ public final class MessageBodies {
     private static @Nullable String unwrap(String text) {
         if (text.startsWith("<")) {
             // The parser of the JDK prints to standard error and throws unchecked exceptions for some document types.
-            return text.contains("<Notification") && !text.contains("<!DOCTYPE") ? messageOfXmlNotification(text) : null;
+            return text.contains("<Notification") && !text.contains("<!DOCTYPE")
+                    ? messageOfXmlNotification(text)
+                    : null;
         }
         JsonNode json = parse(text);
         if (json.isMissingNode()) {

@@ -1,6 +1,5 @@
 package dev.polyqueue.api;
 
-import org.jspecify.annotations.Nullable;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.message.AttributeFilter;
 import dev.polyqueue.engine.message.NewMessage;
@@ -134,7 +133,8 @@ public abstract class ApiDescription {
 
     /** Whether an action is the one with a name, or its batch form. */
     public final boolean covers(String name, @Nullable String action) {
-        return action != null && (name.equals(action) || action.equals(batchActions().get(name)));
+        return action != null
+                && (name.equals(action) || action.equals(batchActions().get(name)));
     }
 
     /** One of {@link #errors} after which SDKs neither repeat the request nor treat their credentials or queue as lost. */

@@ -1,12 +1,12 @@
 package dev.polyqueue.api;
 
-import org.jspecify.annotations.Nullable;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** The names that each API uses for queues and messages. */

@@ -52,7 +52,8 @@ public final class EphemeralServer implements ApplicationContextInitializer<Conf
                 Map.of("server.address", LOOPBACK, "polyqueue.port", "0", DATA_DIR, directory.toString());
         environment.getPropertySources().addLast(new MapPropertySource("ephemeral server", defaults));
         context.addApplicationListener(event -> {
-            if (event instanceof ApplicationReadyEvent) { // not earlier: a start cannot be stopped halfway without traces
+            if (event
+                    instanceof ApplicationReadyEvent) { // not earlier: a start cannot be stopped halfway without traces
                 printUrl(environment);
                 Thread watcher = new Thread(EphemeralServer::exitAtEndOfInput, "standard-input");
                 watcher.setDaemon(true);
@@ -76,7 +77,8 @@ public final class EphemeralServer implements ApplicationContextInitializer<Conf
             }
             return directory;
         } catch (IOException e) {
-            throw new BadSetting("polyqueue.ephemeral needs a temporary directory, but cannot create " + e.getMessage(), e);
+            throw new BadSetting(
+                    "polyqueue.ephemeral needs a temporary directory, but cannot create " + e.getMessage(), e);
         }
     }
 

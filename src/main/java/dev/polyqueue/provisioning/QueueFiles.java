@@ -30,7 +30,6 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
     private static final Logger log = LoggerFactory.getLogger("polyqueue");
     private static final String SETTING = "polyqueue.queues";
 
-
     private final List<DialectSection> dialects;
 
     /** @param dialects the dialects that can have a section in the files */
@@ -65,13 +64,11 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
         }
     }
 
-
     private static void addSettings(Map<String, Object> settings, ConfigurableEnvironment environment) {
         if (!settings.isEmpty()) {
             environment.getPropertySources().addLast(new MapPropertySource("queue files", settings));
         }
     }
-
 
     /** @throws dev.polyqueue.platform.settings.BadSetting if the declarations conflict with what exists on the server */
     private static void apply(List<Declarations> declared, String files, EngineServices engine) {

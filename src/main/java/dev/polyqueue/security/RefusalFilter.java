@@ -62,7 +62,9 @@ abstract class RefusalFilter extends OncePerRequestFilter {
     static final class ReadOnlyConsole extends RefusalFilter {
 
         ReadOnlyConsole() {
-            super("ReadOnly", "The console and the test tools are read-only. To change something, set POLYQUEUE_CONSOLE=on");
+            super(
+                    "ReadOnly",
+                    "The console and the test tools are read-only. To change something, set POLYQUEUE_CONSOLE=on");
         }
 
         @Override

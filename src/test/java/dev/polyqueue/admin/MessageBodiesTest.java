@@ -54,7 +54,8 @@ class MessageBodiesTest {
 
         assertThat(MessageBodies.hasField(body, "total", "10.00")).isTrue();
         assertThat(MessageBodies.hasField(body, "paid", "true")).isTrue();
-        assertThat(MessageBodies.hasField(body, "item", "{\"b\": [2], \"a\": 1}")).isTrue();
+        assertThat(MessageBodies.hasField(body, "item", "{\"b\": [2], \"a\": 1}"))
+                .isTrue();
         assertThat(MessageBodies.hasField(body, "version", "1.1")).isFalse();
         assertThat(Stream.of("11", "ten", "", "[10]")).noneMatch(value -> MessageBodies.hasField(body, "total", value));
     }

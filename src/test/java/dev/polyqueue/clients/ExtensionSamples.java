@@ -235,7 +235,8 @@ final class ExtensionSamples {
 
         @RepeatedTest(2)
         void seesAnyCredentials(Polyqueue polyqueue) {
-            sendTheOnlyOrder(withDefaults().credentialsProvider(fixedCredentials()).build(), polyqueue);
+            sendTheOnlyOrder(
+                    withDefaults().credentialsProvider(fixedCredentials()).build(), polyqueue);
         }
     }
 

@@ -114,9 +114,8 @@ class JUnitClientIT {
                 .dataType("String")
                 .stringValue("red")
                 .build();
-        String id = sqs.sendMessage(send -> send.queueUrl(orders)
-                        .messageBody(body)
-                        .messageAttributes(Map.of("color", red)))
+        String id = sqs.sendMessage(
+                        send -> send.queueUrl(orders).messageBody(body).messageAttributes(Map.of("color", red)))
                 .messageId();
         receiveAndDelete();
         send("other");
@@ -127,7 +126,9 @@ class JUnitClientIT {
                 sent("orders").bodyContains("\u00e9\\\" &"),
                 sent("orders").attribute("color", "red"),
                 sent("orders").messageId(id))) {
-            assertThat(polyqueue.expect(one)).extracting(MessageEvent::messageId).containsExactly(id);
+            assertThat(polyqueue.expect(one))
+                    .extracting(MessageEvent::messageId)
+                    .containsExactly(id);
         }
         assertThat(polyqueue.events())
                 .extracting(MessageEvent::type)
@@ -223,7 +224,9 @@ class JUnitClientIT {
         slow.awaitHit();
         polyqueue.inject(error("SendMessage").entries(1));
         sqs.sendMessageBatch(batch -> batch.queueUrl(orders)
-                .entries(entry -> entry.id("a").messageBody("7"), entry -> entry.id("b").messageBody("8")));
+                .entries(
+                        entry -> entry.id("a").messageBody("7"),
+                        entry -> entry.id("b").messageBody("8")));
 
         assertThat(polyqueue.events()).extracting(MessageEvent::body).containsExactly("4", "6", "8");
         assertThat(polyqueue.expect(request("SendMessage").failed().atLeast(4)))

@@ -77,7 +77,11 @@ class StartsTogetherIT {
         Section file = new Section(Objects.requireNonNull(value), "the file", List.of("sqs", "oci", "mns"), problems);
         StandardEnvironment environment = new StandardEnvironment();
         return List.of(new SqsSection(), new OciSection(), new MnsSection()).stream()
-                .map(part -> part.read(List.of(Objects.requireNonNull(file.value(part.key()))), environment, AccountMapping.AS_DECLARED, problems))
+                .map(part -> part.read(
+                        List.of(Objects.requireNonNull(file.value(part.key()))),
+                        environment,
+                        AccountMapping.AS_DECLARED,
+                        problems))
                 .toList();
     }
 }

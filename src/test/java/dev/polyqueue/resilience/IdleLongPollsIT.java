@@ -3,6 +3,7 @@ package dev.polyqueue.resilience;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.testing.LongRun;
 import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.TestPostgres;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.sqs.SqsClient;
-import dev.polyqueue.testing.LongRun;
 import software.amazon.awssdk.services.sqs.model.SendMessageBatchRequestEntry;
 
 /** A long poll holds no thread. */

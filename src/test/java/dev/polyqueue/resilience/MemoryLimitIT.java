@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.testing.DataDirectory;
+import dev.polyqueue.testing.LongRun;
 import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.TestPostgres;
 import java.io.ByteArrayOutputStream;
@@ -38,7 +39,6 @@ import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
-import dev.polyqueue.testing.LongRun;
 import software.amazon.awssdk.services.sqs.model.SqsException;
 
 /** A server with 256 MB of heap and messages of the largest size. The test tools are on, because their history takes memory too. */

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.aliyun.mns.common.ServiceException;
 import com.oracle.bmc.model.BmcException;
+import dev.polyqueue.testing.LongRun;
 import dev.polyqueue.testing.TcpProxy;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
@@ -18,7 +19,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
-import dev.polyqueue.testing.LongRun;
 import software.amazon.awssdk.services.sqs.model.SqsException;
 
 /** Connections to the database go silent: no bytes, no error and no close. */

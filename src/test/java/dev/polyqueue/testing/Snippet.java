@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
-import org.jspecify.annotations.Nullable;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A fenced code block on a Markdown page.
@@ -22,7 +22,13 @@ import java.util.regex.Pattern;
  *     Such a snippet is not run
  * @param code the code, with a line feed at its end
  */
-public record Snippet(Path page, int line, String language, String notRun, @Nullable Path quotedFrom, String code) {
+public record Snippet(
+        Path page,
+        int line,
+        String language,
+        String notRun,
+        @Nullable Path quotedFrom,
+        String code) {
 
     private static final String FENCE = "```";
     private static final String COMMENT = "<!--";

@@ -2,9 +2,10 @@ package dev.polyqueue.admin.console;
 
 import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.api.ApiNames;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import java.util.Set;
+
 /**
  * The accounts that a list is restricted to.
  *
@@ -19,7 +20,9 @@ record AccountFilter(@Nullable Set<String> names) {
         }
         return new AccountFilter(
                 account.equals("default")
-                        ? apis.all().stream().map(ApiDescription::defaultAccount).collect(Collectors.toSet())
+                        ? apis.all().stream()
+                                .map(ApiDescription::defaultAccount)
+                                .collect(Collectors.toSet())
                         : Set.of(account));
     }
 

@@ -1,9 +1,9 @@
 package dev.polyqueue.admin.console;
 
 import dev.polyqueue.api.ApiNames;
-import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.Clocks.Times;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +47,8 @@ class ClocksController {
         List<ChangedClock> changed = times.own().keySet().stream()
                 .filter(AccountFilter.of(account, apis)::includes)
                 .sorted()
-                .map(each -> new ChangedClock(each, clocks.isFrozen(each), Math.round((times.of(each) - times.service()) / 1000.0)))
+                .map(each -> new ChangedClock(
+                        each, clocks.isFrozen(each), Math.round((times.of(each) - times.service()) / 1000.0)))
                 .filter(clock -> clock.frozen || clock.secondsAhead != 0)
                 .toList();
         return new ChangedClocks(changed.stream().limit(MAX_LISTED).toList(), changed.size());

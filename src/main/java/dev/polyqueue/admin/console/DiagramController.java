@@ -1,48 +1,48 @@
 package dev.polyqueue.admin.console;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.polyqueue.admin.console.QueueCatalog.Entry;
+import dev.polyqueue.api.ApiDescription.ConsumerGroupActions;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.aws.sqs.queue.Forwarding;
+import dev.polyqueue.engine.message.MessageCounts;
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.message.search.QueueDepths.Depth;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import dev.polyqueue.engine.topic.PushSender;
+import dev.polyqueue.engine.topic.PushSender.Failure;
+import dev.polyqueue.engine.topic.Subscription;
+import dev.polyqueue.engine.topic.Topic;
+import dev.polyqueue.engine.topic.TopicService;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.stream.Collectors;
 import java.util.Comparator;
-import java.util.concurrent.CompletableFuture;
-import dev.polyqueue.platform.settings.ConditionalOnConsole;
-import dev.polyqueue.engine.queue.ConsumerGroup;
 import java.util.Deque;
-import dev.polyqueue.engine.queue.Dialect;
-import org.springframework.web.bind.annotation.GetMapping;
 import java.util.HashMap;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import dev.polyqueue.engine.message.MessageCounts;
-import dev.polyqueue.engine.message.MessageService;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
-import dev.polyqueue.engine.topic.PushSender;
-import dev.polyqueue.engine.queue.QueueKey;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import dev.polyqueue.engine.topic.TopicService;
-import java.util.TreeSet;
-import dev.polyqueue.admin.console.QueueCatalog.Entry;
-import dev.polyqueue.api.ApiDescription.ConsumerGroupActions;
-import dev.polyqueue.api.aws.sqs.queue.Forwarding;
-import dev.polyqueue.engine.message.search.QueueDepths.Depth;
-import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.queue.QueueSettings.Redrive;
-import dev.polyqueue.engine.topic.PushSender.Failure;
-import dev.polyqueue.engine.topic.Subscription;
-import dev.polyqueue.engine.topic.Topic;
-import io.swagger.v3.oas.annotations.tags.Tag;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Shows how topics, queues, consumer groups and dead-letter queues are connected. */
 @Tag(name = "Queues")
@@ -163,19 +163,23 @@ class DiagramController {
             Queue queue = entry.queue();
             QueueKey key = queue.key();
             String id = id(key);
-            vertices.put(id, new Vertex(entry.name(), () -> CompletableFuture.completedFuture(new DiagramNode(
+            vertices.put(
                     id,
-                    entry.sources().isEmpty() ? "queue" : "deadLetterQueue",
-                    entry.name(),
-                    key.dialect().name(),
-                    key.account(),
-                    key.region(),
-                    key.name(),
-                    null,
-                    QueueView.of(entry, depth, counts),
-                    null,
-                    null,
-                    null))));
+                    new Vertex(
+                            entry.name(),
+                            () -> CompletableFuture.completedFuture(new DiagramNode(
+                                    id,
+                                    entry.sources().isEmpty() ? "queue" : "deadLetterQueue",
+                                    entry.name(),
+                                    key.dialect().name(),
+                                    key.account(),
+                                    key.region(),
+                                    key.name(),
+                                    null,
+                                    QueueView.of(entry, depth, counts),
+                                    null,
+                                    null,
+                                    null))));
             Redrive redrive = queue.settings().redrive();
             if (redrive != null && redrive.deadLetterQueue() != null) {
                 String target = id(key.sibling(redrive.deadLetterQueue()));
@@ -209,20 +213,24 @@ class DiagramController {
             QueueKey key = queue.key();
             String id = id(key) + "/" + consumerGroup.name();
             boolean isDead = consumerGroup.isDeadLetterGroup();
-            vertices.put(id, new Vertex(name, () -> count(queue, consumerGroup)
-                    .thenApply(counted -> new DiagramNode(
-                            id,
-                            isDead ? "deadLetterQueue" : "consumerGroup",
+            vertices.put(
+                    id,
+                    new Vertex(
                             name,
-                            key.dialect().name(),
-                            key.account(),
-                            key.region(),
-                            key.name(),
-                            consumerGroup.name(),
-                            null,
-                            counted,
-                            isDead ? null : consumerGroup.enabled(),
-                            null))));
+                            () -> count(queue, consumerGroup)
+                                    .thenApply(counted -> new DiagramNode(
+                                            id,
+                                            isDead ? "deadLetterQueue" : "consumerGroup",
+                                            name,
+                                            key.dialect().name(),
+                                            key.account(),
+                                            key.region(),
+                                            key.name(),
+                                            consumerGroup.name(),
+                                            null,
+                                            counted,
+                                            isDead ? null : consumerGroup.enabled(),
+                                            null))));
             return id;
         }
 
@@ -235,15 +243,25 @@ class DiagramController {
         void add(Topic topic, CompletableFuture<Map<Long, Long>> waiting) {
             String id = "topic/" + topic.id();
             String name = topic.key().name();
-            vertices.put(id, new Vertex(name, () ->
-                    waiting.thenApply(all -> node(id, "topic", name, topic, all.getOrDefault(topic.id(), 0L)))));
+            vertices.put(
+                    id,
+                    new Vertex(
+                            name,
+                            () -> waiting.thenApply(
+                                    all -> node(id, "topic", name, topic, all.getOrDefault(topic.id(), 0L)))));
             for (Subscription subscription : topic.subscriptions()) {
                 String queue = subscription.endpoint().queue();
-                String target = queue == null ? id + "/" + subscription.id() : id(topic.key().queue(queue));
+                String target = queue == null
+                        ? id + "/" + subscription.id()
+                        : id(topic.key().queue(queue));
                 if (queue == null) {
                     String address = subscription.endpoint().address();
-                    vertices.put(target, new Vertex(address, () ->
-                            CompletableFuture.completedFuture(node(target, "endpoint", address, topic, null))));
+                    vertices.put(
+                            target,
+                            new Vertex(
+                                    address,
+                                    () -> CompletableFuture.completedFuture(
+                                            node(target, "endpoint", address, topic, null))));
                 }
                 String failure = Optional.ofNullable(senders.get(topic.key().dialect()))
                         .flatMap(sender -> sender.latestFailure(subscription))
@@ -257,7 +275,18 @@ class DiagramController {
         private static DiagramNode node(String id, String kind, String name, Topic topic, @Nullable Long waiting) {
             var key = topic.key();
             return new DiagramNode(
-                    id, kind, name, key.dialect().name(), key.account(), key.region(), key.name(), null, null, null, null, waiting);
+                    id,
+                    kind,
+                    name,
+                    key.dialect().name(),
+                    key.account(),
+                    key.region(),
+                    key.name(),
+                    null,
+                    null,
+                    null,
+                    null,
+                    waiting);
         }
 
         private static String id(QueueKey key) {
@@ -267,8 +296,7 @@ class DiagramController {
         CompletableFuture<Diagram> diagram(String part) {
             edges.removeIf(edge -> !vertices.containsKey(edge.to())); // to a queue that was deleted
             Set<String> selected = select(part);
-            Set<String> shown =
-                    selected.stream().limit(MAX_NODES).collect(Collectors.toCollection(TreeSet::new));
+            Set<String> shown = selected.stream().limit(MAX_NODES).collect(Collectors.toCollection(TreeSet::new));
             List<CompletableFuture<DiagramNode>> nodes = shown.stream()
                     .map(id -> Objects.requireNonNull(vertices.get(id)).node().get())
                     .toList();
@@ -277,7 +305,8 @@ class DiagramController {
                             nodes.stream().map(CompletableFuture::join).toList(),
                             edges.stream()
                                     .filter(edge -> shown.contains(edge.from()) && shown.contains(edge.to()))
-                                    .sorted(Comparator.comparing(DiagramEdge::from).thenComparing(DiagramEdge::to))
+                                    .sorted(Comparator.comparing(DiagramEdge::from)
+                                            .thenComparing(DiagramEdge::to))
                                     .toList(),
                             selected.size()));
         }

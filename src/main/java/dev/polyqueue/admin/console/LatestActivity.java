@@ -1,24 +1,25 @@
 package dev.polyqueue.admin.console;
 
+import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.platform.metrics.MessageEventCounts.Event;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.stream.Collectors;
-import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.LongSupplier;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
-import org.springframework.scheduling.annotation.Scheduled;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.function.ToLongBiFunction;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.scheduling.annotation.Scheduled;
+
 /**
  * What happened in each queue second by second, in the five minutes that end with its latest activity. So a test run of
  * some seconds can be seen for an hour. Takes 8 MB at most. Events are those of this server.
@@ -66,7 +67,11 @@ final class LatestActivity {
      * @param secondsAgo how long ago the last of these seconds was
      */
     record Seconds(
-            List<Integer> sent, List<Integer> received, List<Integer> deleted, List<Integer> messages, long secondsAgo) {}
+            List<Integer> sent,
+            List<Integer> received,
+            List<Integer> deleted,
+            List<Integer> messages,
+            long secondsAgo) {}
 
     private record Counts(long sent, long received, long deleted) {
         static final Counts NONE = new Counts(0, 0, 0);
@@ -106,8 +111,8 @@ final class LatestActivity {
             Counts before = Objects.requireNonNullElse(totals.put(queue, now), Counts.NONE);
             if (!now.equals(before)) {
                 Track track = Objects.requireNonNullElseGet(tracks.remove(queue), Track::new);
-                track.pending =
-                        new Counts(now.sent - before.sent, now.received - before.received, now.deleted - before.deleted);
+                track.pending = new Counts(
+                        now.sent - before.sent, now.received - before.received, now.deleted - before.deleted);
                 track.lastEvent = second;
                 tracks.put(queue, track);
             }
@@ -127,7 +132,9 @@ final class LatestActivity {
                         (int) track.pending.sent,
                         (int) track.pending.received,
                         (int) track.pending.deleted,
-                        depth == null ? before : (int) Math.min(Integer.MAX_VALUE, depth.total() - depth.deadLetters())));
+                        depth == null
+                                ? before
+                                : (int) Math.min(Integer.MAX_VALUE, depth.total() - depth.deadLetters())));
                 track.pending = Counts.NONE;
                 track.samples.removeIf(sample -> second - sample.second >= SECONDS);
             }

@@ -85,7 +85,8 @@ record MessageFilter(
             String value = parameter.getValue();
             if (name.startsWith(FIELD)) {
                 String path = name.substring(FIELD.length());
-                exact = exact.and(message -> MessageBodies.fields(message.body(), path).contains(value));
+                exact = exact.and(
+                        message -> MessageBodies.fields(message.body(), path).contains(value));
                 searched = TextSearch.exactly(value);
                 inBody = inBody.isEmpty() && NEVER_ESCAPED.matcher(value).matches() ? value : inBody;
                 needsBody = true;

@@ -1,6 +1,5 @@
 package dev.polyqueue.admin.console;
 
-import org.springframework.stereotype.Component;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.engine.message.search.FoundMessage;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /** Finds the messages of a consumer group that a filter selects, a page at a time. */
 @Component
@@ -54,7 +54,11 @@ final class MessageSearch {
 
     /** @param after where the previous page has ended; null to begin */
     CompletableFuture<MessagePage> page(
-            Queue queue, ConsumerGroup consumerGroup, MessageFilter filter, @Nullable MessagePosition after, int limit) {
+            Queue queue,
+            ConsumerGroup consumerGroup,
+            MessageFilter filter,
+            @Nullable MessagePosition after,
+            int limit) {
         return new Search(queue, consumerGroup, filter, limit).continueAfter(after);
     }
 

@@ -1,8 +1,7 @@
 package dev.polyqueue.admin.console;
 
-import dev.polyqueue.admin.MessageBodies;
-import java.util.Objects;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.polyqueue.admin.MessageBodies;
 import dev.polyqueue.admin.testtools.history.EventView;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.message.Message;
@@ -18,6 +17,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -96,7 +96,17 @@ record MessageView(
         Map<String, String> fields = fields(body, filter.fields());
         TextSearch searched = filter.searched();
         String excerpt = searched == null ? null : searched.excerpt(body);
-        return of(id, found, now, PREVIEW, decodedPreview(body), excerpt, filter.fields().isEmpty() ? null : fields, null, null, null);
+        return of(
+                id,
+                found,
+                now,
+                PREVIEW,
+                decodedPreview(body),
+                excerpt,
+                filter.fields().isEmpty() ? null : fields,
+                null,
+                null,
+                null);
     }
 
     /** @param now the time of the account */
@@ -119,7 +129,17 @@ record MessageView(
     /** As it was sent, for a file. */
     static MessageView exported(String id, FoundMessage found, long now) {
         Message message = found.message();
-        return of(id, found, now, Integer.MAX_VALUE, null, null, null, attributes(message), systemAttributes(message), null);
+        return of(
+                id,
+                found,
+                now,
+                Integer.MAX_VALUE,
+                null,
+                null,
+                null,
+                attributes(message),
+                systemAttributes(message),
+                null);
     }
 
     /** The beginnings of the values of those JSON fields that a body has. */

@@ -29,8 +29,6 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping(QueuesController.PATH + "/{queue}/messages")
 class MessagesController {
 
-
-
     private final QueueCatalog catalog;
     private final MessageSearchService search;
     private final MessageSearch pages;
@@ -53,7 +51,6 @@ class MessagesController {
         this.apis = apis;
         this.history = history;
     }
-
 
     /**
      * Lists or searches messages without receiving them. Messages can also be selected by a field of a JSON body, such
@@ -118,5 +115,4 @@ class MessagesController {
                     return MessageView.gone(id, position, events);
                 });
     }
-
 }

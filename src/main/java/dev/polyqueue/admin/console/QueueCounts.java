@@ -1,12 +1,9 @@
 package dev.polyqueue.admin.console;
 
-import dev.polyqueue.engine.time.Clocks;
-import java.util.TreeMap;
 import dev.polyqueue.admin.console.QueueCatalog.Entry;
 import dev.polyqueue.admin.console.QueueOrder.Position;
-import java.util.NavigableMap;
-import java.util.stream.Stream;
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
+import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.platform.metrics.DepthCache;
 import dev.polyqueue.platform.metrics.DepthCache.Snapshot;
 import dev.polyqueue.platform.metrics.MessageEventCounts;
@@ -14,9 +11,12 @@ import dev.polyqueue.platform.metrics.MessageEventCounts.Event;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.time.Duration;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

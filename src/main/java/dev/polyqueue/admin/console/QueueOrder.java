@@ -1,17 +1,18 @@
 package dev.polyqueue.admin.console;
 
-import java.util.Arrays;
-import java.util.stream.Collectors;
-import java.time.Duration;
-import dev.polyqueue.platform.web.InvalidRequest;
-import java.util.List;
-import java.util.Locale;
-import java.util.regex.Matcher;
-import org.jspecify.annotations.Nullable;
-import java.util.regex.Pattern;
 import dev.polyqueue.admin.console.QueueCatalog.Entry;
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.platform.web.InvalidRequest;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
 /** An order of the list of queues. Queues that it does not tell apart are sorted by name. */
 enum QueueOrder {
     NAME("name"),
@@ -48,21 +49,20 @@ enum QueueOrder {
     Position position(Entry entry, @Nullable Depth depth, long now) {
         Queue queue = entry.queue();
         Depth counted = depth == null ? new Depth(queue.id(), queue.key(), 0, 0, 0, 0, 0, -1) : depth;
-        List<Long> ranks =
-                switch (this) {
-                    case NAME -> List.of();
-                    case WORST ->
-                        List.of(
-                                entry.sources().isEmpty() ? counted.deadLetters() : counted.total(),
-                                counted.blockedMessageGroups(),
-                                ageStep(counted, now),
-                                counted.visible(),
-                                counted.total());
-                    case VISIBLE -> List.of(counted.visible());
-                    case IN_FLIGHT -> List.of(counted.inFlight());
-                    case DELAYED -> List.of(counted.delayed());
-                    case OLDEST -> List.of(counted.oldestSentAt() < 0 ? 0 : Long.MAX_VALUE - counted.oldestSentAt());
-                };
+        List<Long> ranks = switch (this) {
+            case NAME -> List.of();
+            case WORST ->
+                List.of(
+                        entry.sources().isEmpty() ? counted.deadLetters() : counted.total(),
+                        counted.blockedMessageGroups(),
+                        ageStep(counted, now),
+                        counted.visible(),
+                        counted.total());
+            case VISIBLE -> List.of(counted.visible());
+            case IN_FLIGHT -> List.of(counted.inFlight());
+            case DELAYED -> List.of(counted.delayed());
+            case OLDEST -> List.of(counted.oldestSentAt() < 0 ? 0 : Long.MAX_VALUE - counted.oldestSentAt());
+        };
         return new Position(ranks, entry.name().toLowerCase(Locale.ROOT), queue.id());
     }
 

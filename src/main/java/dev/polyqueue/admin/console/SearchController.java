@@ -1,38 +1,38 @@
 package dev.polyqueue.admin.console;
 
-import dev.polyqueue.api.ApiDescription;
-import dev.polyqueue.api.ApiNames;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import java.util.concurrent.CompletableFuture;
-import dev.polyqueue.platform.settings.ConditionalOnConsole;
-import dev.polyqueue.engine.queue.ConsumerGroup;
-import java.util.Deque;
-import dev.polyqueue.engine.queue.Dialect;
-import org.springframework.web.bind.annotation.GetMapping;
-import java.time.Instant;
-import dev.polyqueue.platform.web.InvalidRequest;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import java.util.List;
-import java.util.Map;
-import dev.polyqueue.engine.message.search.MessagePosition;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
-import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.bind.annotation.RestController;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import dev.polyqueue.admin.console.MessageSearch.MessagePage;
 import dev.polyqueue.admin.console.QueueCatalog.Entry;
+import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.api.ApiDescription.ConsumerGroupActions;
+import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import dev.polyqueue.platform.web.InvalidRequest;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
 
 /** Searches the messages of all queues without receiving them. */
 @Tag(name = "Messages")
@@ -169,7 +169,8 @@ class SearchController {
                 return page(null);
             }
             Queue queue = target.entry.queue();
-            MessageFilter filter = Objects.requireNonNull(filters.get(queue.key().dialect()));
+            MessageFilter filter =
+                    Objects.requireNonNull(filters.get(queue.key().dialect()));
             return search.page(queue, target.consumerGroup, filter, position, limit - results.size())
                     .thenComposeAsync(found -> add(target, found));
         }
@@ -181,7 +182,9 @@ class SearchController {
             }
             targets.remove();
             boolean isOver = results.size() >= limit || System.nanoTime() - start > MAX_NANOS;
-            return isOver && !targets.isEmpty() ? page(String.valueOf(targets.element().id())) : continueAfter(null);
+            return isOver && !targets.isEmpty()
+                    ? page(String.valueOf(targets.element().id()))
+                    : continueAfter(null);
         }
 
         private CompletableFuture<SearchResults> page(@Nullable String next) {

@@ -1,31 +1,31 @@
 package dev.polyqueue.admin.console;
 
-import dev.polyqueue.api.ApiNames;
-import java.util.ArrayList;
-import java.util.Comparator;
-import dev.polyqueue.platform.settings.ConditionalOnConsole;
-import org.springframework.web.bind.annotation.GetMapping;
-import dev.polyqueue.platform.web.InvalidRequest;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.bind.annotation.RestController;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.springframework.beans.factory.ObjectProvider;
 import dev.polyqueue.admin.testtools.history.EventView;
 import dev.polyqueue.admin.testtools.history.MessageHistory;
 import dev.polyqueue.admin.testtools.history.MessageHistory.NumberedEvent;
 import dev.polyqueue.admin.testtools.journal.RequestJournal;
 import dev.polyqueue.admin.testtools.journal.RequestView;
+import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import dev.polyqueue.platform.web.InvalidRequest;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
 
 /** Shows what has passed through this server: the events of messages, and the requests that caused them. */
 @Tag(name = "Messages")
@@ -138,7 +138,9 @@ class TailController {
                     && entries.size() < limit
                     && (read == 0 || System.nanoTime() - start < MAX_NANOS)) {
                 long number = numbers.get(read++);
-                Optional.ofNullable(requestsByNumber.get(number)).map(TailEntry::of).ifPresent(entries::add);
+                Optional.ofNullable(requestsByNumber.get(number))
+                        .map(TailEntry::of)
+                        .ifPresent(entries::add);
                 eventsByNumber.getOrDefault(number, List.of()).stream()
                         .map(event -> event.view().get())
                         .filter(filter.events())
@@ -184,8 +186,10 @@ class TailController {
         if (events.isEmpty()) {
             throw InvalidRequest.notFound("The server no longer remembers message " + id);
         }
-        EventView content =
-                events.stream().filter(event -> event.body() != null).findFirst().orElse(events.get(0));
+        EventView content = events.stream()
+                .filter(event -> event.body() != null)
+                .findFirst()
+                .orElse(events.get(0));
         return new PastMessage(
                 content.body(),
                 content.decodedBody(),

@@ -1,20 +1,20 @@
 package dev.polyqueue.admin.console;
 
-import java.util.Arrays;
-import dev.polyqueue.platform.web.InvalidRequest;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Set;
-import java.nio.charset.StandardCharsets;
 import dev.polyqueue.admin.MessageBodies;
 import dev.polyqueue.admin.testtools.history.EventView;
 import dev.polyqueue.admin.testtools.journal.RequestView;
 import dev.polyqueue.admin.testtools.journal.RequestView.Outcome;
+import dev.polyqueue.platform.web.InvalidRequest;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which events and requests the tail shows.
@@ -66,15 +66,18 @@ record TailFilter(
             case "search" -> containing(value.strip());
             case "queue" ->
                 and(
-                        event -> Arrays.asList(event.queue(), event.queueKey(), event.topic()).contains(value),
+                        event -> Arrays.asList(event.queue(), event.queueKey(), event.topic())
+                                .contains(value),
                         request -> value.equals(request.queue()) || value.equals(request.topic()));
-            case "api" -> and(event -> value.equalsIgnoreCase(event.api()), request -> value.equalsIgnoreCase(request.api()));
+            case "api" ->
+                and(event -> value.equalsIgnoreCase(event.api()), request -> value.equalsIgnoreCase(request.api()));
             case "region" -> onlyEvents(event -> value.equals(event.region()));
             case "consumerGroup" -> onlyEvents(event -> value.equals(event.consumerGroup()));
             case "messageGroup" -> onlyEvents(event -> value.equals(event.messageGroup()));
             default ->
-                throw new InvalidRequest("There is no parameter " + name + ". Entries are selected by show, search, queue,"
-                        + " api, region, consumerGroup, messageGroup, body.<field> and attribute.<name>");
+                throw new InvalidRequest(
+                        "There is no parameter " + name + ". Entries are selected by show, search, queue,"
+                                + " api, region, consumerGroup, messageGroup, body.<field> and attribute.<name>");
         };
     }
 
@@ -99,7 +102,8 @@ record TailFilter(
         return and(
                         event -> text.equals(event.messageId()) || search.isIn(body(event)),
                         request -> Stream.of(request.action(), request.error(), request.errorMessage(), request.fault())
-                                .anyMatch(each -> each != null && each.toLowerCase(Locale.ROOT).contains(part)))
+                                .anyMatch(each -> each != null
+                                        && each.toLowerCase(Locale.ROOT).contains(part)))
                 .searching(search);
     }
 

@@ -1,10 +1,11 @@
 package dev.polyqueue.admin.console;
 
+import dev.polyqueue.admin.MessageBodies;
 import java.util.List;
 import java.util.regex.Matcher;
-import dev.polyqueue.admin.MessageBodies;
-import org.jspecify.annotations.Nullable;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
 /** A text to find in a body as it is, inside its encodings and envelopes, and behind the escapes of JSON. */
 final class TextSearch {
 

@@ -1,11 +1,11 @@
 package dev.polyqueue.admin.testtools;
 
 import dev.polyqueue.api.ApiDescription;
-import java.util.function.Function;
 import dev.polyqueue.platform.web.InvalidRequest;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /** Checks the names of actions and errors that tests write. */
 public final class KnownNames {
@@ -28,10 +28,9 @@ public final class KnownNames {
             Set<String> known = new TreeSet<>();
             apis.forEach(api -> known.addAll(names.apply(api)));
             throw new InvalidRequest(otherwise + ". "
-                    + Words.didYouMean(name, known, MAX_TYPOS).orElseGet(() -> "Choose from " + String.join(", ", known)));
+                    + Words.didYouMean(name, known, MAX_TYPOS)
+                            .orElseGet(() -> "Choose from " + String.join(", ", known)));
         }
         return having;
     }
-
-
 }

@@ -1,11 +1,11 @@
 package dev.polyqueue.admin.testtools;
 
 import dev.polyqueue.platform.web.ApiError;
-import java.util.regex.Matcher;
-import org.jspecify.annotations.Nullable;
-import java.util.regex.Pattern;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.commons.lang3.StringUtils;
+import org.jspecify.annotations.Nullable;
 
 /** Makes what clients have sent fit for the journal: short, on one line, and without secrets. */
 public final class Redaction {
@@ -16,8 +16,8 @@ public final class Redaction {
     private static final int MAX_MESSAGE_LENGTH = 300;
 
     /** The errors whose texts go on to quote headers with signatures, or the part of a body that cannot be parsed. */
-    private static final Set<String> QUOTING = Set.of(
-            "IncompleteSignature", "NotAuthenticated", "CannotParseRequest", "MalformedInput", "MalformedXML");
+    private static final Set<String> QUOTING =
+            Set.of("IncompleteSignature", "NotAuthenticated", "CannotParseRequest", "MalformedInput", "MalformedXML");
 
     private static final Pattern QUOTATION = Pattern.compile("[:\"<]|(?<![a-z])'");
 

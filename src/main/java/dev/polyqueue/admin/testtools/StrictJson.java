@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.testtools;
 
-import dev.polyqueue.platform.web.InvalidRequestAdvice;
 import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.web.InvalidRequestAdvice;
 import java.util.Map;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;

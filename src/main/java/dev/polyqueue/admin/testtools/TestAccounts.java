@@ -1,11 +1,11 @@
 package dev.polyqueue.admin.testtools;
 
-import java.util.Map;
 import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.platform.web.InvalidRequest;
 import jakarta.servlet.http.HttpServletRequest;
 import java.lang.reflect.Parameter;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -77,7 +77,9 @@ public record TestAccounts(Set<String> names) {
             HttpServletRequest http = Objects.requireNonNull(request.getNativeRequest(HttpServletRequest.class));
             String type = http.getContentType();
             boolean isForm = type != null && type.startsWith(MediaType.APPLICATION_FORM_URLENCODED_VALUE);
-            if (!isForm || http.getMethod().equals("GET")) { // the fields of a form, which is refused later, are parameters too
+            if (!isForm
+                    || http.getMethod()
+                            .equals("GET")) { // the fields of a form, which is refused later, are parameters too
                 checkParameters(http, parameter);
             }
             TestAccounts accounts = of(request);
@@ -91,7 +93,8 @@ public record TestAccounts(Set<String> names) {
                     .filter(parameter -> parameter.isAnnotationPresent(RequestParam.class))
                     .toList();
             boolean readsOthers = declared.stream().anyMatch(parameter -> parameter.getType() == Map.class);
-            List<String> known = Stream.concat(Stream.of(ACCOUNT), declared.stream().map(Parameter::getName))
+            List<String> known = Stream.concat(
+                            Stream.of(ACCOUNT), declared.stream().map(Parameter::getName))
                     .toList();
             request.getParameterMap().forEach((name, values) -> {
                 if (!readsOthers && !known.contains(name)) {
@@ -114,8 +117,9 @@ public record TestAccounts(Set<String> names) {
             }
             if (account != null) {
                 if (!NUMBER.matcher(account).matches() && !defaults.contains(account)) {
-                    throw new InvalidRequest("account must be a number, like the 12 digits of an access key, or default, not "
-                            + account + ". The accounts of callers without one are " + String.join(", ", defaults));
+                    throw new InvalidRequest(
+                            "account must be a number, like the 12 digits of an access key, or default, not " + account
+                                    + ". The accounts of callers without one are " + String.join(", ", defaults));
                 }
                 return new TestAccounts(Set.of(account));
             }

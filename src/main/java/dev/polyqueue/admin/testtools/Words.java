@@ -1,12 +1,12 @@
 package dev.polyqueue.admin.testtools;
 
-import java.util.Map;
-import java.util.Optional;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.commons.text.similarity.LevenshteinDistance;
 
@@ -88,5 +88,4 @@ public final class Words {
     public static String accounts(Set<String> accounts) {
         return accounts.size() == 1 ? "account " + accounts.iterator().next() : "the default account";
     }
-
 }

@@ -1,6 +1,5 @@
 package dev.polyqueue.api.mns;
 
-import dev.polyqueue.platform.web.CallEntries;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.message.Caller;
@@ -8,6 +7,7 @@ import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.platform.web.ApiCall;
+import dev.polyqueue.platform.web.CallEntries;
 import dev.polyqueue.security.keys.Rights;
 
 /** Who has sent an MNS request. Controllers get it as an argument. */

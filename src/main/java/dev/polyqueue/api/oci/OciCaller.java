@@ -1,7 +1,7 @@
 package dev.polyqueue.api.oci;
 
-import dev.polyqueue.platform.web.CallEntries;
 import dev.polyqueue.engine.message.Caller;
+import dev.polyqueue.platform.web.CallEntries;
 import dev.polyqueue.security.keys.Rights;
 
 /** Who has sent a request. Controllers get it as an argument. */

@@ -99,7 +99,6 @@ public record Ocid(String type, String region, String unique) {
         return unique.substring(0, PREFIX_LENGTH);
     }
 
-
     @Override
     public String toString() {
         return "ocid1." + type + "." + REALM + "." + region + "." + unique;

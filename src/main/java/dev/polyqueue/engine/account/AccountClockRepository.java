@@ -29,8 +29,10 @@ class AccountClockRepository {
             WHERE queue_id IN (SELECT id FROM queue WHERE account = :account)
             """;
 
-    // A deadline keeps the time that was left, and one that had passed stays passed. The time of a delivery is part of its
-    // key, so moved_delivery tells receipts where it is now. Message groups are locked in the same order as everywhere else.
+    // A deadline keeps the time that was left, and one that had passed stays passed. The time of a delivery is part of
+    // its
+    // key, so moved_delivery tells receipts where it is now. Message groups are locked in the same order as everywhere
+    // else.
     private static final String MOVE_BACK = """
             WITH moved AS (
               UPDATE delivery

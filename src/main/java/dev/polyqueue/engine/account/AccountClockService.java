@@ -25,8 +25,7 @@ public class AccountClockService {
 
     /** Saves the clock of an account as it will be when it shows a time, in epoch milliseconds. */
     public void save(String account, long time) {
-        repository.save(
-                new SavedClock(account, time - clocks.service().now(), clocks.isFrozen(account) ? time : null));
+        repository.save(new SavedClock(account, time - clocks.service().now(), clocks.isFrozen(account) ? time : null));
     }
 
     /** Sets the clocks of a server that starts to what was saved; returns their accounts. */

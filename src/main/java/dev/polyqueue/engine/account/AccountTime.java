@@ -99,7 +99,8 @@ public final class AccountTime {
         List<Queue> affected = lead > 0 ? queues.ofAccount(account) : List.of();
         clocks.reset(account);
         // A write that has read the old clock must commit first, or its message would not move back and stay hidden.
-        return CompletableFuture.allOf(affected.stream().map(messages::awaitWrites).toArray(CompletableFuture[]::new))
+        return CompletableFuture.allOf(
+                        affected.stream().map(messages::awaitWrites).toArray(CompletableFuture[]::new))
                 .thenRunAsync(() -> saved.forget(account, lead), executor)
                 .whenComplete((movedBack, failure) -> {
                     if (failure != null) {

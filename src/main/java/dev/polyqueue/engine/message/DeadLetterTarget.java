@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param source name of the queue that they come from, or null if the target is the consumer group's own dead-letter group
  */
 public record DeadLetterTarget(
-        Queue queue, int consumerGroupId, int maxReceiveCount, @Nullable String source) {
+        Queue queue,
+        int consumerGroupId,
+        int maxReceiveCount,
+        @Nullable String source) {
 
     /** Null if a consumer group keeps its messages. Blocks for a database round trip if the dead-letter queue is not cached. */
     static @Nullable DeadLetterTarget of(Queue queue, ConsumerGroup consumerGroup, QueueCache queues) {

@@ -97,15 +97,16 @@ public class MessageService {
                 routed.add(new RoutedMessage(request.queue(), message, recipients.of(request.queue(), message)));
             }
         }
-        return store.send(targets, routed, sent -> reportSent(requests, routed, sent)).whenComplete((sent, failure) -> {
-            if (sent != null) {
-                for (int i = 0; i < routed.size(); i++) {
-                    wakeReceivers(routed.get(i), sent.get(i));
-                }
-            } else if (EngineException.causeOf(failure) instanceof QueueChanged) {
-                targets.forEach(queues::invalidate);
-            }
-        });
+        return store.send(targets, routed, sent -> reportSent(requests, routed, sent))
+                .whenComplete((sent, failure) -> {
+                    if (sent != null) {
+                        for (int i = 0; i < routed.size(); i++) {
+                            wakeReceivers(routed.get(i), sent.get(i));
+                        }
+                    } else if (EngineException.causeOf(failure) instanceof QueueChanged) {
+                        targets.forEach(queues::invalidate);
+                    }
+                });
     }
 
     private void reportSent(List<SendRequest> requests, List<RoutedMessage> routed, List<SentMessage> sent) {

@@ -1,11 +1,11 @@
 package dev.polyqueue.engine.topic;
 
-import java.util.Set;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import jakarta.persistence.LockModeType;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.springframework.data.domain.Limit;
 import org.springframework.data.jpa.repository.JpaRepository;
 import org.springframework.data.jpa.repository.Lock;

@@ -1,7 +1,5 @@
 package dev.polyqueue.engine.topic;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Set;
 import dev.polyqueue.engine.database.ChangeCounter;
 import dev.polyqueue.engine.database.Transactions;
 import dev.polyqueue.engine.time.Clocks;
@@ -12,8 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.springframework.data.domain.Limit;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;

@@ -10,7 +10,11 @@ import org.jspecify.annotations.Nullable;
  * @param after end of the previous page, or null for the first page
  */
 public record WorkRequestListing(
-        Dialect dialect, String account, @Nullable String owner, @Nullable Position after, int limit) {
+        Dialect dialect,
+        String account,
+        @Nullable String owner,
+        @Nullable Position after,
+        int limit) {
 
     /** A position in the list. */
     public record Position(long acceptedAt, String id) {}

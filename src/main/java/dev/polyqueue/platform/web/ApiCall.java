@@ -1,10 +1,10 @@
 package dev.polyqueue.platform.web;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import dev.polyqueue.engine.queue.Dialect;
 import jakarta.servlet.ServletRequest;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.method.HandlerMethod;

@@ -68,7 +68,8 @@ final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
                 responder.respond(current, future(invokeForRequest(request, container, provided)), getResponseStatus());
             } catch (Exception | Error failure) {
                 if (faults != null) {
-                    current.queueName(); // for the journal. No action has looked for the queue, and only this thread may
+                    current.queueName(); // for the journal. No action has looked for the queue, and only this thread
+                    // may
                 }
                 responder.fail(current, failure);
             }

@@ -2,8 +2,9 @@ package dev.polyqueue.platform.web;
 
 import dev.polyqueue.engine.message.Delivery;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /** The entries of a batch, or the messages of a receive: which of them a test lets fail, and what has become of them. */
 public final class CallEntries {
 

@@ -1,6 +1,7 @@
 package dev.polyqueue.platform.web;
 
 import org.jspecify.annotations.Nullable;
+
 /**
  * Hears of every call of the queue APIs, also of those that are refused before they are routed or authenticated. There is
  * such a bean only with the test tools. Its methods must not block.

@@ -38,7 +38,8 @@ class ConsoleAccessBrowserIT {
             pages.open("tail");
             pages.seeText("POLYQUEUE_TEST_TOOLS=true");
             for (String path : List.of("tail", "tail/message?id=1&account=1", "search?search=Hello", "diagram")) {
-                assertThat(client.request("GET", "/_polyqueue/" + path, Map.of()).statusCode())
+                assertThat(client.request("GET", "/_polyqueue/" + path, Map.of())
+                                .statusCode())
                         .as(path)
                         .isEqualTo(401);
             }

@@ -78,8 +78,9 @@ class ConsoleBrowserIT {
     }
 
     private static void awaitFocus(String selector) {
-        browser.await().until(driver -> browser.driver()
-                .executeScript("return document.activeElement.matches(arguments[0])", selector));
+        browser.await()
+                .until(driver -> browser.driver()
+                        .executeScript("return document.activeElement.matches(arguments[0])", selector));
     }
 
     private static By row(String text) {

@@ -151,7 +151,8 @@ final class ConsoleClient {
     void passThrough(String queue, String... bodies) {
         for (String body : bodies) {
             send(queue, body);
-            String receipt = sqs.receiveMessage(request -> request.queueUrl(queue).waitTimeSeconds(20))
+            String receipt = sqs.receiveMessage(
+                            request -> request.queueUrl(queue).waitTimeSeconds(20))
                     .messages()
                     .get(0)
                     .receiptHandle();

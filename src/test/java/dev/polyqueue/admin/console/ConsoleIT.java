@@ -366,7 +366,8 @@ class ConsoleIT {
 
         await().atMost(PATIENCE).untilAsserted(() -> {
             Instant oldest = Instant.parse(client.get("/aging").at("/oldest").asString(Instant.EPOCH.toString()));
-            assertThat(Duration.between(oldest, Instant.ofEpochMilli(clocks.service().now())))
+            assertThat(Duration.between(
+                            oldest, Instant.ofEpochMilli(clocks.service().now())))
                     .isBetween(Duration.ofHours(23), Duration.ofHours(25));
         });
     }

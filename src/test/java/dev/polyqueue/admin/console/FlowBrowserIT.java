@@ -3,7 +3,6 @@ package dev.polyqueue.admin.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.testing.TestServer;
 import java.nio.charset.StandardCharsets;
@@ -54,7 +53,8 @@ class FlowBrowserIT {
     }
 
     private static void seeTexts(String selector, String... expected) {
-        pages.browser.await()
+        pages.browser
+                .await()
                 .withMessage(() -> selector + " has " + texts(selector))
                 .until(driver -> texts(selector).equals(List.of(expected)));
     }
@@ -89,10 +89,16 @@ class FlowBrowserIT {
         client.send(queue, "during the pause");
         pages.browser.requests();
         List<String> requests = new ArrayList<>();
-        pages.browser.await().until(driver -> { // the page asks for the clocks half as often as the tail would ask
-            requests.addAll(pages.browser.requests());
-            return requests.stream().filter(url -> url.contains("/clocks")).count() >= 2;
-        });
+        pages.browser
+                .await()
+                .until(
+                        driver -> { // the page asks for the clocks half as often as the tail would ask
+                            requests.addAll(pages.browser.requests());
+                            return requests.stream()
+                                            .filter(url -> url.contains("/clocks"))
+                                            .count()
+                                    >= 2;
+                        });
         assertThat(texts(".event .body")).doesNotContain("during the pause");
         pages.press("Resume");
         pages.seeText("during the pause");
@@ -107,7 +113,10 @@ class FlowBrowserIT {
         long after = client.read("/tail").at("/cursor").longValue();
         for (int batch = 0; batch < 105; batch++) {
             List<SendMessageBatchRequestEntry> entries = IntStream.range(10 * batch, 10 * batch + 10)
-                    .mapToObj(i -> SendMessageBatchRequestEntry.builder().id("m" + i).messageBody("n" + i).build())
+                    .mapToObj(i -> SendMessageBatchRequestEntry.builder()
+                            .id("m" + i)
+                            .messageBody("n" + i)
+                            .build())
                     .toList();
             client.sqs.sendMessageBatch(request -> request.queueUrl(queue).entries(entries));
         }
@@ -164,13 +173,19 @@ class FlowBrowserIT {
                 """);
         client.send(client.urlOf("z-dead"), "poison");
         String fifo = client.urlOf("payments.fifo");
-        client.sqs.sendMessage(message -> message.queueUrl(fifo).messageBody("pay").messageGroupId("a"));
+        client.sqs.sendMessage(
+                message -> message.queueUrl(fifo).messageBody("pay").messageGroupId("a"));
         client.sqs.receiveMessage(request -> request.queueUrl(fifo).visibilityTimeout(900));
         await().atMost(OverviewIT.UNTIL_COUNTED)
-                .until(() -> client.get("?search=fifo").at("/queues/0/blockedMessageGroups").asInt() == 1);
+                .until(() -> client.get("?search=fifo")
+                                .at("/queues/0/blockedMessageGroups")
+                                .asInt()
+                        == 1);
 
         pages.open("");
-        pages.browser.await().until(driver -> driver.findElement(By.cssSelector("option[value='" + client.account + "']")));
+        pages.browser
+                .await()
+                .until(driver -> driver.findElement(By.cssSelector("option[value='" + client.account + "']")));
         new Select(pages.field("Selected account")).selectByValue(client.account);
         seeTexts("a.row", "z-dead", "payments.fifo", "mails", "orders");
         pages.seeText("1 blocked message group");

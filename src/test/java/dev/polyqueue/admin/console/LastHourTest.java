@@ -20,8 +20,8 @@ class LastHourTest {
     private long waiting;
     private long now;
     private final LastHour lastHour = new LastHour(
-            () -> Optional.of(
-                    List.of(new Depth(QUEUE, new QueueKey(Dialect.SQS, "1", "here", "orders"), waiting, 0, 0, 0, 0, -1))),
+            () -> Optional.of(List.of(
+                    new Depth(QUEUE, new QueueKey(Dialect.SQS, "1", "here", "orders"), waiting, 0, 0, 0, 0, -1))),
             (event, queue) -> event == Event.SENT ? sent : 0,
             () -> now);
 

@@ -28,7 +28,9 @@ class OverviewIT {
         do {
             JsonNode page = client.get("?limit=2&sort=" + sort + after);
             page.at("/queues").forEach(queue -> names.add(queue.at("/name").stringValue()));
-            after = page.has("next") ? "&after=" + ConsoleClient.encode(page.at("/next").stringValue()) : "";
+            after = page.has("next")
+                    ? "&after=" + ConsoleClient.encode(page.at("/next").stringValue())
+                    : "";
         } while (!after.isEmpty());
         return names;
     }
@@ -57,7 +59,9 @@ class OverviewIT {
         await().atMost(UNTIL_COUNTED).untilAsserted(() -> {
             assertThat(inPagesOfTwo("worst"))
                     .containsExactly("z-dead", "y-blocked.fifo", "c-backlog", "b-delayed", "a-empty");
-            assertThat(client.get("?search=fifo").at("/queues/0/blockedMessageGroups").asInt())
+            assertThat(client.get("?search=fifo")
+                            .at("/queues/0/blockedMessageGroups")
+                            .asInt())
                     .isOne();
         });
         assertThat(inPagesOfTwo("visible"))
@@ -129,7 +133,8 @@ class OverviewIT {
         client.createQueue("z-dead");
         client.createQueueWithDeadLetters("z", "z-dead");
         try {
-            await().untilAsserted(() -> assertThat(client.read("/diagram").at("/total").asInt()).isEqualTo(102));
+            await().untilAsserted(() ->
+                    assertThat(client.read("/diagram").at("/total").asInt()).isEqualTo(102));
             JsonNode diagram = client.read("/diagram");
 
             assertThat(diagram.at("/nodes")).hasSize(100);

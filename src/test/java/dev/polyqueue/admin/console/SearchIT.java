@@ -198,7 +198,9 @@ class SearchIT {
                     .as(filter)
                     .singleElement()
                     .satisfies(message -> {
-                        assertThat(message.at("/excerpt").stringValue()).startsWith("…x").endsWith("\"Zürich\"}");
+                        assertThat(message.at("/excerpt").stringValue())
+                                .startsWith("…x")
+                                .endsWith("\"Zürich\"}");
                         assertThat(message.at("/fields")).hasToString("{\"city\":\"Zürich\"}");
                     });
         }

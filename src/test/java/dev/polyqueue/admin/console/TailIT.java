@@ -26,13 +26,15 @@ class TailIT {
     private static List<String> names(JsonNode page) {
         return page.at("/entries")
                 .valueStream()
-                .map(entry -> entry.at(entry.has("event") ? "/event/type" : "/request/action").stringValue())
+                .map(entry -> entry.at(entry.has("event") ? "/event/type" : "/request/action")
+                        .stringValue())
                 .toList();
     }
 
     /** A request is recorded after its response. */
     private void awaitLast(String action) {
-        await().untilAsserted(() -> assertThat(names(client.read("/tail?limit=1"))).containsExactly(action));
+        await().untilAsserted(
+                        () -> assertThat(names(client.read("/tail?limit=1"))).containsExactly(action));
     }
 
     @Test
@@ -42,18 +44,23 @@ class TailIT {
         long start = client.read("/tail").at("/cursor").longValue();
         client.send(queue, base64("{\"order\":{\"id\":4711}}"));
         awaitLast("SendMessage");
-        String receipt = client.sqs.receiveMessage(request -> request.queueUrl(queue)).messages().get(0).receiptHandle();
+        String receipt = client.sqs
+                .receiveMessage(request -> request.queueUrl(queue))
+                .messages()
+                .get(0)
+                .receiptHandle();
         awaitLast("ReceiveMessage");
         client.sqs.deleteMessage(request -> request.queueUrl(queue).receiptHandle(receipt));
         awaitLast("DeleteMessage");
         assertThatThrownBy(() -> client.urlOf("order")).isInstanceOf(QueueDoesNotExistException.class);
         awaitLast("GetQueueUrl");
 
-        assertThat(client.request("DELETE", "/_polyqueue/accounts/" + client.account, Map.of()).statusCode())
+        assertThat(client.request("DELETE", "/_polyqueue/accounts/" + client.account, Map.of())
+                        .statusCode())
                 .isLessThan(300);
 
-        List<String> all = List.of(
-                "sent", "SendMessage", "received", "ReceiveMessage", "deleted", "DeleteMessage", "GetQueueUrl");
+        List<String> all =
+                List.of("sent", "SendMessage", "received", "ReceiveMessage", "deleted", "DeleteMessage", "GetQueueUrl");
         assertThat(names(client.read("/tail?after=" + start))).isEqualTo(all);
         JsonNode first = client.read("/tail?order=oldest&limit=4&after=" + start);
         assertThat(names(first)).isEqualTo(all.subList(0, 4));
@@ -61,22 +68,26 @@ class TailIT {
                 .isEqualTo(all.subList(4, 7));
         JsonNode last = client.read("/tail?limit=3");
         assertThat(names(last)).isEqualTo(all.subList(4, 7));
-        assertThat(names(client.read("/tail?limit=4&before=" + last.at("/next")))).isEqualTo(all.subList(0, 4));
+        assertThat(names(client.read("/tail?limit=4&before=" + last.at("/next"))))
+                .isEqualTo(all.subList(0, 4));
 
         assertThat(names(client.read("/tail?show=problems"))).containsExactly("GetQueueUrl");
         assertThat(names(client.read("/tail?queue=orders&show=requests&after=" + start)))
                 .containsExactly("SendMessage", "ReceiveMessage", "DeleteMessage");
         assertThat(names(client.read("/tail?search=4711"))).containsExactly("sent", "received", "deleted");
         assertThat(names(client.read("/tail?body.order.id=471"))).isEmpty();
-        JsonNode consumed = client.read("/tail?show=departures&body.order.id=4711&field=order.id").at("/entries/0");
+        JsonNode consumed = client.read("/tail?show=departures&body.order.id=4711&field=order.id")
+                .at("/entries/0");
         assertThat(consumed.at("/event/type").stringValue()).isEqualTo("deleted");
         assertThat(consumed.at("/fields/order.id").stringValue()).isEqualTo("4711");
-        JsonNode message = client.read("/tail/message?id=" + consumed.at("/messageId").stringValue());
+        JsonNode message =
+                client.read("/tail/message?id=" + consumed.at("/messageId").stringValue());
         assertThat(message.at("/decodedBody").stringValue()).isEqualTo("{\"order\":{\"id\":4711}}");
         assertThat(message.at("/history")).hasSize(3);
 
         assertThat(names(new ConsoleClient(TestServer.shared()).read("/tail"))).isEmpty();
-        assertThat(client.request("GET", "/_polyqueue/tail?queu=orders", Map.of()).statusCode())
+        assertThat(client.request("GET", "/_polyqueue/tail?queu=orders", Map.of())
+                        .statusCode())
                 .isEqualTo(400);
     }
 
@@ -104,8 +115,9 @@ class TailIT {
         do {
             page = client.read("/search?search=4711&limit=2&after=" + ConsoleClient.encode(after));
             assertThat(page.at("/results").size()).isLessThanOrEqualTo(2);
-            page.at("/results").forEach(result -> found.add(
-                    result.at("/queue").stringValue() + ": " + result.at("/message/excerpt").stringValue()));
+            page.at("/results")
+                    .forEach(result -> found.add(result.at("/queue").stringValue() + ": "
+                            + result.at("/message/excerpt").stringValue()));
             after = page.at("/next").asString("");
         } while (page.has("next"));
 

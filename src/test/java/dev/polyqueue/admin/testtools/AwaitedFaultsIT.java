@@ -128,9 +128,10 @@ class AwaitedFaultsIT {
         account.receive(orders);
 
         assertThat(failure(account.get("faults/" + id + "?wait=0.1"), 408))
-                .startsWith("Expected fault " + id + " (error on SendMessage, queue orders) to hit a request within 100 ms,"
-                        + " but it hit none. Since it was added, these requests came instead: ReceiveMessage on orders"
-                        + " (2 times). SendMessage on orders came before it was added: add the fault first.\n")
+                .startsWith(
+                        "Expected fault " + id + " (error on SendMessage, queue orders) to hit a request within 100 ms,"
+                                + " but it hit none. Since it was added, these requests came instead: ReceiveMessage on orders"
+                                + " (2 times). SendMessage on orders came before it was added: add the fault first.\n")
                 .containsPattern("/console/#/tail\\?account=" + account.number + "&after=\\d+$");
         assertThat(failure(account.get("faults/" + id + "?hits=2"), 400)).contains("hits only 1 request.");
         assertThat(TestAccount.shared().get("faults/" + id).status()).isEqualTo(404);
@@ -145,11 +146,13 @@ class AwaitedFaultsIT {
         account.inject("{'action':'DeleteQueue','error':true,'probability':0.5,'seed':1}");
         account.request("DELETE", "faults/" + account.inject("{'action':'TagQueue','error':true}"), "");
         assertThatThrownBy(() -> account.send(orders, "one")).isInstanceOf(SqsException.class);
-        await().until(() -> !account.get("faults").at("/faults").findValuesAsString("id").contains(expired));
+        await().until(() ->
+                !account.get("faults").at("/faults").findValuesAsString("id").contains(expired));
 
         assertThat(failure(account.post("faults/verify", ""), 409))
-                .contains("(dropped request on SendMessage), but it hit no request. SendMessage on orders came, but fault "
-                        + first + " hit it first.")
+                .contains(
+                        "(dropped request on SendMessage), but it hit no request. SendMessage on orders came, but fault "
+                                + first + " hit it first.")
                 .contains("There is no queue order in account " + account.number + ". Did you mean orders?")
                 .contains("It expired after 1ms.")
                 .doesNotContain("DeleteQueue", "TagQueue");
@@ -178,7 +181,11 @@ class AwaitedFaultsIT {
 
     /** Returns when so many receives have looked for messages in vain, and wait. */
     private static void awaitPolls(TestAccount account, int polls) {
-        await().until(() -> TestServer.shared().bean(RequestJournal.class).polledQueues(Set.of(account.number)).size() == polls);
+        await().until(() -> TestServer.shared()
+                        .bean(RequestJournal.class)
+                        .polledQueues(Set.of(account.number))
+                        .size()
+                == polls);
         TestServer.shared().bean(Receivers.class).serve(account.number).join();
     }
 
@@ -187,7 +194,8 @@ class AwaitedFaultsIT {
         String id = account.inject("{'action':'SendMessage','delay':'1s'}");
         Future<?> first = consumers.submit(() -> account.send(orders, "late"));
         await().until(() -> account.get("faults/" + id).at("/hits").intValue() == 1);
-        assertThat(failure(account.get("events?queue=orders&exactly=0&settle=60s"), 409)).contains("but found 1");
+        assertThat(failure(account.get("events?queue=orders&exactly=0&settle=60s"), 409))
+                .contains("but found 1");
         first.get();
 
         account.inject("{'action':'SendMessage','delay':'10m'}");
@@ -206,7 +214,8 @@ class AwaitedFaultsIT {
         Message message = account.receive(orders).get(0);
 
         CompletableFuture<Reply> verified = account.begin("POST", "faults/verify", "");
-        await().until(() -> verified.isDone() || TestServer.shared().bean(History.class).hasListeners(account.number));
+        await().until(() ->
+                verified.isDone() || TestServer.shared().bean(History.class).hasListeners(account.number));
         assertThatThrownBy(() -> account.delete(orders, message)).isInstanceOf(SqsException.class);
 
         assertThat(verified.join().status()).isEqualTo(204);

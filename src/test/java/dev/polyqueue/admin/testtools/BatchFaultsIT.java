@@ -1,30 +1,31 @@
 package dev.polyqueue.admin.testtools;
 
-import org.junit.jupiter.api.AutoClose;
-import java.util.stream.Collectors;
-import java.util.List;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import dev.polyqueue.api.oci.conformance.Oci;
-import dev.polyqueue.api.oci.conformance.TestQueue;
-import tools.jackson.databind.JsonNode;
-import software.amazon.awssdk.services.sqs.model.Message;
-import software.amazon.awssdk.services.sqs.model.SqsException;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.api.Assertions.tuple;
+
 import com.aliyun.mns.client.CloudQueue;
 import com.aliyun.mns.common.BatchDeleteException;
 import com.aliyun.mns.common.BatchSendException;
 import com.aliyun.mns.common.ServiceException;
 import com.oracle.bmc.queue.model.GetMessage;
+import dev.polyqueue.api.oci.conformance.Oci;
+import dev.polyqueue.api.oci.conformance.TestQueue;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.sqs.model.BatchResultErrorEntry;
 import software.amazon.awssdk.services.sqs.model.ChangeMessageVisibilityBatchRequestEntry;
 import software.amazon.awssdk.services.sqs.model.DeleteMessageBatchRequestEntry;
 import software.amazon.awssdk.services.sqs.model.DeleteMessageBatchResponse;
+import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.SendMessageBatchRequestEntry;
 import software.amazon.awssdk.services.sqs.model.SendMessageBatchResponse;
+import software.amazon.awssdk.services.sqs.model.SqsException;
+import tools.jackson.databind.JsonNode;
 
 /** Faults on batches and on some of their entries, as the official SDKs see them. */
 class BatchFaultsIT {
@@ -80,7 +81,8 @@ class BatchFaultsIT {
         assertThat(messages).extracting(Message::body).containsExactly("2", "3", "4");
 
         account.inject("{'action':'DeleteMessage','error':true,'entries':2}");
-        assertThat(delete(messages.stream().map(Message::receiptHandle).toList()).failed())
+        assertThat(delete(messages.stream().map(Message::receiptHandle).toList())
+                        .failed())
                 .extracting(BatchResultErrorEntry::id)
                 .containsExactly("0", "1");
 
@@ -115,12 +117,15 @@ class BatchFaultsIT {
     @Test
     void someEntriesFailInOci() {
         billing.put("1", "2", "3");
-        List<String> receipts = billing.get().stream().map(GetMessage::getReceipt).toList();
+        List<String> receipts =
+                billing.get().stream().map(GetMessage::getReceipt).toList();
         account.inject("{'action':'DeleteMessage','error':'InternalServerError','entries':2}");
 
         var result = billing.delete(receipts);
 
-        assertThat(result.getEntries()).extracting(entry -> entry.getErrorCode()).containsExactly(500, 500, null);
+        assertThat(result.getEntries())
+                .extracting(entry -> entry.getErrorCode())
+                .containsExactly(500, 500, null);
         assertThat(result.getServerFailures()).isEqualTo(2);
         assertThat(result.getClientFailures()).isZero();
         assertThat(billing.stats().getQueue().getInFlightMessages()).isEqualTo(2);
@@ -130,14 +135,18 @@ class BatchFaultsIT {
     @Test
     void someEntriesFailInMns() throws Exception {
         account.inject("{'action':'SendMessage','error':true,'entries':1}");
-        var batch = Stream.of("1", "2", "3").map(com.aliyun.mns.model.Message::new).toList();
+        var batch =
+                Stream.of("1", "2", "3").map(com.aliyun.mns.model.Message::new).toList();
         BatchSendException refused = catchThrowableOfType(BatchSendException.class, () -> mails.batchPutMessage(batch));
-        assertThat(refused.getMessages()).extracting(each -> each.isErrorMessage()).containsExactly(true, false, false);
+        assertThat(refused.getMessages())
+                .extracting(each -> each.isErrorMessage())
+                .containsExactly(true, false, false);
         var received = mails.batchPopMessage(10);
         assertThat(received).extracting(each -> each.getMessageBodyAsString()).containsExactly("2", "3");
 
         account.inject("{'action':'DeleteMessage','error':true,'entries':1}");
-        List<String> handles = received.stream().map(each -> each.getReceiptHandle()).toList();
+        List<String> handles =
+                received.stream().map(each -> each.getReceiptHandle()).toList();
         assertThatThrownBy(() -> mails.batchDeleteMessage(handles))
                 .extracting(failure -> failure instanceof ServiceException ? failure : failure.getCause())
                 .isInstanceOfSatisfying(

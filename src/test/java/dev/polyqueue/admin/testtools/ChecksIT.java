@@ -4,6 +4,7 @@ import static dev.polyqueue.admin.testtools.Replies.failure;
 import static dev.polyqueue.admin.testtools.Replies.values;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -14,18 +15,17 @@ import com.aliyun.mns.model.SubscriptionMeta;
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import dev.polyqueue.admin.testtools.journal.RequestJournal;
 import dev.polyqueue.testing.TestServer;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import software.amazon.awssdk.services.sqs.model.Message;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import software.amazon.awssdk.services.sqs.SqsClient;
-import java.net.URI;
-import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.sqs.SqsClient;
+import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.SqsException;
 
 /** Checks fail when they should, and say why. */
@@ -41,7 +41,8 @@ class ChecksIT {
         account.send(invoices, "{\"order\":41}");
         String sent = "events?queue=invoices&type=sent&body.order=";
 
-        assertThat(values(account.get(sent + "42&atLeast=1"), "account")).containsExactly(account.number, account.number);
+        assertThat(values(account.get(sent + "42&atLeast=1"), "account"))
+                .containsExactly(account.number, account.number);
         assertThat(values(account.get(sent + "42&exactly=2"), "queue")).hasSize(2);
         assertThat(values(account.get(sent + "40&exactly=0"), "queue")).isEmpty();
         assertThat(failure(account.get(sent + "42&exactly=1"), 409, "UnexpectedEvent"))
@@ -134,7 +135,8 @@ class ChecksIT {
         account.sqs.deleteQueue(delete -> delete.queueUrl(late));
 
         assertThat(values(check.join(), "body")).containsExactly("one");
-        assertThat(values(account.get("events?queue=late&type=sent&exactly=1"), "body")).containsExactly("one");
+        assertThat(values(account.get("events?queue=late&type=sent&exactly=1"), "body"))
+                .containsExactly("one");
     }
 
     @Test
@@ -155,7 +157,8 @@ class ChecksIT {
 
             String cause = "The application seems to use the default account 000000000000";
             assertThat(failure(test.tools.get(none), 409, "WrongAccount")).containsOnlyOnce(cause);
-            assertThat(failure(test.tools.get("events?type=deleted&atLeast=1"), 408, "Timeout")).contains(cause);
+            assertThat(failure(test.tools.get("events?type=deleted&atLeast=1"), 408, "Timeout"))
+                    .contains(cause);
             test.tools.receive(test.url(name));
             assertThat(values(test.tools.get(none + "&settle=0"), "type")).isEmpty();
             application.sqs.deleteQueue(delete -> delete.queueUrl(queue));
@@ -166,10 +169,10 @@ class ChecksIT {
     void anApplicationInAnotherRegionIsNoticedAlthoughTheTestUsesTheAccount() {
         try (CreatedAccount test = CreatedAccount.with("sqs: {queues: [{name: orders, region: eu-west-1}]}");
                 SqsClient european = SqsClient.builder()
-.endpointOverride(URI.create(TestServer.shared().url()))
-.region(Region.EU_WEST_1)
-.credentialsProvider(() -> AwsBasicCredentials.create(test.tools.number, "any"))
-.build()) {
+                        .endpointOverride(URI.create(TestServer.shared().url()))
+                        .region(Region.EU_WEST_1)
+                        .credentialsProvider(() -> AwsBasicCredentials.create(test.tools.number, "any"))
+                        .build()) {
             assertThat(test.view.path("region").asString()).isEqualTo("eu-west-1");
             european.sendMessage(order -> order.queueUrl(test.url("orders")).messageBody("order"));
 
@@ -227,14 +230,16 @@ class ChecksIT {
                     .contains("could not be pushed by topic news (subscription to-missing)", "does not exist");
             assertThat(failure(tools.get("events?topic=unread&type=pushed&atLeast=1"), 408, "Timeout"))
                     .contains("no subscription selects it");
-            assertThat(failure(tools.get("events?topic=new"), 409, "UnknownTopic")).contains("Did you mean news?");
+            assertThat(failure(tools.get("events?topic=new"), 409, "UnknownTopic"))
+                    .contains("Did you mean news?");
             failure(tools.get("events?topic=news&subscription=to-mail"), 409, "UnknownSubscription");
 
             tools.post("clock/advance", "{\"by\":\"10m\"}");
 
             Reply retries = tools.get("events?topic=news&subscription=to-missing");
             assertThat(values(retries, "type"))
-                    .containsExactly("published", "pushFailed", "pushFailed", "pushFailed", "pushFailed", "pushAbandoned");
+                    .containsExactly(
+                            "published", "pushFailed", "pushFailed", "pushFailed", "pushFailed", "pushAbandoned");
             assertThat(values(retries, "attempt")).containsExactly("", "1", "2", "3", "4", "4");
         }
     }
@@ -257,7 +262,9 @@ class ChecksIT {
             }
             assertThat(values(test.tools.get("events?queue=" + ocid), "body")).containsExactly("job");
             assertThat(Stream.of("shop", "office")
-                            .map(compartment -> test.tools.get("queues/jobs@" + compartment + "/idle").status()))
+                            .map(compartment -> test.tools
+                                    .get("queues/jobs@" + compartment + "/idle")
+                                    .status()))
                     .containsExactlyInAnyOrder(200, 408);
         }
     }
@@ -295,7 +302,8 @@ class ChecksIT {
 
         CompletableFuture<List<Message>> duplicate = account.beginReceive(orders);
         RequestJournal journal = TestServer.shared().bean(RequestJournal.class);
-        await().until(() -> duplicate.isDone() || !journal.polledQueues(Set.of(account.number)).isEmpty());
+        await().until(() -> duplicate.isDone()
+                || !journal.polledQueues(Set.of(account.number)).isEmpty());
         failure(account.get("events?queue=orders&type=received&exactly=1&settle=60s"), 409, "UnexpectedEvent");
         account.delete(orders, duplicate.join().get(0));
 
@@ -328,8 +336,8 @@ class ChecksIT {
                         entry("events?wait=0." + "1".repeat(100), "more than 64 characters"),
                         entry("faults/" + fault + "?hit=1", "no parameter hit"),
                         entry("queues/orders/idle?consumergroup=billing", "no parameter consumergroup"))
-                .forEach((path, hint) ->
-                        assertThat(failure(account.get(path), 400, "InvalidRequest")).contains(hint));
+                .forEach((path, hint) -> assertThat(failure(account.get(path), 400, "InvalidRequest"))
+                        .contains(hint));
         assertThat(failure(account.get("events?region=us-east-2&exactly=0"), 409, "UnknownQueue"))
                 .contains("and region us-east-2.");
     }

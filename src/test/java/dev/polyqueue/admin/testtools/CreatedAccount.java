@@ -119,8 +119,7 @@ public final class CreatedAccount implements AutoCloseable {
 
     public Optional<String> receiveFromMns(String queue) {
         try {
-            return Optional.ofNullable(mns.getQueueRef(queue).popMessage())
-                    .map(Message::getMessageBodyAsString);
+            return Optional.ofNullable(mns.getQueueRef(queue).popMessage()).map(Message::getMessageBodyAsString);
         } catch (ServiceHandlingRequiredException refused) {
             throw new AssertionError(refused);
         }

@@ -65,11 +65,14 @@ class DeadLetterChecksIT {
             tools.sqs.receiveMessage(receive -> receive.queueUrl(orders).waitTimeSeconds(1));
         }
 
-        assertThat(advance.join().at("/deliveries").asInt(0)).as("%s", advance.join()).isEqualTo(3);
+        assertThat(advance.join().at("/deliveries").asInt(0))
+                .as("%s", advance.join())
+                .isEqualTo(3);
         assertThat(advance.join().at("/event/deadLetterQueue").stringValue()).isEqualTo("dead");
         assertThat(Duration.parse(tools.get("clock").at("/offset").stringValue()))
                 .isBetween(Duration.ofMinutes(170), Duration.ofMinutes(180));
-        assertThat(values(tools.get("events?queue=dead&type=sent&body=bad&exactly=1"), "messageId")).containsExactly(id);
+        assertThat(values(tools.get("events?queue=dead&type=sent&body=bad&exactly=1"), "messageId"))
+                .containsExactly(id);
         assertThat(failure(tools.get("events?queue=dead&type=sent&exactly=0"), 409, "UnexpectedEvent"))
                 .contains("was received 3 times, never deleted, and dead-lettered from orders");
         assertThat(failure(advance("'queue':'orders','wait':'1ms'").join(), 408, "Timeout"))
@@ -87,7 +90,9 @@ class DeadLetterChecksIT {
         }
         tools.receive(orders);
 
-        assertThat(advance.join().at("/deliveries").asInt(0)).as("%s", advance.join()).isEqualTo(3);
+        assertThat(advance.join().at("/deliveries").asInt(0))
+                .as("%s", advance.join())
+                .isEqualTo(3);
         assertThat(tools.get("clock").at("/offset").stringValue()).isEqualTo("PT0S");
     }
 
@@ -95,13 +100,14 @@ class DeadLetterChecksIT {
     void aMessageMayBeDeadLetteredBeforeTheCallAndIsFollowedInItsNewQueue() {
         String fifo = test.url("orders.fifo");
         String dead = test.url("dead.fifo");
-        tools.sqs.sendMessage(
-                send -> send.queueUrl(fifo).messageBody("bad").messageGroupId("g").messageDeduplicationId("1"));
+        tools.sqs.sendMessage(send ->
+                send.queueUrl(fifo).messageBody("bad").messageGroupId("g").messageDeduplicationId("1"));
         release(fifo, tools.receive(fifo).get(0));
         tools.receive(fifo);
         tools.delete(dead, tools.receive(dead).get(0));
 
-        assertThat(advance("'queue':'orders.fifo'").join().at("/deliveries").asInt(0)).isOne();
+        assertThat(advance("'queue':'orders.fifo'").join().at("/deliveries").asInt(0))
+                .isOne();
         assertThat(values(tools.get("events?queue=dead.fifo&body=bad"), "type"))
                 .containsExactly("sent", "received", "deleted");
     }
@@ -112,7 +118,9 @@ class DeadLetterChecksIT {
         tools.send(orders, "good");
         Message good = tools.receive(orders).get(0);
         sendAndFailThreeTimes();
-        assertThat(advance(quickly).join().at("/deliveries").asInt(0)).as("while another is in flight").isEqualTo(3);
+        assertThat(advance(quickly).join().at("/deliveries").asInt(0))
+                .as("while another is in flight")
+                .isEqualTo(3);
         tools.delete(orders, good);
 
         sendAndFailThreeTimes();
@@ -176,13 +184,17 @@ class DeadLetterChecksIT {
         get("billing");
         get("billing"); // nobody asks a third time
 
-        assertThat(advance.join().at("/deliveries").asInt(0)).as("%s", advance.join()).isEqualTo(2);
+        assertThat(advance.join().at("/deliveries").asInt(0))
+                .as("%s", advance.join())
+                .isEqualTo(2);
         assertThat(advance.join().at("/event/deadLetterQueue").stringValue()).isEqualTo("jobs-dlq");
-        assertThat(values(tools.get("events?queue=jobs&type=sent&exactly=1"), "body")).containsExactly("job");
+        assertThat(values(tools.get("events?queue=jobs&type=sent&exactly=1"), "body"))
+                .containsExactly("job");
         assertThat(types("jobs", "billing")).containsExactly("sent", "received", "received", "deadLettered");
         assertThat(types("jobs", consumerGroupId("audit"))).containsExactly("sent", "received", "deleted");
         assertThat(types("jobs", "large")).isEmpty();
-        assertThat(values(tools.get("events?queue=jobs-dlq&type=sent"), "consumerGroup")).containsExactly("billing");
+        assertThat(values(tools.get("events?queue=jobs-dlq&type=sent"), "consumerGroup"))
+                .containsExactly("billing");
         assertThat(types("jobs-dlq", "audit")).isEmpty();
         assertThat(tools.get("queues/jobs/idle").status()).isEqualTo(200);
         assertThat(failure(tools.get("queues/jobs-dlq/idle"), 408, "Timeout"))
@@ -216,7 +228,8 @@ class DeadLetterChecksIT {
         assertThat(values(tools.get("events?queue=jobs&type=purged&exactly=0"), "consumerGroup"))
                 .as("only the primary consumer group was purged")
                 .isEmpty();
-        test.ociAdmin.deleteQueue(DeleteQueueRequest.builder().queueId(test.ocid("jobs")).build());
+        test.ociAdmin.deleteQueue(
+                DeleteQueueRequest.builder().queueId(test.ocid("jobs")).build());
 
         for (String type : List.of("expired", "purged")) {
             assertThat(values(tools.get("events?queue=jobs&exactly=2&wait=10s&type=" + type), "consumerGroup"))
@@ -233,8 +246,8 @@ class DeadLetterChecksIT {
     }
 
     private void release(String queue, Message message) {
-        tools.sqs.changeMessageVisibility(
-                change -> change.queueUrl(queue).receiptHandle(message.receiptHandle()).visibilityTimeout(0));
+        tools.sqs.changeMessageVisibility(change ->
+                change.queueUrl(queue).receiptHandle(message.receiptHandle()).visibilityTimeout(0));
     }
 
     /** Waits for a message. */
@@ -245,7 +258,8 @@ class DeadLetterChecksIT {
                 .timeoutInSeconds(1)
                 .build();
         return await().until(
-                () -> test.oci.getMessages(request).getGetMessages().getMessages(), messages -> !messages.isEmpty());
+                        () -> test.oci.getMessages(request).getGetMessages().getMessages(),
+                        messages -> !messages.isEmpty());
     }
 
     /** The SDK that these tests run with does not know consumer groups yet. */

@@ -88,8 +88,6 @@ class EventsIT {
         assertThat(count("events?bodyContains=plain")).isEqualTo(1);
     }
 
-
-
     @Test
     void deadLettersAndRedrivesAreInTheHistory() {
         String deadLetters = account.createQueue("failed");
@@ -112,7 +110,8 @@ class EventsIT {
         assertThat(account.get("events?queue=failed&type=redriven&body=bad&wait=60s")
                         .status())
                 .isEqualTo(200);
-        assertThat(account.get("events?queue=orders&type=sent&atLeast=2&wait=60s").status())
+        assertThat(account.get("events?queue=orders&type=sent&atLeast=2&wait=60s")
+                        .status())
                 .isEqualTo(200);
         assertThat(deadLetters).endsWith("/failed");
     }
@@ -157,7 +156,8 @@ class EventsIT {
 
         assertThat(busy.status()).isEqualTo(408);
         assertThat(busy.at("/messages/inFlight").intValue()).isEqualTo(1);
-        assertThat(busy.at("/message").stringValue()).contains("found 1 in flight", message.messageId() + " \"one\" was received 1 time and never deleted");
+        assertThat(busy.at("/message").stringValue())
+                .contains("found 1 in flight", message.messageId() + " \"one\" was received 1 time and never deleted");
         assertThat(idle.join().status()).isEqualTo(200);
     }
 

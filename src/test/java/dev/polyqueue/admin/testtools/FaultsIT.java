@@ -323,7 +323,9 @@ class FaultsIT {
     @Test
     void duplicatesOfOciAndMnsCanBeDeletedToo() {
         var oci = Oci.shared().queue(details -> details.displayName("duplicated " + account.number));
-        fault("?account=" + Tenancies.DEFAULT_ACCOUNT, "{'queue':'duplicated " + account.number + "','duplicate':true}");
+        fault(
+                "?account=" + Tenancies.DEFAULT_ACCOUNT,
+                "{'queue':'duplicated " + account.number + "','duplicate':true}");
         oci.put("one");
         GetMessage got = oci.one();
         oci.delete(got.getReceipt());

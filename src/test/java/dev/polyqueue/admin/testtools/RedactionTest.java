@@ -1,15 +1,16 @@
 package dev.polyqueue.admin.testtools;
 
-import dev.polyqueue.platform.web.ApiError;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.polyqueue.api.aws.error.AwsError;
-import org.junit.jupiter.params.provider.MethodSource;
+import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.oci.OciErrors;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.polyqueue.api.aws.sqs.SqsError;
+import dev.polyqueue.platform.web.ApiError;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class RedactionTest {
 
@@ -47,7 +48,8 @@ class RedactionTest {
 
     @Test
     void textsAreShortAndOnOneLine() {
-        assertThat(Redaction.message(MnsErrors.invalidQueueName("a ".repeat(100_000)))).hasSize(300);
+        assertThat(Redaction.message(MnsErrors.invalidQueueName("a ".repeat(100_000))))
+                .hasSize(300);
         assertThat(Redaction.name("a".repeat(100_000))).hasSize(Redaction.MAX_NAME_LENGTH);
         assertThat(Redaction.name("a\n\u202eb")).isEqualTo("a??b");
         assertThat(Redaction.name("orders?X-Amz-Signature=hush")).isEqualTo("orders?...");

@@ -69,13 +69,24 @@ class RequestsIT {
             clients.receiveFromMns("mails");
             RawTopicMessage news = new RawTopicMessage();
             news.setMessageBody("confidential");
-            assertThatThrownBy(() -> clients.mns.getTopicRef("news").publishMessage(news)).isNotNull();
+            assertThatThrownBy(() -> clients.mns.getTopicRef("news").publishMessage(news))
+                    .isNotNull();
 
             List<JsonNode> requests = own.requests("");
 
             assertThat(requests)
                     .extracting(request -> text(
-                            request, "api", "action", "queue", "topic", "status", "outcome", "error", "entries", "failedEntries", "count"))
+                            request,
+                            "api",
+                            "action",
+                            "queue",
+                            "topic",
+                            "status",
+                            "outcome",
+                            "error",
+                            "entries",
+                            "failedEntries",
+                            "count"))
                     .containsExactly(
                             "SQS SendMessage orders 200 succeeded 1",
                             "SQS ReceiveMessage orders 200 succeeded 1 1",
@@ -92,8 +103,12 @@ class RequestsIT {
             JsonNode send = requests.get(0);
             assertThat(text(send, "account", "caller")).startsWith(own.number + " 127.0.0.1:");
             assertThat(send.path("number").longValue())
-                    .isGreaterThan(own.get("events?queue=orders").at("/events/0/number").longValue())
-                    .isLessThan(own.get("events?queue=orders").at("/events/1/number").longValue());
+                    .isGreaterThan(own.get("events?queue=orders")
+                            .at("/events/0/number")
+                            .longValue())
+                    .isLessThan(own.get("events?queue=orders")
+                            .at("/events/1/number")
+                            .longValue());
             assertThat(own.requests("topic=news&error=TopicNotExist")).hasSize(1);
             assertThat(account.requests("")).isEmpty();
         }
@@ -111,11 +126,13 @@ class RequestsIT {
                 QueueClient oci = Clients.data(server.url())) {
             MNSClient known = Mns.client(server.url(), SignVersion.V2, "AKID", "SECRET");
             MNSClient forging = Mns.client(server.url(), SignVersion.V2, "AKID", "guessed");
-            FaultRequest denial = JsonMapper.shared().convertValue(Map.of("action", "SendMessage", "error", "AccessDenied"), FaultRequest.class);
+            FaultRequest denial = JsonMapper.shared()
+                    .convertValue(Map.of("action", "SendMessage", "error", "AccessDenied"), FaultRequest.class);
             server.bean(Faults.class).add(denial.toFault(Set.of(Mns.ACCOUNT), server.bean(ApiNames.class), 0));
             known.getQueueRef("mails").create();
             for (MNSClient client : List.of(known, forging)) {
-                assertThatThrownBy(() -> client.getQueueRef("mails").putMessage(new com.aliyun.mns.model.Message("one")))
+                assertThatThrownBy(
+                                () -> client.getQueueRef("mails").putMessage(new com.aliyun.mns.model.Message("one")))
                         .isNotNull();
                 client.close();
             }
@@ -124,7 +141,10 @@ class RequestsIT {
             Oci.assertError(401, () -> new TestQueue(oci, "ocid1.queue.oc1..a").get());
             for (String target : List.of("/?Action=Sell", "/?Action=SendMessage&QueueUrl=%25zz&MessageBody=%ff")) {
                 HttpClient.newHttpClient()
-                        .send(HttpRequest.newBuilder(URI.create(server.url() + target)).build(), BodyHandlers.discarding());
+                        .send(
+                                HttpRequest.newBuilder(URI.create(server.url() + target))
+                                        .build(),
+                                BodyHandlers.discarding());
             }
 
             List<JsonNode> requests = server.bean(RequestJournal.class).after(0, null).stream()
@@ -155,11 +175,14 @@ class RequestsIT {
         account.send(orders, "two");
 
         assertThat(awaited.join().at("/requests")).hasSize(2);
-        assertThat(account.requests("action=SendMessage&queue=orders&exactly=2")).hasSize(2);
+        assertThat(account.requests("action=SendMessage&queue=orders&exactly=2"))
+                .hasSize(2);
         assertThat(account.requests("action=DeleteMessage&exactly=0")).isEmpty();
-        assertThat(account.requests("after=" + awaited.join().at("/cursor").stringValue())).isEmpty();
+        assertThat(account.requests("after=" + awaited.join().at("/cursor").stringValue()))
+                .isEmpty();
         assertThat(failure(account.get("requests?action=SendMessage&exactly=1"), 409))
-                .startsWith("Expected exactly 1 SendMessage request, but found 2:\n- SendMessage on orders: succeeded, 2 times\n");
+                .startsWith(
+                        "Expected exactly 1 SendMessage request, but found 2:\n- SendMessage on orders: succeeded, 2 times\n");
     }
 
     @Test
@@ -170,7 +193,8 @@ class RequestsIT {
                 .id("a")
                 .receiptHandle(account.receive(orders).get(0).receiptHandle())
                 .build();
-        assertThatThrownBy(() -> account.sqs.deleteMessageBatch(delete -> delete.queueUrl(orders).entries(entry, entry)))
+        assertThatThrownBy(() -> account.sqs.deleteMessageBatch(
+                        delete -> delete.queueUrl(orders).entries(entry, entry)))
                 .isInstanceOf(SqsException.class);
         account.receive(orders);
         account.receive(orders);
@@ -220,7 +244,8 @@ class RequestsIT {
 
         assertThat(account.requests("")).isEmpty();
         assertThat(account.requests("after=0")).hasSize(1);
-        assertThat(journal.otherAccounts(Set.of(), "orders"::equals, Long.MAX_VALUE)).contains(account.number);
+        assertThat(journal.otherAccounts(Set.of(), "orders"::equals, Long.MAX_VALUE))
+                .contains(account.number);
         assertThat(failure(account.get("requests?atLeast=1"), 408))
                 .contains("- A client is waiting for messages from orders\n");
         account.send(orders, "one");
@@ -233,7 +258,9 @@ class RequestsIT {
 
         stranger.send(account.createQueue("orders"), "one");
 
-        assertThat(account.requests("action=SendMessage")).isEqualTo(stranger.requests("")).hasSize(1);
+        assertThat(account.requests("action=SendMessage"))
+                .isEqualTo(stranger.requests(""))
+                .hasSize(1);
     }
 
     @Test
@@ -248,13 +275,14 @@ class RequestsIT {
                         "outcome=dropped&error=OverLimit", "Only a request that failed",
                         "fault=yes", "true or false",
                         "queu=orders", "no parameter queu")
-                .forEach((query, hint) ->
-                        assertThat(failure(account.get("requests?exactly=0&" + query), 400)).contains(hint));
+                .forEach((query, hint) -> assertThat(failure(account.get("requests?exactly=0&" + query), 400))
+                        .contains(hint));
         assertThat(failure(account.get("requests?action=PutMessages&queue=orders&exactly=0"), 409))
                 .startsWith("There can be no PutMessages request on orders, because SQS has no such action.");
         assertThat(failure(account.get("requests?exactly=0&fault=0"), 404)).contains("no fault 0");
 
         assertThatThrownBy(() -> account.send(orders + "-gone", "one")).isInstanceOf(SqsException.class);
-        assertThat(account.requests("queue=orders-gone&error=QueueDoesNotExist&exactly=1")).hasSize(1);
+        assertThat(account.requests("queue=orders-gone&error=QueueDoesNotExist&exactly=1"))
+                .hasSize(1);
     }
 }

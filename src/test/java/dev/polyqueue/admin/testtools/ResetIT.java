@@ -152,8 +152,6 @@ class ResetIT {
         }
     }
 
-
-
     @Test
     void aResetIsRepeatedIfItConflictsWithAnotherTransaction() throws Exception {
         String queue = account.createQueue("orders");

@@ -137,7 +137,8 @@ class SnapshotsIT {
         account.post("snapshots/base/restore", "");
         account.sqs.startMessageMoveTask(task -> task.sourceArn(arn));
 
-        assertThat(account.get("events?queue=orders&type=sent&atLeast=2&wait=60s").status())
+        assertThat(account.get("events?queue=orders&type=sent&atLeast=2&wait=60s")
+                        .status())
                 .isEqualTo(200);
     }
 

@@ -94,8 +94,7 @@ public final class TestAccount {
 
     CompletableFuture<Reply> begin(String method, String path, String json) {
         String own = path.contains("account=") ? "" : (path.contains("?") ? "&" : "?") + "account=" + number;
-        HttpRequest request = HttpRequest.newBuilder(
-                        URI.create(url + "/_polyqueue/" + path + own))
+        HttpRequest request = HttpRequest.newBuilder(URI.create(url + "/_polyqueue/" + path + own))
                 .header("Content-Type", "application/json")
                 .method(method, json.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(json))
                 .build();

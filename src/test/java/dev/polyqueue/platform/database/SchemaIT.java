@@ -117,8 +117,9 @@ class SchemaIT {
                 checksums.put(script.getFileName().toString(), "%08x".formatted(checksum.getValue()));
             }
         }
-        assertThat(checksums).containsExactlyInAnyOrderEntriesOf(
-                Map.of("V1__baseline.sql", "41b9f70e", "V2__test_accounts.sql", "7660044e"));
+        assertThat(checksums)
+                .containsExactlyInAnyOrderEntriesOf(
+                        Map.of("V1__baseline.sql", "41b9f70e", "V2__test_accounts.sql", "7660044e"));
     }
 
     @Test

@@ -52,7 +52,9 @@ final class AdminStory extends Story {
     void learnFrom(Operation operation, Operation.Example example, Answer answer) {
         if (operation.id().equals("listMessages")) {
             know("0.1797740548791.1", answer.json().at("/messages/0/key").stringValue());
-            know("5fea7756-0ea4-451a-a703-a558b933e274", answer.json().at("/messages/0/id").stringValue());
+            know(
+                    "5fea7756-0ea4-451a-a703-a558b933e274",
+                    answer.json().at("/messages/0/id").stringValue());
         } else if (operation.id().equals("addConsumerGroup")) {
             Operation show = find(ApiDocument.CONSOLE, "showQueue");
             Answer queue = caller.send(show, show.examples().get(0), text -> text.replace("peeked", "grouped"));

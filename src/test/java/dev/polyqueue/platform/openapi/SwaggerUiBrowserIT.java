@@ -1,6 +1,7 @@
 package dev.polyqueue.platform.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.polyqueue.api.mns.MnsSettings;
@@ -25,7 +26,6 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.support.ui.ExpectedConditions;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import org.openqa.selenium.support.ui.Select;
 
 /**

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import dev.polyqueue.testing.DataDirectory;
+import dev.polyqueue.testing.LongRun;
 import dev.polyqueue.testing.ServerProcess;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.trace.v1.Span;
@@ -18,7 +19,6 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Order;
-import dev.polyqueue.testing.LongRun;
 import org.junit.jupiter.api.Test;
 
 /** Tests a server with tracing enabled and an OpenTelemetry collector. */

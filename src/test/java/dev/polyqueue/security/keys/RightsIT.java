@@ -146,7 +146,8 @@ class RightsIT {
         }
 
         assertThat(server.bean(QueueService.class).all())
-                .filteredOn(queue -> server.bean(ApiNames.class).queueName(queue).equals(name))
+                .filteredOn(
+                        queue -> server.bean(ApiNames.class).queueName(queue).equals(name))
                 .map(queue -> queue.key().dialect() + " " + queue.account())
                 .containsExactly("MNS " + Mns.ACCOUNT, "MNS 43", "OCI oc1");
     }

@@ -152,7 +152,9 @@ public final class Polyqueue {
                             api,
                             name,
                             api,
-                            queues.stream().map(queue -> queue.getString("name")).toList()));
+                            queues.stream()
+                                    .map(queue -> queue.getString("name"))
+                                    .toList()));
         }
         if (found.size() > 1) {
             throw new IllegalArgumentException(

@@ -216,7 +216,9 @@ final class PolyqueueExtension
     /** The innermost first. */
     private static List<ExtensionContext> classContexts(ExtensionContext context) {
         List<ExtensionContext> contexts = new ArrayList<>();
-        for (ExtensionContext each = context; each != null; each = each.getParent().orElse(null)) {
+        for (ExtensionContext each = context;
+                each != null;
+                each = each.getParent().orElse(null)) {
             if (each.getTestClass().isPresent() && each.getTestMethod().isEmpty()) {
                 contexts.add(each);
             }

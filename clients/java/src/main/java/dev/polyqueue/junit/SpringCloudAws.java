@@ -30,13 +30,14 @@ final class SpringCloudAws {
     private SpringCloudAws() {}
 
     static void connect(ConfigurableApplicationContext context, Polyqueue account) {
-        context.addBeanFactoryPostProcessor(beans -> { // by then, all beans are defined
-            beans.registerSingleton(SqsCustomizer.class.getName(), new SqsCustomizer(account));
-            if (beans.getBeanNamesForType(AwsConnectionDetails.class, true, false).length == 0
-                    && !hasOtherEndpoint(context.getEnvironment())) {
-                beans.registerSingleton(Details.class.getName(), new Details(account));
-            }
-        });
+        context.addBeanFactoryPostProcessor(
+                beans -> { // by then, all beans are defined
+                    beans.registerSingleton(SqsCustomizer.class.getName(), new SqsCustomizer(account));
+                    if (beans.getBeanNamesForType(AwsConnectionDetails.class, true, false).length == 0
+                            && !hasOtherEndpoint(context.getEnvironment())) {
+                        beans.registerSingleton(Details.class.getName(), new Details(account));
+                    }
+                });
     }
 
     private static boolean hasOtherEndpoint(Environment environment) {

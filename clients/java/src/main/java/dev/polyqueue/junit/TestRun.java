@@ -74,7 +74,8 @@ final class TestRun {
         try {
             return ServerContainer.start(image.get());
         } catch (NoClassDefFoundError e) {
-            throw new IllegalStateException("POLYQUEUE_IMAGE needs the dependency org.testcontainers:testcontainers", e);
+            throw new IllegalStateException(
+                    "POLYQUEUE_IMAGE needs the dependency org.testcontainers:testcontainers", e);
         }
     }
 

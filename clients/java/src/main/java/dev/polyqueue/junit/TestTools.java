@@ -63,7 +63,10 @@ record TestTools(URI url, @Nullable String account) {
 
     JsonObject send(String method, String path, Map<String, ?> parameters, Map<String, ?> body) {
         HttpRequest.Builder request = HttpRequest.newBuilder(uri(path, parameters))
-                .timeout(parameters.containsKey("wait") || body.containsKey("wait") ? MAX_WAITING_RESPONSE : MAX_RESPONSE);
+                .timeout(
+                        parameters.containsKey("wait") || body.containsKey("wait")
+                                ? MAX_WAITING_RESPONSE
+                                : MAX_RESPONSE);
         if (body.isEmpty()) {
             request.method(method, BodyPublishers.noBody());
         } else {

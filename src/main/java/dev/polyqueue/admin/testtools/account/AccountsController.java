@@ -9,6 +9,7 @@ import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.api.oci.Tenancies;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.platform.web.ApiRequest;
 import dev.polyqueue.platform.web.InvalidRequest;
@@ -32,7 +33,6 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
-import dev.polyqueue.engine.queue.QueueKey;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Gives tests accounts of their own, and empties them between tests. */
@@ -95,7 +95,10 @@ class AccountsController {
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record AccountQueue(
-            String api, String name, @Nullable String url, @Nullable String id) {}
+            String api,
+            String name,
+            @Nullable String url,
+            @Nullable String id) {}
 
     /** @param inFlight how many messages were still in flight when the wait was over. They are gone too */
     record Reset(long inFlight) {}
@@ -189,8 +192,7 @@ class AccountsController {
                         apis.of(queue).queueUrl(queue, request),
                         apis.of(queue).queueId(queue)))
                 .toList();
-        return new AccountView(
-                accounts.name(), region(existing), key, ANY, Tenancies.named(key), all);
+        return new AccountView(accounts.name(), region(existing), key, ANY, Tenancies.named(key), all);
     }
 
     private String region(List<Queue> existing) {

@@ -66,8 +66,7 @@ public final class QuietAccounts {
      */
     CompletableFuture<Long> awaitNothingInFlight(Set<String> accounts, Duration atMost) {
         long deadline = System.nanoTime() + atMost.toNanos();
-        return repeat(
-                () -> count(accounts, messages::countInFlight), inFlight -> inFlight == 0 || isOver(deadline));
+        return repeat(() -> count(accounts, messages::countInFlight), inFlight -> inFlight == 0 || isOver(deadline));
     }
 
     /**

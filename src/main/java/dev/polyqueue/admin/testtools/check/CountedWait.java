@@ -33,7 +33,11 @@ final class CountedWait {
     CompletableFuture<Void> await(Set<String> accounts, ExpectedCount expected, IntSupplier count) {
         return waits.until(accounts, expected.maxWait(), () -> count.getAsInt() >= expected.count())
                 .thenCompose(enough -> expected.isExact() && count.getAsInt() == expected.count()
-                        ? settle(accounts, expected.settle(), expected.maxWait(), () -> count.getAsInt() > expected.count())
+                        ? settle(
+                                accounts,
+                                expected.settle(),
+                                expected.maxWait(),
+                                () -> count.getAsInt() > expected.count())
                         : CompletableFuture.<Void>completedFuture(null));
     }
 

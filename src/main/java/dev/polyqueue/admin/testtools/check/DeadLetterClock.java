@@ -56,8 +56,8 @@ class DeadLetterClock {
     CompletableFuture<MessageCopy> advance(
             Set<String> accounts, SourceFilter filter, Duration maxWait, Duration processingTime) {
         long reset = lastReset(accounts);
-        return waits.untilQueried(accounts, maxWait, () -> finder.find(accounts, filter)
-                        .thenApply(found -> !found.isEmpty()))
+        return waits.untilQueried(
+                        accounts, maxWait, () -> finder.find(accounts, filter).thenApply(found -> !found.isEmpty()))
                 .thenCompose(exists -> finder.require(accounts, filter, 408))
                 .thenCompose(found -> {
                     List<EventSource> sources =
@@ -65,7 +65,8 @@ class DeadLetterClock {
                     if (sources.isEmpty()) {
                         throw CheckFailed.conflict(
                                 "NoDeadLetterQueue",
-                                "No message can be dead-lettered" + filter.after("from") + ", which has no dead-letter queue.",
+                                "No message can be dead-lettered" + filter.after("from")
+                                        + ", which has no dead-letter queue.",
                                 accounts);
                     }
                     return new Run(accounts, reset, filter, sources, maxWait, processingTime).nextDelivery();
@@ -216,11 +217,13 @@ class DeadLetterClock {
             if (!left.isEmpty()) {
                 String why = inTime
                         ? "none was" + Words.within(Durations.MAX_WAIT)
-                        : (receives() == 0 ? "nobody received one" : "nobody received one again") + Words.within(maxWait);
+                        : (receives() == 0 ? "nobody received one" : "nobody received one again")
+                                + Words.within(maxWait);
                 return CheckFailed.timeout(expected + why + ":" + texts.states(left), accounts);
             }
             List<MessageCopy> gone = copies.stream()
-                    .filter(copy -> copy.last().number() >= goneBefore && copy.last().type() != EventType.DEAD_LETTERED)
+                    .filter(copy ->
+                            copy.last().number() >= goneBefore && copy.last().type() != EventType.DEAD_LETTERED)
                     .toList();
             if (gone.isEmpty()) {
                 return CheckFailed.timeout(expected + "none arrived" + Words.within(maxWait) + ".", accounts);

@@ -77,8 +77,8 @@ class DeadLetterClockController {
             content = @Content(schema = @Schema(implementation = Problem.class)))
     CompletableFuture<DeadLettered> advanceUntilDeadLettered(
             TestAccounts accounts,
-            @RequestBody(required = false) @Schema(implementation = UntilDeadLettered.class)
-                    @Nullable Map<String, Object> fields) {
+            @RequestBody(required = false) @Schema(implementation = UntilDeadLettered.class) @Nullable
+                    Map<String, Object> fields) {
         UntilDeadLettered request = StrictJson.read(fields == null ? Map.of() : fields, UntilDeadLettered.class);
         if (request.queue == null) {
             throw new InvalidRequest("Say which queue to watch, such as {\"queue\": \"orders\"}");

@@ -118,7 +118,8 @@ final class EventFilter {
                     .toList();
         }
         return switch (name) {
-            case "messageId" -> event -> Stream.ofNullable(names.messageId(event)).toList();
+            case "messageId" ->
+                event -> Stream.ofNullable(names.messageId(event)).toList();
             case "messageGroup" ->
                 event -> Stream.ofNullable(event.message().messageGroup()).toList();
             case "body", "bodyContains" -> event -> inBody(event, MessageBodies::layers);
@@ -160,11 +161,13 @@ final class EventFilter {
 
     /** What the message of an event has instead of what is expected, such as "body.id=41" or "no attribute.color". */
     List<String> differences(MessageEvent event) {
-        return differences.computeIfAbsent(event.message(), message -> criteria.stream()
-                .filter(criterion -> !criterion.test.test(event))
-                .map(criterion -> criterion.difference(event))
-                .distinct()
-                .toList());
+        return differences.computeIfAbsent(
+                event.message(),
+                message -> criteria.stream()
+                        .filter(criterion -> !criterion.test.test(event))
+                        .map(criterion -> criterion.difference(event))
+                        .distinct()
+                        .toList());
     }
 
     /** Such as "event" or "sent event". */

@@ -38,7 +38,6 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping(TestToolsPaths.BASE + "/events")
 class EventsController {
 
-
     private final History history;
     private final EventChecks checks;
     private final SourceFinder finder;

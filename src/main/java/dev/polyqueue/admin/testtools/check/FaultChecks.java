@@ -68,8 +68,8 @@ class FaultChecks {
         Fault fault = faults.find(accounts, id).orElseThrow(() -> unknown(accounts, id));
         Integer times = fault.request().times();
         if (times != null && hits > times) {
-            throw new InvalidRequest("hits is " + hits + ", but " + fault + " hits only " + Words.count(times, "request")
-                    + ". Add it with times = " + hits);
+            throw new InvalidRequest("hits is " + hits + ", but " + fault + " hits only "
+                    + Words.count(times, "request") + ". Add it with times = " + hits);
         }
         return waits.until(accounts, wait, () -> fault.answers() >= hits || fault.isOver() && fault.hits() < hits)
                 .thenCompose(over -> fault.answers() >= hits
@@ -82,11 +82,13 @@ class FaultChecks {
     private static String notHit(Fault fault, int wanted, Duration wait, String reason) {
         int hits = fault.hits();
         if (hits >= wanted) {
-            return "Expected the response to " + (wanted == 1 ? "the request" : Words.count(wanted, "request")) + " that "
-                    + fault + " has hit" + Words.within(wait) + ", but a delay or a long poll is not over yet.";
+            return "Expected the response to " + (wanted == 1 ? "the request" : Words.count(wanted, "request"))
+                    + " that " + fault + " has hit" + Words.within(wait)
+                    + ", but a delay or a long poll is not over yet.";
         }
         return "Expected " + fault + " to hit " + (wanted == 1 ? "a request" : Words.count(wanted, "request"))
-                + (fault.isOver() ? "" : Words.within(wait)) + ", but it hit " + (hits == 0 ? "none" : hits) + ". " + reason;
+                + (fault.isOver() ? "" : Words.within(wait)) + ", but it hit " + (hits == 0 ? "none" : hits) + ". "
+                + reason;
     }
 
     /**
@@ -150,10 +152,11 @@ class FaultChecks {
                     : "It expired after " + fault.request().expiresIn() + ". To keep it longer, raise expiresIn.";
         }
         List<RequestView> since = requests.stream()
-                .filter(request -> request.number() > fault.addedAfter() && !fault.id().equals(request.fault()))
+                .filter(request ->
+                        request.number() > fault.addedAfter() && !fault.id().equals(request.fault()))
                 .toList();
-        Optional<String> spared = latest(since, request -> matches(fault, request))
-                .map(request -> whySpared(accounts, fault, request));
+        Optional<String> spared =
+                latest(since, request -> matches(fault, request)).map(request -> whySpared(accounts, fault, request));
         if (spared.isPresent()) {
             return spared.get();
         }
@@ -189,7 +192,8 @@ class FaultChecks {
                     + " to be received from a queue that is not FIFO.";
         }
         if (!accounts.contains(request.account())) {
-            return came + " with the credentials of account " + request.account() + ", which this fault does not apply to.";
+            return came + " with the credentials of account " + request.account()
+                    + ", which this fault does not apply to.";
         }
         return request.outcome() == Outcome.FAILED && request.failedEntries() == null
                 ? came + ", but failed with " + request.error() + " before the fault could hit it."
@@ -204,7 +208,8 @@ class FaultChecks {
         List<String> kinds = new ArrayList<>();
         counts.entrySet().stream()
                 .limit(MAX_LISTED)
-                .forEach(kind -> kinds.add(kind.getKey() + (kind.getValue() == 1 ? "" : " (" + kind.getValue() + " times)")));
+                .forEach(kind ->
+                        kinds.add(kind.getKey() + (kind.getValue() == 1 ? "" : " (" + kind.getValue() + " times)")));
         if (counts.size() > MAX_LISTED) {
             kinds.add("others");
         }

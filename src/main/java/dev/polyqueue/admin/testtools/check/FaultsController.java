@@ -41,7 +41,6 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping(TestToolsPaths.BASE + "/faults")
 class FaultsController {
 
-
     private final Faults faults;
     private final ApiNames apis;
     private final History history;
@@ -91,7 +90,6 @@ class FaultsController {
         faults.add(fault);
         return FaultView.of(fault);
     }
-
 
     /** Lists the faults and how many requests they have hit. */
     @GetMapping

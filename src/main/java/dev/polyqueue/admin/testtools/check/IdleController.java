@@ -113,22 +113,25 @@ class IdleController {
         Duration maxWait = Durations.wait(wait);
         String server = Reports.serverUrl(request);
         AtomicReference<Left> left = new AtomicReference<>();
-        return finder.require(owners, filter, 409).thenCompose(sources -> waits.untilQueried(
-                        owners, maxWait, () -> count(sources).thenApply(counted -> {
-                            left.set(counted);
-                            return counted.isNone();
-                        }))
-                .thenApply(isIdle -> {
-                    Left counted = Objects.requireNonNull(left.get());
-                    if (isIdle) {
-                        wrongAccount.refuse(owners, name + " is idle");
-                        return ResponseEntity.ok(counted);
-                    }
-                    String text = "Expected no message to be left" + filter + Words.within(maxWait)
-                            + explanation(owners, sources, counted);
-                    return ResponseEntity.status(408)
-                            .body(new NotIdle("Timeout", reports.complete(text, owners, server), 408, counted));
-                }));
+        return finder.require(owners, filter, 409)
+                .thenCompose(sources -> waits.untilQueried(
+                                owners,
+                                maxWait,
+                                () -> count(sources).thenApply(counted -> {
+                                    left.set(counted);
+                                    return counted.isNone();
+                                }))
+                        .thenApply(isIdle -> {
+                            Left counted = Objects.requireNonNull(left.get());
+                            if (isIdle) {
+                                wrongAccount.refuse(owners, name + " is idle");
+                                return ResponseEntity.ok(counted);
+                            }
+                            String text = "Expected no message to be left" + filter + Words.within(maxWait)
+                                    + explanation(owners, sources, counted);
+                            return ResponseEntity.status(408)
+                                    .body(new NotIdle("Timeout", reports.complete(text, owners, server), 408, counted));
+                        }));
     }
 
     private CompletableFuture<Left> count(List<EventSource> sources) {

@@ -37,8 +37,8 @@ final class MessageTexts {
 
     /** A line for each of the first messages, each after a line break. Those that fared alike share one. */
     String states(List<MessageCopy> copies) {
-        Map<Object, List<MessageCopy>> alike = copies.stream()
-                .collect(Collectors.groupingBy(this::likeness, LinkedHashMap::new, Collectors.toList()));
+        Map<Object, List<MessageCopy>> alike =
+                copies.stream().collect(Collectors.groupingBy(this::likeness, LinkedHashMap::new, Collectors.toList()));
         return alike.values().stream()
                 .limit(MAX_LINES)
                 .map(same -> "\n- " + message(same.get(0).last()) + " " + state(same.get(0))
@@ -86,7 +86,9 @@ final class MessageTexts {
         String reason = last.detail() == null ? "" : " (" + last.detail() + ")";
         return switch (last.type()) {
             case SENT, DEDUPLICATED ->
-                isHidden(copy) ? "is delayed in " + where + remaining : "waits in " + where + ", where nobody has received it";
+                isHidden(copy)
+                        ? "is delayed in " + where + remaining
+                        : "waits in " + where + ", where nobody has received it";
             case RECEIVED, EXTENDED ->
                 copy.receives() == 0 && isHidden(copy)
                         ? "is hidden in " + where + remaining

@@ -50,7 +50,8 @@ final class Reports {
     String of(Set<String> accounts, String serverUrl) {
         List<MessageEvent> events = history.sinceReset(accounts);
         if (events.isEmpty()) {
-            return complete("Nothing has happened to any message in " + Words.accounts(accounts) + ".", accounts, serverUrl);
+            return complete(
+                    "Nothing has happened to any message in " + Words.accounts(accounts) + ".", accounts, serverUrl);
         }
         StringBuilder text = new StringBuilder("Latest events in " + Words.accounts(accounts) + ":");
         events.stream()

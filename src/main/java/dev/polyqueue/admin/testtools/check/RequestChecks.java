@@ -69,7 +69,8 @@ class RequestChecks {
         return countedWait
                 .await(accounts, expected, new Counter(accounts, after, filter))
                 .thenCompose(waited -> checkSource(accounts, filter, expected))
-                .thenApplyAsync(known -> verdict(accounts, journal.select(accounts, after), filter, expected), executor);
+                .thenApplyAsync(
+                        known -> verdict(accounts, journal.select(accounts, after), filter, expected), executor);
     }
 
     /** Reads only what is new each time, because every request to the APIs needs the lock of the journal. */
@@ -120,8 +121,9 @@ class RequestChecks {
         if (name == null) {
             return CompletableFuture.completedFuture(null);
         }
-        List<RequestView> naming =
-                journal.after(0, accounts).stream().filter(filter::selectsSource).toList();
+        List<RequestView> naming = journal.after(0, accounts).stream()
+                .filter(filter::selectsSource)
+                .toList();
         if (naming.stream().anyMatch(request -> !expected.isNone() || filter.selectsAction(request))) {
             return CompletableFuture.completedFuture(null);
         }

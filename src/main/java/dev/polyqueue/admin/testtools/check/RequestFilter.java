@@ -103,7 +103,9 @@ final class RequestFilter {
                 && selectsSource(request)
                 && (outcome == null || outcome == request.outcome())
                 && (error == null || request.error() != null && errorCodes.contains(request.error()))
-                && (fault == null || fault.equals(request.fault()) || fault.equals(String.valueOf(request.fault() != null)));
+                && (fault == null
+                        || fault.equals(request.fault())
+                        || fault.equals(String.valueOf(request.fault() != null)));
     }
 
     boolean selectsAction(RequestView request) {

@@ -27,7 +27,6 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping(TestToolsPaths.BASE + "/requests")
 class RequestsController {
 
-
     private final RequestChecks checks;
     private final ApiNames apis;
 

@@ -54,8 +54,7 @@ final class SourceFinder {
         this.topics = topics;
         this.messages = messages;
         this.names = names;
-        this.defaultAccounts =
-                TestAccounts.defaultsOf(apis.all()).names();
+        this.defaultAccounts = TestAccounts.defaultsOf(apis.all()).names();
         this.executor = accountExecutor;
     }
 
@@ -147,12 +146,13 @@ final class SourceFinder {
                 source instanceof InQueue in ? in.queue().key() : ((InTopic) source).topic(), source));
         Collection<EventSource> named = distinct.values();
         if (name != null && named.stream().map(EventSource::dialect).distinct().count() < named.size()) {
-            throw new InvalidRequest("There are " + named.size() + (found.get(0) instanceof InQueue ? " queues" : " topics")
-                    + " named " + name + ". Choose one: "
-                    + named.stream()
-                            .map(source -> unambiguousName(source, named))
-                            .sorted()
-                            .collect(Collectors.joining(" or ")));
+            throw new InvalidRequest(
+                    "There are " + named.size() + (found.get(0) instanceof InQueue ? " queues" : " topics")
+                            + " named " + name + ". Choose one: "
+                            + named.stream()
+                                    .map(source -> unambiguousName(source, named))
+                                    .sorted()
+                                    .collect(Collectors.joining(" or ")));
         }
     }
 

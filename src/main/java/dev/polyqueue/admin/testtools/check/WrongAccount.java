@@ -3,20 +3,20 @@ package dev.polyqueue.admin.testtools.check;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.Words;
+import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.journal.RequestJournal;
 import dev.polyqueue.admin.testtools.journal.RequestView;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.platform.settings.PolyqueueSettings;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.List;
-import java.util.Collections;
-import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.platform.settings.PolyqueueSettings;
-import dev.polyqueue.admin.testtools.history.History;
 import org.springframework.stereotype.Component;
 
 /** Notices that the application under test uses another account than the test, so that nothing can happen in that of the test. */
@@ -36,7 +36,8 @@ final class WrongAccount {
     /** Whether all requests come from one test run. On other servers, a request may have nothing to do with the test. */
     private final boolean isEphemeral;
 
-    WrongAccount(RequestJournal journal, QueueService queues, ApiNames apis, History history, PolyqueueSettings settings) {
+    WrongAccount(
+            RequestJournal journal, QueueService queues, ApiNames apis, History history, PolyqueueSettings settings) {
         this.journal = journal;
         this.queues = queues;
         this.apis = apis;
@@ -66,12 +67,14 @@ final class WrongAccount {
         boolean isUsed = journal.isUsed(accounts);
         if (other.isEmpty()) {
             return isUsed
-                    ? refusedReceives(accounts).or(() -> refusedInDefaultAccount(accounts).filter(text -> isEphemeral))
+                    ? refusedReceives(accounts)
+                            .or(() -> refusedInDefaultAccount(accounts).filter(text -> isEphemeral))
                     : Optional.of("No client has ever used " + own
                             + ": the application has not started, or has another endpoint or other credentials.");
         }
         return Optional.of("The application seems to use the default account " + other.get()
-                + ", where queues of the same names are in use. No client has ever " + (isUsed ? "received in " : "used ")
+                + ", where queues of the same names are in use. No client has ever "
+                + (isUsed ? "received in " : "used ")
                 + own + ". " + REMEDY);
     }
 
@@ -97,7 +100,8 @@ final class WrongAccount {
         return Optional.of("Every receive in " + Words.accounts(accounts) + " was refused."
                 + (regions.isEmpty()
                         ? ""
-                        : " Its SQS queues are in " + Words.list(regions) + ", and clients of other regions do not find them."));
+                        : " Its SQS queues are in " + Words.list(regions)
+                                + ", and clients of other regions do not find them."));
     }
 
     private Optional<String> refusedInDefaultAccount(Set<String> accounts) {

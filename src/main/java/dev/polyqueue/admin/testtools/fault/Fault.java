@@ -1,7 +1,5 @@
 package dev.polyqueue.admin.testtools.fault;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
@@ -11,6 +9,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -113,7 +113,9 @@ public final class Fault {
     /** Whether it lets only some entries of a call fail, and not the call. */
     boolean isForEntriesOf(ApiCall call) {
         return request.entries() != null
-                && Objects.requireNonNull(apis.get(call.dialect())).partialActions().contains(call.action());
+                && Objects.requireNonNull(apis.get(call.dialect()))
+                        .partialActions()
+                        .contains(call.action());
     }
 
     /** How many more requests it will hit; null if that is left to chance. */
@@ -160,7 +162,8 @@ public final class Fault {
     /** Completes after the delay, or when the fault is removed, so that no request is held back into the next test. */
     CompletableFuture<?> pause() {
         return CompletableFuture.anyOf(
-                removal, new CompletableFuture<Boolean>().completeOnTimeout(true, delay.toNanos(), TimeUnit.NANOSECONDS));
+                removal,
+                new CompletableFuture<Boolean>().completeOnTimeout(true, delay.toNanos(), TimeUnit.NANOSECONDS));
     }
 
     /** Whether it may hit another request. */
@@ -198,7 +201,8 @@ public final class Fault {
 
     /** Whether a request, as the journal names it, has its action and its queue. */
     public boolean matches(Dialect dialect, String action, @Nullable String queue) {
-        return matchesAction(dialect, action) && (request.queue() == null || request.queue().equals(queue));
+        return matchesAction(dialect, action)
+                && (request.queue() == null || request.queue().equals(queue));
     }
 
     /** A fault without an action spares what is no action of the API, such as a CORS preflight. */
@@ -212,7 +216,6 @@ public final class Fault {
         }
         return FaultRequest.actions(api, effect, request.entries() != null).contains(action);
     }
-
 
     /** Whether it applies to receives from a queue. */
     public boolean matches(Queue queue) {

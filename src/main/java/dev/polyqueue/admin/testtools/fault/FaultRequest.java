@@ -59,7 +59,6 @@ public record FaultRequest(
     /** Only names of FIFO queues can have it. */
     private static final String FIFO_SUFFIX = ".fifo";
 
-
     /** Shows what applies by default as if the test had written it. */
     public FaultRequest {
         error = Boolean.FALSE.equals(error) ? null : "true".equals(error) ? Boolean.TRUE : error;
@@ -164,15 +163,17 @@ public record FaultRequest(
         return duration;
     }
 
-
     /** The APIs that have the action and the error. */
     private Map<Dialect, ApiDescription> apis(Effect effect, List<ApiDescription> all) {
         List<ApiDescription> found = all;
         if (action != null) {
             String otherwise = effect.isForMessages()
                     ? "No action that receives messages is called "
-                    : entries != null ? "No action whose entries can fail one by one is called " : "There is no action ";
-            found = KnownNames.apisWith(action, otherwise + action, api -> actions(api, effect, entries != null), found);
+                    : entries != null
+                            ? "No action whose entries can fail one by one is called "
+                            : "There is no action ";
+            found = KnownNames.apisWith(
+                    action, otherwise + action, api -> actions(api, effect, entries != null), found);
         }
         String code = errorCode();
         if (code != null) {
@@ -192,7 +193,4 @@ public record FaultRequest(
                 .flatMap(forms -> Stream.of(forms.getKey(), forms.getValue()))
                 .collect(Collectors.toSet());
     }
-
-
-
 }

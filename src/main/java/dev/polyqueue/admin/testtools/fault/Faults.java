@@ -67,13 +67,12 @@ public final class Faults implements FaultInjector, AccountState {
             long kept = all.size() < MAX_FAULTS ? KEPT_NANOS : 0;
             remove(old -> old.nanosLeft() <= -kept);
             if (all.size() >= MAX_FAULTS) {
-                throw InvalidRequest.conflict("The server has " + MAX_FAULTS + " faults. End some, or reset their accounts");
+                throw InvalidRequest.conflict(
+                        "The server has " + MAX_FAULTS + " faults. End some, or reset their accounts");
             }
             all = Stream.concat(all.stream(), Stream.of(fault)).toList();
         }
-        polls.stream()
-                .sorted(Comparator.comparingLong(poll -> poll.since))
-                .forEach(poll -> poll.offer(fault));
+        polls.stream().sorted(Comparator.comparingLong(poll -> poll.since)).forEach(poll -> poll.offer(fault));
     }
 
     /** The faults of some accounts since their reset, also those whose time is over. */
@@ -112,7 +111,6 @@ public final class Faults implements FaultInjector, AccountState {
         }
     }
 
-
     /** The faults of some accounts that are not over, in the order in which they were added. */
     public List<Fault> active(Set<String> accounts) {
         return all.stream()
@@ -131,10 +129,6 @@ public final class Faults implements FaultInjector, AccountState {
         all.stream().filter(condition).forEach(Fault::remove);
         all = all.stream().filter(condition.negate()).toList();
     }
-
-
-
-
 
     @Override
     public <R> CompletableFuture<? extends R> run(

@@ -203,12 +203,11 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
 
     @Override
     public void ended(Push push, Push.Outcome outcome, @Nullable String reason) {
-        List<EventType> types =
-                switch (outcome) {
-                    case DELIVERED -> List.of(EventType.PUSHED);
-                    case FAILED -> List.of(EventType.PUSH_FAILED);
-                    case DROPPED -> List.of(EventType.PUSH_FAILED, EventType.PUSH_ABANDONED);
-                };
+        List<EventType> types = switch (outcome) {
+            case DELIVERED -> List.of(EventType.PUSHED);
+            case FAILED -> List.of(EventType.PUSH_FAILED);
+            case DROPPED -> List.of(EventType.PUSH_FAILED, EventType.PUSH_ABANDONED);
+        };
         String account = push.topic().account();
         long now = clocks.now(account);
         InTopic source = InTopic.of(push.topic(), List.of(push.subscription()));

@@ -72,7 +72,8 @@ public sealed interface EventSource {
         @Override
         public Object identity() {
             return List.of(
-                    queue.key(), consumerGroups.stream().map(ConsumerGroup::name).toList());
+                    queue.key(),
+                    consumerGroups.stream().map(ConsumerGroup::name).toList());
         }
 
         /** Every event is looked up by its source, so this does not read the whole definition of the queue. */

@@ -30,7 +30,6 @@ public final class History implements AccountState {
     /** For how many messages to know that their content was written, as a power of 2. It is written again for the others. */
     private static final int WRITTEN_BITS = 15;
 
-
     private final class Account {
         EventLog log = new EventLog(maxChunk, chunks::add);
 
@@ -118,7 +117,6 @@ public final class History implements AccountState {
         return account == null ? 0 : account.log.resetAt();
     }
 
-
     /** The events of some accounts since the last reset of each, in their order. */
     public List<MessageEvent> sinceReset(Set<String> names) {
         return read(names, this::resetAt);
@@ -191,7 +189,6 @@ public final class History implements AccountState {
         return clients;
     }
 
-
     /**
      * Runs an action after each new event of some accounts. Returns what ends that.
      *
@@ -199,15 +196,19 @@ public final class History implements AccountState {
      */
     public synchronized Runnable listen(Set<String> names, Runnable action) {
         for (String name : names) {
-            listeners.merge(name, List.of(action), (others, added) -> Stream.concat(others.stream(), added.stream())
-                    .toList());
+            listeners.merge(
+                    name,
+                    List.of(action),
+                    (others, added) ->
+                            Stream.concat(others.stream(), added.stream()).toList());
         }
         return () -> names.forEach(name -> stopListening(name, action));
     }
 
     private synchronized void stopListening(String name, Runnable action) {
         listeners.computeIfPresent(name, (key, actions) -> {
-            List<Runnable> others = actions.stream().filter(each -> each != action).toList();
+            List<Runnable> others =
+                    actions.stream().filter(each -> each != action).toList();
             return others.isEmpty() ? null : others;
         });
         Account account = accounts.get(name);

@@ -91,7 +91,8 @@ public final class SourceNames {
                         && owners(in)
                                 .anyMatch(owner -> isOcidOf(owner.name(), text)
                                         || owner.primary()
-                                                && text.endsWith("." + in.queue().key().name()));
+                                                && text.endsWith(
+                                                        "." + in.queue().key().name()));
     }
 
     private static Stream<ConsumerGroup> owners(InQueue source) {

@@ -72,8 +72,8 @@ public final class TracedMessage {
             if (event.type() != EventType.DEDUPLICATED) {
                 for (EventSource source : event.source().split()) {
                     MessageCopy before = copies.get(source.identity());
-                    int receives = (before == null ? 0 : before.receives())
-                            + (event.type() == EventType.RECEIVED ? 1 : 0);
+                    int receives =
+                            (before == null ? 0 : before.receives()) + (event.type() == EventType.RECEIVED ? 1 : 0);
                     long arrival = before == null ? event.number() : before.arrival();
                     copies.put(source.identity(), new MessageCopy(source, arrival, event, receives));
                 }

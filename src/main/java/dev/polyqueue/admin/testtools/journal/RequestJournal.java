@@ -45,7 +45,8 @@ public final class RequestJournal implements CallListener, AccountState {
     private static final int MAX_UNUSUAL_LINES = 5;
 
     /** A receive that has not been answered yet. */
-    private record Poll(String account, String owner, @Nullable String queue) {}
+    private record Poll(
+            String account, String owner, @Nullable String queue) {}
 
     private final History history;
     private final Faults faults;
@@ -88,7 +89,9 @@ public final class RequestJournal implements CallListener, AccountState {
         String account = accountOf(call);
         String owner = ownerOf(call, account);
         List<Fault> hitBy = faults.thatHit(call);
-        String fault = call.fault() != null || hitBy.isEmpty() ? call.fault() : hitBy.get(0).id();
+        String fault = call.fault() != null || hitBy.isEmpty()
+                ? call.fault()
+                : hitBy.get(0).id();
         boolean isReceive = apis.get().isReceive(call.dialect(), call.action());
         CallEntries entries = call.entries();
         Integer count = entries.count();
@@ -121,7 +124,9 @@ public final class RequestJournal implements CallListener, AccountState {
                     message,
                     fault,
                     isReceive && error != null ? null : count,
-                    count == null || isReceive ? null : Integer.valueOf(entries.failures().size()),
+                    count == null || isReceive
+                            ? null
+                            : Integer.valueOf(entries.failures().size()),
                     1,
                     TimeUnit.NANOSECONDS.toMillis(call.elapsedNanos()));
             polls.remove(call);
@@ -259,7 +264,8 @@ public final class RequestJournal implements CallListener, AccountState {
      */
     public String summary(Set<String> accounts) {
         List<RequestView> requests = select(accounts, null).requests;
-        List<String> polled = polledQueues(accounts).stream().distinct().sorted().toList();
+        List<String> polled =
+                polledQueues(accounts).stream().distinct().sorted().toList();
         if (requests.isEmpty() && polled.isEmpty()) {
             return mark(accounts) > 0 ? "There were no requests since the last reset." : "There were no requests.";
         }

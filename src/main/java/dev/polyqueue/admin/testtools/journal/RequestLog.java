@@ -2,17 +2,18 @@ package dev.polyqueue.admin.testtools.journal;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.function.BiConsumer;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The latest requests of all accounts, and what is known of these accounts, in a bounded number of bytes. Not thread-safe:
  * {@link RequestJournal} holds the lock.
@@ -37,7 +38,8 @@ final class RequestLog {
         long droppedUntil;
     }
 
-    private record QueueName(String account, String api, @Nullable String queue) {
+    private record QueueName(
+            String account, String api, @Nullable String queue) {
         static QueueName of(RequestView request) {
             return new QueueName(request.account(), request.api(), request.queue());
         }
@@ -154,13 +156,14 @@ final class RequestLog {
 
     void mark(Set<String> accounts, long number) {
         accounts.forEach(account -> marks.put(account, number));
-        emptyReceives.values().removeIf(entry -> accounts.contains(entry.request.account()) || accounts.contains(entry.owner));
+        emptyReceives
+                .values()
+                .removeIf(entry -> accounts.contains(entry.request.account()) || accounts.contains(entry.owner));
     }
 
     long mark(String account) {
         return marks.getOrDefault(account, 0L);
     }
-
 
     /** Passes each request with a higher number than the given one to a consumer, with the account of its queue. */
     void forEach(long after, BiConsumer<RequestView, String> consumer) {

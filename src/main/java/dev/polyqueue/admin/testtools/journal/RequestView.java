@@ -109,9 +109,8 @@ public record RequestView(
             return "got no response";
         }
         if (outcome == Outcome.FAILED) {
-            String which = failedEntries == null || entries == null
-                    ? ""
-                    : failedEntries + " of " + entries(entries) + " ";
+            String which =
+                    failedEntries == null || entries == null ? "" : failedEntries + " of " + entries(entries) + " ";
             boolean explains = fault == null && errorMessage != null && !errorMessage.isEmpty();
             return which + "failed with " + error + (explains ? " (" + errorMessage + ")" : "");
         }

@@ -52,8 +52,8 @@ class MnsDescription extends ApiDescription implements TopicActions {
             "DeleteMessage", "BatchDeleteMessage");
 
     /** The errors that a test can ask for. */
-    private static final Map<String, ErrorCode> FAULTS = Stream.of(ErrorCode.values())
-            .collect(Collectors.toUnmodifiableMap(ErrorCode::code, Function.identity()));
+    private static final Map<String, ErrorCode> FAULTS =
+            Stream.of(ErrorCode.values()).collect(Collectors.toUnmodifiableMap(ErrorCode::code, Function.identity()));
 
     private static final String NAME = "name";
 

@@ -1,10 +1,10 @@
 package dev.polyqueue.api.mns.message;
 
-import java.util.ArrayList;
-import dev.polyqueue.platform.web.CallEntries;
-import java.util.function.Function;
 import dev.polyqueue.api.mns.error.MnsException;
+import dev.polyqueue.platform.web.CallEntries;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

@@ -56,7 +56,8 @@ class MnsMessageController {
     @RootElement("Messages")
     CompletableFuture<ResponseEntity<BatchSendMessageResponse>> batchSendMessage(
             MnsCaller caller,
-            @PathVariable("queueName") Queue queue, @Valid @RequestBody BatchSendMessageRequest request) {
+            @PathVariable("queueName") Queue queue,
+            @Valid @RequestBody BatchSendMessageRequest request) {
         return messages.sendBatch(caller, queue, request)
                 .thenApply(response -> ResponseEntity.status(
                                 response.allSent() ? HttpStatus.CREATED : HttpStatus.INTERNAL_SERVER_ERROR)

@@ -69,7 +69,8 @@ class MnsMessageService {
     }
 
     /** Sends the valid messages of a batch, and refuses each of the others on its own (contract section 3.4). */
-    CompletableFuture<BatchSendMessageResponse> sendBatch(MnsCaller caller, Queue queue, BatchSendMessageRequest request) {
+    CompletableFuture<BatchSendMessageResponse> sendBatch(
+            MnsCaller caller, Queue queue, BatchSendMessageRequest request) {
         return onCurrent(queue, current -> {
             List<BatchEntry<NewMessage>> entries = BatchEntry.read(
                     request.message(),
@@ -198,7 +199,8 @@ class MnsMessageService {
     }
 
     /** Deletes the messages that can be deleted, and lists the others. A handle is valid only once in a batch. */
-    CompletableFuture<BatchDeleteMessageResponse> deleteBatch(MnsCaller caller, Queue queue, BatchDeleteMessageRequest request) {
+    CompletableFuture<BatchDeleteMessageResponse> deleteBatch(
+            MnsCaller caller, Queue queue, BatchDeleteMessageRequest request) {
         List<String> handles =
                 request.receiptHandle().stream().map(String::strip).toList();
         Set<String> seen = new HashSet<>();

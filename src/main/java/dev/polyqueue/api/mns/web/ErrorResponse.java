@@ -1,7 +1,7 @@
 package dev.polyqueue.api.mns.web;
 
-import dev.polyqueue.platform.web.ApiError;
 import dev.polyqueue.api.mns.xml.XmlRoot;
+import dev.polyqueue.platform.web.ApiError;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,5 +19,4 @@ public record ErrorResponse(
         String message,
         String requestId,
         String hostId,
-        @Nullable String stringToSign)
-        implements ApiError {}
+        @Nullable String stringToSign) implements ApiError {}

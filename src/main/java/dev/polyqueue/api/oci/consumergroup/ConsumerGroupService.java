@@ -140,7 +140,8 @@ public class ConsumerGroupService {
 
     private Stream<OciConsumerGroup> candidates(String account, @Nullable String queueId, @Nullable String id) {
         if (queueId != null) {
-            OciQueue queue = directory.findQueue(account, queueId).orElseThrow(() -> OciErrors.notFound("queue " + queueId));
+            OciQueue queue =
+                    directory.findQueue(account, queueId).orElseThrow(() -> OciErrors.notFound("queue " + queueId));
             return directory.consumerGroups(queue).stream();
         }
         return id != null

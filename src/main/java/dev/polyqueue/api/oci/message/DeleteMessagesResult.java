@@ -1,7 +1,7 @@
 package dev.polyqueue.api.oci.message;
 
-import java.util.stream.Stream;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The result of DeleteMessages, with an entry for each of the request, in its order. */
 record DeleteMessagesResult(long serverFailures, long clientFailures, List<DeleteMessagesResultEntry> entries) {

@@ -156,7 +156,8 @@ class OciMessageService {
         }
         // A message made visible at once returns to its old position, so its visibility time may lie in the past.
         long visibleAt = Math.min(
-                Math.max(receipt.visibleAt(), clocks.now(source.queue().account())), source.queue().expiry(receipt.sentAt()));
+                Math.max(receipt.visibleAt(), clocks.now(source.queue().account())),
+                source.queue().expiry(receipt.sentAt()));
         return new UpdatedMessage(MessageIds.toApi(receipt.id()), Instant.ofEpochMilli(visibleAt));
     }
 

@@ -1,7 +1,7 @@
 package dev.polyqueue.api.oci.message;
 
-import java.util.stream.Stream;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The result of UpdateMessages, with an entry for each of the request, in its order. */
 record UpdateMessagesResult(long serverFailures, long clientFailures, List<UpdateMessagesResultEntry> entries) {

@@ -80,15 +80,15 @@ public final class OciSection implements DialectSection {
         @Override
         public void check(EngineServices engine, Problems problems) {
             OciProvisioner provisioner = engine.beans().getBean(OciProvisioner.class);
-            queues.forEach(
-                    queue -> problems.check(queue.location(), OciException.class, () -> provisioner.check(account, queue)));
+            queues.forEach(queue ->
+                    problems.check(queue.location(), OciException.class, () -> provisioner.check(account, queue)));
         }
 
         @Override
         public void apply(EngineServices engine, Report report, Problems problems) {
             OciProvisioner provisioner = engine.beans().getBean(OciProvisioner.class);
-            queues.forEach(queue ->
-                    problems.check(queue.location(), OciException.class, () -> provisioner.apply(account, queue, report)));
+            queues.forEach(queue -> problems.check(
+                    queue.location(), OciException.class, () -> provisioner.apply(account, queue, report)));
         }
     }
 }

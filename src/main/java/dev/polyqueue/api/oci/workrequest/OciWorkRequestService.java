@@ -47,7 +47,8 @@ public class OciWorkRequestService {
     public Work accept(String account, OperationType operation) {
         long now = clocks.now(account);
         String id = Ocid.random(Ocid.WORK_REQUEST, settings.region()).toString();
-        return new Work(id, account, operation, now, now + settings.workRequestDelay().toMillis());
+        return new Work(
+                id, account, operation, now, now + settings.workRequestDelay().toMillis());
     }
 
     /** Records the work request of a change to the resource with an OCID. */

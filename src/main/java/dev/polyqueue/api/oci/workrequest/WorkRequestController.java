@@ -55,7 +55,8 @@ class WorkRequestController {
             @RequestParam(required = false) @Nullable String page,
             OciCaller caller) {
         return workRequests
-                .listErrors(caller.account(), workRequestId, page).toResponse(WorkRequestErrorCollection::new);
+                .listErrors(caller.account(), workRequestId, page)
+                .toResponse(WorkRequestErrorCollection::new);
     }
 
     /** Lists the log entries of a work request. */
@@ -66,6 +67,7 @@ class WorkRequestController {
             @RequestParam(required = false) @Nullable String page,
             OciCaller caller) {
         return workRequests
-                .listLogs(caller.account(), workRequestId, limit, page).toResponse(WorkRequestLogEntryCollection::new);
+                .listLogs(caller.account(), workRequestId, limit, page)
+                .toResponse(WorkRequestLogEntryCollection::new);
     }
 }

@@ -90,6 +90,13 @@ class QueueDepthRepository implements QueueDepths {
         QueueKey key =
                 new QueueKey(Dialect.valueOf(row.getString(2)), row.getString(3), row.getString(4), row.getString(5));
         return new Depth(
-                row.getLong(1), key, row.getLong(6), row.getLong(7), row.getLong(8), row.getLong(9), row.getLong(11), oldestSentAt);
+                row.getLong(1),
+                key,
+                row.getLong(6),
+                row.getLong(7),
+                row.getLong(8),
+                row.getLong(9),
+                row.getLong(11),
+                oldestSentAt);
     }
 }

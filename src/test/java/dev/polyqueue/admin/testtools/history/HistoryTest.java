@@ -171,7 +171,11 @@ class HistoryTest {
         }
         delete(1);
 
-        assertThat(history.latest(0, null, 300)).hasSize(300).extracting(MessageEvent::number).startsWith(202L).endsWith(501L);
+        assertThat(history.latest(0, null, 300))
+                .hasSize(300)
+                .extracting(MessageEvent::number)
+                .startsWith(202L)
+                .endsWith(501L);
         assertThat(history.latest(500, null, 10))
                 .extracting(event -> event.message().body())
                 .containsExactly(new byte[1_000]);

@@ -1,11 +1,12 @@
 package dev.polyqueue.admin.testtools.journal;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.admin.testtools.journal.RequestView.Outcome;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import dev.polyqueue.admin.testtools.journal.RequestView.Outcome;
 
 class RequestLogTest {
 
@@ -21,7 +22,11 @@ class RequestLogTest {
             add("b", "%256d".formatted(i), i % 2 == 0);
         }
 
-        assertThat(log.after(Map.of("a", 0L, "b", 0L))).hasSizeBetween(1, MAX_BYTES / 512).last().extracting(RequestView::number).isEqualTo(number);
+        assertThat(log.after(Map.of("a", 0L, "b", 0L)))
+                .hasSizeBetween(1, MAX_BYTES / 512)
+                .last()
+                .extracting(RequestView::number)
+                .isEqualTo(number);
         assertThat(log.usages(Set.of("a")).map(usage -> usage.droppedUntil)).containsExactly(1L);
     }
 
@@ -32,8 +37,12 @@ class RequestLogTest {
             add("a", "queue " + i % 2, true);
         }
 
-        assertThat(log.after(Map.of("a", 0L, "b", 0L))).extracting(RequestView::count).containsExactly(1L, 5_000L, 5_000L);
-        assertThat(log.after(Map.of("a", number - 20))).extracting(RequestView::count).containsExactly(10L, 10L);
+        assertThat(log.after(Map.of("a", 0L, "b", 0L)))
+                .extracting(RequestView::count)
+                .containsExactly(1L, 5_000L, 5_000L);
+        assertThat(log.after(Map.of("a", number - 20)))
+                .extracting(RequestView::count)
+                .containsExactly(10L, 10L);
     }
 
     @Test
@@ -64,8 +73,24 @@ class RequestLogTest {
         log.use(account, isEmptyReceive);
         log.add(
                 new RequestView(
-                        number, number, Instant.EPOCH, account, "SQS", "ReceiveMessage", queue, null, "", 200,
-                        Outcome.SUCCEEDED, null, null, null, null, null, 1, 0),
+                        number,
+                        number,
+                        Instant.EPOCH,
+                        account,
+                        "SQS",
+                        "ReceiveMessage",
+                        queue,
+                        null,
+                        "",
+                        200,
+                        Outcome.SUCCEEDED,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        1,
+                        0),
                 account,
                 isEmptyReceive);
     }
