@@ -4,14 +4,20 @@ export function sessionHeaders() {
   return { 'X-Requested-With': 'XMLHttpRequest', ...token && { 'X-XSRF-TOKEN': token } };
 }
 
+/** While it is set, a refresh that is refused must not lead the next user to this one's screen. */
+let loggingOut = false;
+
 /** Opens the login page, which leads back to the current screen. */
 export function logIn() {
-  location.assign(`login.html${location.hash}`);
+  if (!loggingOut) {
+    location.assign(`login.html${location.hash}`);
+  }
 }
 
 export async function logOut() {
-  const response = await fetch('logout', { method: 'POST', headers: sessionHeaders() });
-  if (response.ok) {
+  loggingOut = true;
+  const response = await fetch('logout', { method: 'POST', headers: sessionHeaders() }).catch(() => undefined);
+  if (response?.ok) {
     location.assign('login.html');
   } else {
     location.reload(); // gets a new token

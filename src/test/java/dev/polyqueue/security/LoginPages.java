@@ -4,6 +4,7 @@ import dev.polyqueue.testing.Browser;
 import java.util.List;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.support.ui.ExpectedConditions;
 
@@ -53,7 +54,11 @@ final class LoginPages implements AutoCloseable {
     }
 
     void createQueue(String name) {
-        see(By.cssSelector("a[href^='#/new']")).click();
+        // Once a list has turned out to be empty, another link replaces the first
+        browser.await().ignoring(StaleElementReferenceException.class).until(driver -> {
+            driver.findElement(By.cssSelector("a[href^='#/new']")).click();
+            return true;
+        });
         see(By.cssSelector(".settings input[required]")).sendKeys(name, Keys.ENTER);
         seeText("No messages");
     }
