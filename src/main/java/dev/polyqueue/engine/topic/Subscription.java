@@ -25,11 +25,31 @@ public record Subscription(
      *
      * @param retry when a push that was not accepted is retried
      * @param tag the only tag of interest, or null for every message
+     * @param deadLetterQueue name of the queue that gets a message when there are no more retries, in the same dialect,
+     *     account and region as the topic; null to drop the message
      */
-    public record Definition(RetrySchedule retry, @Nullable String tag) {}
+    public record Definition(
+            RetrySchedule retry,
+            @Nullable String tag,
+            @Nullable String deadLetterQueue) {
+
+        /** A definition without a dead-letter queue. */
+        public Definition(RetrySchedule retry, @Nullable String tag) {
+            this(retry, tag, null);
+        }
+
+        public Definition withDeadLetterQueue(@Nullable String queue) {
+            return new Definition(retry, tag, queue);
+        }
+    }
 
     /** A subscription to be added to a topic. */
-    public record Draft(String name, Endpoint endpoint, String format, Definition definition) {}
+    public record Draft(String name, Endpoint endpoint, String format, Definition definition) {
+
+        public Draft withDeadLetterQueue(@Nullable String queue) {
+            return new Draft(name, endpoint, format, definition.withDeadLetterQueue(queue));
+        }
+    }
 
     /** Whether a message with the given tag, or without a tag if null, is pushed to it. */
     public boolean wants(@Nullable String messageTag) {

@@ -36,6 +36,7 @@ class SubscriptionEntity {
     private RetrySchedule retry;
 
     private String tag;
+    private String deadLetterQueue;
     private Instant createdAt;
     private Instant modifiedAt;
 
@@ -52,12 +53,13 @@ class SubscriptionEntity {
     }
 
     Subscription.Definition definition() {
-        return new Subscription.Definition(retry, tag);
+        return new Subscription.Definition(retry, tag, deadLetterQueue);
     }
 
     final void define(Subscription.Definition definition, Instant now) {
         retry = definition.retry();
         tag = definition.tag();
+        deadLetterQueue = definition.deadLetterQueue();
         modifiedAt = now;
     }
 

@@ -51,10 +51,21 @@ public record Topic(
      * @param retention how long pushes of a message are retried at most, counted from its publication
      * @param attributes values that only the dialect interprets, stored and returned unchanged
      */
-    public record TopicDefinition(int maximumMessageSize, Duration retention, Map<String, String> attributes) {
+    public record TopicDefinition(
+            int maximumMessageSize, Duration retention, Map<String, String> attributes, Map<String, String> tags) {
 
         public TopicDefinition {
             attributes = Map.copyOf(attributes);
+            tags = Map.copyOf(tags);
+        }
+
+        /** A definition without tags. */
+        public TopicDefinition(int maximumMessageSize, Duration retention, Map<String, String> attributes) {
+            this(maximumMessageSize, retention, attributes, Map.of());
+        }
+
+        public TopicDefinition withTags(Map<String, String> newTags) {
+            return new TopicDefinition(maximumMessageSize, retention, attributes, newTags);
         }
     }
 

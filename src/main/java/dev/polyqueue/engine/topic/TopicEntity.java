@@ -53,6 +53,11 @@ class TopicEntity {
     @Column(columnDefinition = "jsonb")
     private Map<String, String> attributes;
 
+    @Convert(converter = JsonMapConverter.class)
+    @ColumnTransformer(write = "?::jsonb")
+    @Column(columnDefinition = "jsonb")
+    private Map<String, String> tags;
+
     /** By name. Those of all topics of a list are read with one statement. */
     @OneToMany(mappedBy = "topic", cascade = CascadeType.ALL, orphanRemoval = true)
     @MapKey(name = "name")
@@ -75,13 +80,14 @@ class TopicEntity {
     }
 
     TopicDefinition definition() {
-        return new TopicDefinition(maximumMessageSize, Duration.ofMillis(retentionMillis), attributes);
+        return new TopicDefinition(maximumMessageSize, Duration.ofMillis(retentionMillis), attributes, tags);
     }
 
     final void define(TopicDefinition definition, Instant now) {
         maximumMessageSize = definition.maximumMessageSize();
         retentionMillis = definition.retention().toMillis();
         attributes = definition.attributes();
+        tags = definition.tags();
         modifiedAt = now;
     }
 

@@ -3,6 +3,7 @@ package dev.polyqueue.api.mns.subscription;
 import dev.polyqueue.api.mns.Creation;
 import dev.polyqueue.api.mns.Listing;
 import dev.polyqueue.api.mns.MnsCaller;
+import dev.polyqueue.api.mns.Names;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.push.PushPolicy;
 import dev.polyqueue.engine.queue.Queue;
@@ -17,6 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
 /**
@@ -37,22 +41,29 @@ public class MnsSubscriptionService {
     }
 
     /** Subscribes on behalf of a caller, for whom a subscription must be no way around the rights to a queue. */
-    Creation subscribe(MnsCaller caller, TopicKey topic, Subscription.Draft wanted) {
-        String queue = wanted.endpoint().queue();
-        if (queue != null) {
-            caller.checkMaySendTo(queue);
-        }
+    public Creation subscribe(MnsCaller caller, TopicKey topic, Subscription.Draft wanted) {
+        Stream.of(wanted.endpoint().queue(), wanted.definition().deadLetterQueue())
+                .filter(Objects::nonNull)
+                .forEach(caller::checkMaySendTo);
         return subscribe(topic, wanted);
     }
 
-    /** @throws MnsException if the endpoint is not allowed, or the subscription exists with other attributes */
+    /**
+     * Subscribes. A draft without a dead-letter queue matches an existing subscription that has one, because the API of
+     * 2015 cannot name it.
+     *
+     * @throws MnsException if the endpoint or the dead-letter queue is not allowed, or the subscription exists with
+     *     other attributes
+     */
     public Creation subscribe(TopicKey key, Subscription.Draft wanted) {
         pushPolicy.checkEndpoint(wanted.endpoint());
         return Creation.of(() -> {
             Topic topic = get(key);
             Optional<Subscription> existing = topic.subscription(wanted.name());
+            String target = wanted.definition().deadLetterQueue();
             if (existing.isPresent()) {
-                if (!draftOf(existing.get()).equals(wanted)) {
+                Subscription.Draft present = draftOf(existing.get());
+                if (!wanted.equals(target == null ? present.withDeadLetterQueue(null) : present)) {
                     throw MnsErrors.subscriptionExists();
                 }
                 return Optional.of(Creation.EXISTED);
@@ -60,6 +71,9 @@ public class MnsSubscriptionService {
             String queue = wanted.endpoint().queue();
             if (queue != null) {
                 checkSize(topic.definition(), queues.find(key.queue(queue)).map(Queue::settings));
+            }
+            if (target != null) {
+                checkDeadLetterQueue(wanted.endpoint(), target, exists(key, target));
             }
             return topics.subscribe(key, wanted).map(subscribed -> {
                 pushPolicy.warnIfForbidden(key, wanted);
@@ -86,9 +100,52 @@ public class MnsSubscriptionService {
         }
     }
 
+    /**
+     * Checks the dead-letter queue of a subscription (contract of the management API, section 6).
+     *
+     * @throws MnsException if the queue is the subscribed one, or does not exist
+     */
+    public static void checkDeadLetterQueue(Subscription.Endpoint endpoint, String queue, boolean exists) {
+        if (queue.equals(endpoint.queue())) {
+            throw MnsErrors.invalidArgument("The dead-letter queue must not be the subscribed queue: " + queue);
+        }
+        if (!exists) {
+            throw MnsErrors.invalidArgument("The dead-letter queue does not exist: " + queue);
+        }
+    }
+
+    private boolean exists(TopicKey topic, String queue) {
+        return queues.find(topic.queue(Names.checkQueue(queue))).isPresent();
+    }
+
+    /**
+     * Changes attributes and the dead-letter queue of a subscription in one transaction.
+     *
+     * @param deadLetterQueue name of the queue, or null for none
+     * @throws MnsException if the subscription does not exist, the caller may not send to the queue, or by
+     *     {@link #checkDeadLetterQueue}
+     */
+    public void setAttributes(
+            MnsCaller caller,
+            TopicKey topic,
+            String name,
+            SubscriptionAttributes attributes,
+            @Nullable String deadLetterQueue) {
+        if (deadLetterQueue != null) {
+            caller.checkMaySendTo(deadLetterQueue);
+            Subscription subscription = get(topic).subscription(name).orElseThrow(MnsErrors::noSubscription);
+            checkDeadLetterQueue(subscription.endpoint(), deadLetterQueue, exists(topic, deadLetterQueue));
+        }
+        change(topic, name, before -> attributes.applyTo(before).withDeadLetterQueue(deadLetterQueue));
+    }
+
     /** @throws MnsException if the subscription does not exist */
     public void setAttributes(TopicKey topic, String name, SubscriptionAttributes attributes) {
-        if (topics.changeSubscription(topic, name, attributes::applyTo).isEmpty()) {
+        change(topic, name, attributes::applyTo);
+    }
+
+    private void change(TopicKey topic, String name, UnaryOperator<Subscription.Definition> change) {
+        if (topics.changeSubscription(topic, name, change).isEmpty()) {
             throw MnsErrors.noSubscription();
         }
     }

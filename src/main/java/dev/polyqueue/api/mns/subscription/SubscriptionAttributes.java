@@ -26,6 +26,7 @@ public record SubscriptionAttributes(
         String tag = filterTag == null ? before.tag() : filterTag;
         return new Subscription.Definition(
                 notifyStrategy == null ? before.retry() : notifyStrategy.schedule(),
-                StringUtils.hasLength(tag) ? tag : null);
+                StringUtils.hasLength(tag) ? tag : null,
+                before.deadLetterQueue());
     }
 }

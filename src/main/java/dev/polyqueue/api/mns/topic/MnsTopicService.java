@@ -18,6 +18,7 @@ import dev.polyqueue.engine.topic.TopicListing;
 import dev.polyqueue.engine.topic.TopicService;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.stereotype.Service;
@@ -40,13 +41,22 @@ public class MnsTopicService {
 
     /** @throws MnsException if the topic exists with other attributes */
     public Creation create(TopicKey key, TopicAttributes attributes) {
-        TopicDefinition wanted = attributes.definition();
+        return create(key, attributes, Map.of());
+    }
+
+    /**
+     * Creates a topic with tags. If it exists, its tags are neither compared nor changed.
+     *
+     * @throws MnsException if the topic exists with other attributes
+     */
+    public Creation create(TopicKey key, TopicAttributes attributes, Map<String, String> tags) {
+        TopicDefinition wanted = attributes.definition().withTags(tags);
         return Creation.of(() -> {
             if (topics.create(key, wanted).isPresent()) {
                 return Optional.of(Creation.CREATED);
             }
             return topics.find(key).map(existing -> {
-                if (!existing.definition().equals(wanted)) {
+                if (!existing.definition().withTags(tags).equals(wanted)) {
                     throw MnsErrors.topicExists();
                 }
                 return Creation.EXISTED;

@@ -45,6 +45,7 @@ public record TopicAttributes(
         return new TopicDefinition(
                 maximumMessageSize == null ? before.maximumMessageSize() : maximumMessageSize,
                 before.retention(),
-                loggingEnabled == null ? before.attributes() : Map.of(LOGGING, XmlBinder.text(loggingEnabled)));
+                loggingEnabled == null ? before.attributes() : Map.of(LOGGING, XmlBinder.text(loggingEnabled)),
+                before.tags());
     }
 }
