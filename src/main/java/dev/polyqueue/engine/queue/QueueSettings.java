@@ -38,6 +38,18 @@ public record QueueSettings(
                 bucketing);
     }
 
+    public QueueSettings withRedrive(@Nullable Redrive value) {
+        return new QueueSettings(
+                delay,
+                visibilityTimeout,
+                retention,
+                receiveWait,
+                maximumMessageSize,
+                value,
+                deduplicationScope,
+                bucketing);
+    }
+
     public QueueSettings withDeduplicationScope(DeduplicationScope value) {
         return new QueueSettings(
                 delay, visibilityTimeout, retention, receiveWait, maximumMessageSize, redrive, value, bucketing);

@@ -23,7 +23,16 @@ import tools.jackson.databind.json.JsonMapper;
 @XmlRoot(value = "Notification", namespace = XmlRoot.NAMESPACE + "/")
 @JsonNaming(PropertyNamingStrategies.UpperCamelCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonPropertyOrder({"topicOwner", "topicName", "subscriber", "subscriptionName", "messageId", "message"})
+@JsonPropertyOrder({
+    "topicOwner",
+    "message",
+    "subscriber",
+    "publishTime",
+    "subscriptionName",
+    "messageMD5",
+    "topicName",
+    "messageId"
+})
 record Notification(
         String topicOwner,
         String topicName,

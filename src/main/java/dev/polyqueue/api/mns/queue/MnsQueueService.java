@@ -16,8 +16,10 @@ import dev.polyqueue.engine.queue.QueueListing;
 import dev.polyqueue.engine.queue.QueueService;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
@@ -33,15 +35,40 @@ public class MnsQueueService {
         this.messages = messages;
     }
 
-    /** @throws MnsException if the queue exists with other attributes */
+    /**
+     * Creates a normal queue without dead letters. The 2015 API knows neither types nor dead-letter policies, so those of
+     * an existing queue do not count as a difference.
+     *
+     * @throws MnsException if the queue exists with other attributes
+     */
     public Creation create(QueueKey key, QueueAttributes attributes) {
-        QueueDefinition wanted = attributes.definition();
+        QueueDraft draft = new QueueDraft(key, QueueKind.STANDARD, attributes.definition());
+        return create(draft, existing -> hasAttributes(existing, attributes));
+    }
+
+    /**
+     * Creates a queue with what only the management API can set. An existing queue keeps its tags.
+     *
+     * @throws MnsException if the policy is invalid, or the queue exists with another type, policy or attributes
+     */
+    public Creation create(
+            QueueKey key, QueueType type, QueueAttributes attributes, DlqPolicy policy, Map<String, String> tags) {
+        policy.check(key, this::exists);
+        QueueDefinition definition = policy.applyTo(attributes.definition()).withTags(tags);
+        return create(
+                new QueueDraft(key, type.kind(), definition),
+                existing -> hasAttributes(existing, attributes)
+                        && QueueType.of(existing) == type
+                        && DlqPolicy.of(existing).equals(policy));
+    }
+
+    private Creation create(QueueDraft draft, Predicate<Queue> same) {
         return Creation.of(() -> {
-            if (queues.create(new QueueDraft(key, QueueKind.STANDARD, wanted)).isPresent()) {
+            if (queues.create(draft).isPresent()) {
                 return Optional.of(Creation.CREATED);
             }
-            return queues.find(key).map(existing -> {
-                if (!existing.definition().equals(wanted)) {
+            return queues.find(draft.key()).map(existing -> {
+                if (!same.test(existing)) {
                     throw MnsErrors.queueExists();
                 }
                 return Creation.EXISTED;
@@ -49,11 +76,34 @@ public class MnsQueueService {
         });
     }
 
+    private static boolean hasAttributes(Queue queue, QueueAttributes attributes) {
+        return QueueAttributes.of(queue).definition().equals(attributes.definition());
+    }
+
     /** @throws MnsException if the queue does not exist */
     public void setAttributes(QueueKey key, QueueAttributes attributes) {
-        if (queues.change(key, attributes::applyTo).isEmpty()) {
+        setAttributes(key, attributes, null);
+    }
+
+    /**
+     * @param policy null to keep the present one
+     * @throws MnsException if the queue does not exist, or the policy is invalid
+     */
+    public void setAttributes(QueueKey key, QueueAttributes attributes, @Nullable DlqPolicy policy) {
+        Optional<Queue> changed = queues.change(key, before -> {
+            if (policy == null) {
+                return attributes.applyTo(before);
+            }
+            policy.check(key, this::exists);
+            return policy.applyTo(attributes.applyTo(before));
+        });
+        if (changed.isEmpty()) {
             throw MnsErrors.noQueue();
         }
+    }
+
+    private boolean exists(QueueKey key) {
+        return queues.find(key).isPresent();
     }
 
     CompletableFuture<QueueMeta> getAttributes(Queue queue) {

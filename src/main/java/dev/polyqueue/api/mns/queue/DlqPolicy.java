@@ -1,0 +1,78 @@
+package dev.polyqueue.api.mns.queue;
+
+import dev.polyqueue.api.mns.Names;
+import dev.polyqueue.api.mns.error.MnsErrors;
+import dev.polyqueue.api.mns.error.MnsException;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.Queue.QueueDefinition;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The dead-letter policy of a queue (management contract section 6). One that is off has neither a target nor a count,
+ * whatever it was given.
+ *
+ * @param deadLetterTargetQueue the name of another queue of the same account and region, of either type
+ * @param maxReceiveCount how often a message is delivered before it moves; at least 1
+ */
+public record DlqPolicy(
+        boolean enabled,
+        @Nullable String deadLetterTargetQueue,
+        @Nullable Integer maxReceiveCount) {
+
+    public static final DlqPolicy OFF = new DlqPolicy(false, null, null);
+
+    public DlqPolicy {
+        if (!enabled) {
+            deadLetterTargetQueue = null;
+            maxReceiveCount = null;
+        }
+    }
+
+    public static DlqPolicy of(Queue queue) {
+        Redrive redrive = queue.settings().redrive();
+        return redrive == null ? OFF : new DlqPolicy(true, redrive.deadLetterQueue(), redrive.maxReceiveCount());
+    }
+
+    /**
+     * Checks that a queue may have this policy.
+     *
+     * @param exists tells whether a queue exists
+     * @throws MnsException if the policy is incomplete, or its target is the queue itself or does not exist
+     */
+    public void check(QueueKey queue, Predicate<QueueKey> exists) {
+        if (redrive() == null || deadLetterTargetQueue == null) {
+            return;
+        }
+        if (deadLetterTargetQueue.equals(queue.name())) {
+            throw MnsErrors.invalidArgument("A queue cannot be its own DeadLetterTargetQueue");
+        }
+        if (!exists.test(queue.sibling(deadLetterTargetQueue))) {
+            throw MnsErrors.invalidArgument("The DeadLetterTargetQueue " + deadLetterTargetQueue + " does not exist");
+        }
+    }
+
+    /**
+     * Returns a queue definition with this policy.
+     *
+     * @throws MnsException if the policy is incomplete
+     */
+    public QueueDefinition applyTo(QueueDefinition before) {
+        return before.withSettings(before.settings().withRedrive(redrive()));
+    }
+
+    private @Nullable Redrive redrive() {
+        if (!enabled) {
+            return null;
+        }
+        if (deadLetterTargetQueue == null || deadLetterTargetQueue.isEmpty()) {
+            throw MnsErrors.invalidArgument("A DlqPolicy that is enabled needs a DeadLetterTargetQueue");
+        }
+        if (maxReceiveCount == null || maxReceiveCount < 1) {
+            throw MnsErrors.invalidArgument("A DlqPolicy that is enabled needs a MaxReceiveCount of at least 1");
+        }
+        return new Redrive(Names.checkQueue(deadLetterTargetQueue), maxReceiveCount);
+    }
+}
