@@ -64,8 +64,7 @@ class SecurityPageIT {
                 .credentialsProvider(AnonymousCredentialsProvider.create())
                 .build()) {
             String queue = sqs.createQueue(create -> create.queueName("injection.fifo")
-                            .attributesWithStrings(Map.of("FifoQueue", "true"))
-                            .tags(Map.of(sql, sql)))
+                            .attributesWithStrings(Map.of("FifoQueue", "true", "KmsMasterKeyId", sql)))
                     .queueUrl();
             String id = "x');DROP-TABLE.delivery;--"; // without characters that these fields refuse
 
@@ -91,7 +90,9 @@ class SecurityPageIT {
             assertThat(message.attributesAsStrings())
                     .containsEntry("MessageGroupId", id)
                     .containsEntry("MessageDeduplicationId", id);
-            assertThat(sqs.listQueueTags(list -> list.queueUrl(queue)).tags()).containsEntry(sql, sql);
+            assertThat(sqs.getQueueAttributes(get -> get.queueUrl(queue).attributeNamesWithStrings("All"))
+                            .attributesAsStrings())
+                    .containsEntry("KmsMasterKeyId", sql);
             assertThat(sqs.listQueues(list -> list.queueNamePrefix("x' OR 'a' = 'a"))
                             .queueUrls())
                     .isEmpty();

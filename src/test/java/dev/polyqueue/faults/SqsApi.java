@@ -25,8 +25,8 @@ record SqsApi(Queue queue, String path) implements QueueApi {
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final ContentType CONTENT_TYPE = ContentType.create("application/x-amz-json-1.0");
 
-    /** The error for a handle that has expired, or whose message is gone. */
-    private static final String REFUSAL = "InvalidParameterValue";
+    /** The error for a handle that has expired, or whose message is gone, outside a batch. */
+    private static final String REFUSAL = "InvalidParameterValueException";
 
     static SqsApi create(Http http, Queue queue) throws IOException {
         ObjectNode request = JSON.createObjectNode().put("QueueName", queue.name());
@@ -85,7 +85,7 @@ record SqsApi(Queue queue, String path) implements QueueApi {
         response.path("Successful").forEach(entry -> outcomes.set(index(entry), Outcome.ACKNOWLEDGED));
         response.path("Failed")
                 .valueStream()
-                .filter(entry -> entry.get("Code").asString().equals(REFUSAL))
+                .filter(entry -> entry.get("Code").asString().equals("ReceiptHandleIsInvalid"))
                 .forEach(entry -> outcomes.set(index(entry), Outcome.REFUSED));
         return outcomes;
     }
@@ -128,7 +128,7 @@ record SqsApi(Queue queue, String path) implements QueueApi {
     }
 
     private static Outcome outcome(Response response) throws IOException {
-        if (response.isError(400, REFUSAL + "Exception")) {
+        if (response.isError(400, REFUSAL)) {
             return Outcome.REFUSED;
         }
         response.success();

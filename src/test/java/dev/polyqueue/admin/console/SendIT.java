@@ -124,7 +124,7 @@ class SendIT {
             delimiter = '|',
             value = {
                 "{} | MissingParameter | The request must contain the parameter MessageBody.",
-                "{\"body\": \"\\u0001\"} | InvalidMessageContents | Invalid characters found",
+                "{\"body\": \"\\u0001\"} | InvalidMessageContents | Invalid binary character",
                 "{\"body\": \"a\", \"delay\": 901} | InvalidParameterValue | DelaySeconds",
                 "{\"body\": \"a\", \"attributes\": [{\"name\": \"n\", \"type\": \"Number\", \"value\": \"x\"}]} | InvalidParameterValue | to a number",
                 "{\"body\": \"a\", \"priority\": 1} | InvalidRequest | Messages of this queue have no priority",

@@ -34,8 +34,14 @@ class SettingsBrowserIT {
     @Test
     void settingsAreChangedAfterTheMistakesWereCorrected() {
         client.createQueue("failed");
-        String queue = client.createQueue("orders", Map.of(QueueAttributeName.VISIBILITY_TIMEOUT, "300"));
-        client.sqs.tagQueue(request -> request.queueUrl(queue).tags(Map.of("<b>team</b>", "<img src=x>")));
+        String queue = client.createQueue(
+                "orders",
+                Map.of(
+                        QueueAttributeName.VISIBILITY_TIMEOUT,
+                        "300",
+                        QueueAttributeName.KMS_MASTER_KEY_ID,
+                        "<img src=x>"));
+        client.sqs.tagQueue(request -> request.queueUrl(queue).tags(Map.of("team", "shop")));
         pages.open("SQS/" + client.account + "/us-east-1/orders?view=settings");
         pages.see(By.xpath("//dt[.='Visibility timeout']/following-sibling::dd[1][starts-with(., '5 min')]"));
         pages.see(By.xpath("//dt[.='URL']/following-sibling::dd[1][.='%s']".formatted(queue)));

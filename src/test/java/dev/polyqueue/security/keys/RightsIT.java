@@ -44,6 +44,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
@@ -61,6 +63,7 @@ class RightsIT {
               - {id: OWNER, secret: one, name: owner, account: "111122223333"}
               - {id: TEAM, secret: two, account: "111122223333", queues: [team-*]}
               - {id: SENDER, secret: three, account: "111122223333", actions: [SendMessage, GetQueueUrl]}
+              - {id: CREATOR, secret: seven, account: "111122223333", actions: [CreateQueue]}
               - {id: GUEST, secret: four, name: guest, account: "444455556666"}
               - {id: SLOW, secret: five, requestsPerSecond: 1}
               - {id: CREW, secret: six, account: "222233334444", queues: [crew-*]}
@@ -252,6 +255,59 @@ class RightsIT {
         refused("with an explicit deny in a resource-based policy", () -> send(owner, queue));
         owner.setQueueAttributes(request -> request.queueUrl(queue).attributes(Map.of(QueueAttributeName.POLICY, "")));
         send(owner, queue);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'Action':'*','Resource':'*'",
+                "'Principal':{},'Action':'*','Resource':'*'",
+                "'Principal':'*','Action':'*'",
+                "'Principal':'*','Action':'*','Resource':'incomplete'",
+                "'Principal':'*','Action':'sns:*','Resource':'*'",
+                "'Principal':'*','Action':'*','Resource':'*','Condition':{'StringLike':{'aws:username':[]}}"
+            })
+    void aStatementThatNamesNobodyOrNothingNeitherGrantsNorDenies(String elements) {
+        String queue = create(owner, "incomplete");
+        String statement = ("{'Effect':'%s'," + elements + "}").replace('\'', '"');
+
+        setPolicy(queue, statement.formatted("Allow"));
+        refused("because no resource-based policy allows the sqs:sendmessage action", () -> send(guest, queue));
+
+        setPolicy(queue, statement.formatted("Deny"), statement("Allow", "*", "sqs:SendMessage"));
+        send(guest, queue);
+        send(owner, queue);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'NotPrincipal':{},'Action':'*','Resource':'*'",
+                "'NotPrincipal':{'AWS':[]},'Action':'*','Resource':'*'",
+                "'Principal':'*','Action':'*','Resource':'*incomplete'",
+                "'Principal':'*','Action':'*','NotResource':'other'",
+                "'Principal':'*','Action':'*','NotResource':[]"
+            })
+    void aStatementThatIncludesAQueueOnlyByMistakeGrantsNothingButDenies(String elements) {
+        String queue = create(owner, "incomplete");
+        String statement = ("{'Effect':'%s'," + elements + "}").replace('\'', '"');
+
+        setPolicy(queue, statement.formatted("Allow"));
+        refused("because no resource-based policy allows the sqs:sendmessage action", () -> send(guest, queue));
+
+        setPolicy(queue, statement.formatted("Deny"));
+        refused("with an explicit deny in a resource-based policy", () -> send(owner, queue));
+    }
+
+    @Test
+    void creatingAQueueWithTagsNeedsTheRightToTagIt() {
+        try (SqsClient creator = sqs("CREATOR", "seven")) {
+            refused(
+                    "because no identity-based policy allows the sqs:tagqueue action",
+                    () -> creator.createQueue(queue -> queue.queueName("tagged").tags(Map.of("k", "v"))));
+            create(creator, "untagged");
+        }
+        owner.createQueue(queue -> queue.queueName("tagged").tags(Map.of("k", "other")));
     }
 
     private static void setPolicy(String queue, String... statements) {

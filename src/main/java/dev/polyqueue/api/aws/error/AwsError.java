@@ -5,6 +5,7 @@ public enum AwsError {
     UNKNOWN_OPERATION(AwsErrorShape.UNKNOWN_OPERATION, "The action %s is not valid for this endpoint."),
     NOT_JSON(AwsErrorShape.SERIALIZATION, "The request body is not a valid JSON object."),
     NOT_A_FORM(AwsErrorShape.SERIALIZATION, "The request is not valid form data."),
+    CONFLICTING_ENTRIES(AwsErrorShape.INVALID_PARAMETER_VALUE, "The request has two different values for %s '%s'."),
     CONTENT_ENCODING(AwsErrorShape.SERIALIZATION, "The content encoding %s is not supported."),
     NOT_COMPRESSED(AwsErrorShape.SERIALIZATION, "The request body is not valid gzip data."),
     NOT_CONVERTIBLE(AwsErrorShape.SERIALIZATION, "%s can not be converted to %s"),

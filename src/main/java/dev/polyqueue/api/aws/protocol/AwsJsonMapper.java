@@ -105,6 +105,12 @@ final class AwsJsonMapper {
             if (parser.hasToken(JsonToken.VALUE_NUMBER_INT) && parser.getNumberType() == JsonParser.NumberType.INT) {
                 return parser.getIntValue();
             }
+            if (parser.hasToken(JsonToken.VALUE_NUMBER_FLOAT)) {
+                double number = parser.getDoubleValue();
+                if (number == (int) number) { // such as 30.0
+                    return (int) number;
+                }
+            }
             throw unexpected(parser.currentToken(), Integer.class);
         }
     }

@@ -9,10 +9,14 @@ public final class Blobs {
 
     private Blobs() {}
 
-    /** @throws AwsException if the text is not Base64 */
+    /**
+     * Ignores line breaks, which the encoders of some languages add.
+     *
+     * @throws AwsException if the text is not Base64
+     */
     public static byte[] decode(String text, String member) {
         try {
-            return Base64.getDecoder().decode(text);
+            return Base64.getDecoder().decode(text.replace("\r", "").replace("\n", ""));
         } catch (IllegalArgumentException notBase64) {
             throw AwsError.NOT_BASE64.exception(member);
         }

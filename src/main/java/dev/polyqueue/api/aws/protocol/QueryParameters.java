@@ -4,9 +4,11 @@ import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -103,7 +105,7 @@ public final class QueryParameters {
     /**
      * The parameters as a record. Those that it has no component for are ignored.
      *
-     * @throws AwsException if a value has the wrong type
+     * @throws AwsException if a value has the wrong type, or a map has two different texts for one key
      */
     public <T> T bind(Class<T> type) {
         Structure structure = Structure.of(type);
@@ -137,11 +139,21 @@ public final class QueryParameters {
 
     private Map<String, Object> map(Member member) {
         Map<String, Object> entries = new LinkedHashMap<>();
+        Set<String> repeated = new HashSet<>();
         for (QueryParameters entry : elements(member)) {
+            String key = entry.textOrEmpty(member.keyName());
             Object content = entry.children.getOrDefault("Value", ABSENT).as(member);
-            entries.put(entry.textOrEmpty(member.keyName()), content == null ? "" : content);
+            Object earlier = entries.put(key, content == null ? "" : content);
+            if (earlier == null || key.isEmpty()) { // services have an error of their own for a missing key
+                continue;
+            }
+            if (member.valueType().isRecord()) {
+                repeated.add(key);
+            } else if (!earlier.equals(entries.get(key))) {
+                throw AwsError.CONFLICTING_ENTRIES.exception(member.queryName(), key);
+            }
         }
-        return entries;
+        return repeated.isEmpty() ? entries : new QueryMap(entries, repeated);
     }
 
     /** This node as a value of the member; null if it is a scalar without a value. */

@@ -31,6 +31,9 @@ public enum SqsError {
     QUEUE_EXISTS(
             SqsErrorShape.QUEUE_NAME_EXISTS,
             "A queue already exists with the same name and a different value for attribute %s"),
+    QUEUE_EXISTS_WITH_OTHER_TAGS(
+            SqsErrorShape.QUEUE_NAME_EXISTS,
+            "A queue already exists with the same name and a different value for tags"),
     QUEUE_DELETED_RECENTLY(
             SqsErrorShape.QUEUE_DELETED_RECENTLY,
             "You must wait 60 seconds after deleting a queue before you can create another with the same name."),
@@ -42,7 +45,8 @@ public enum SqsError {
     TOO_MANY_TAGS("Too many tags added for queue %s."),
     TAG_KEY_LENGTH("Tag keys must be between 1 and 128 characters in length."),
     TAG_VALUE_LENGTH("Tag values must be between 0 and 256 characters in length."),
-    TAG_KEY_RESERVED("Tag keys must not begin with 'aws:'. This prefix is reserved for internal use."),
+    TAG_RESERVED("Tag %s must not begin with 'aws:'. This prefix is reserved for internal use."),
+    TAG_CHARACTERS("Tag %s may only contain letters, digits, white space and these symbols: _ . : / = + - @"),
 
     // permissions (contract sections 2.9, 2.10)
     OVER_LIMIT(SqsErrorShape.OVER_LIMIT, "%s %s were found, maximum allowed is %s."),
@@ -103,8 +107,8 @@ public enum SqsError {
     ENTRY_TOO_LONG("One or more parameters cannot be validated. Reason: Message must be shorter than %s bytes."),
     MESSAGE_CONTENTS(
             SqsErrorShape.INVALID_MESSAGE_CONTENTS,
-            "Invalid characters found. Valid unicode characters are "
-                    + "#x9 | #xA | #xD | #x20 to #xD7FF | #xE000 to #xFFFD | #x10000 to #x10FFFF"),
+            "Invalid binary character '#x%X' was found in the message body, the set of allowed characters is "
+                    + "#x9 | #xA | #xD | [#x20-#xD7FF] | [#xE000-#xFFFD] | [#x10000-#x10FFFF]."),
     DELAY_SECONDS("Value %s for parameter DelaySeconds is invalid. Reason: DelaySeconds must be >= 0 and <= 900."),
     WRONG_QUEUE_TYPE("Value %s for parameter %s is invalid. Reason: "
             + "The request include parameter that is not valid for this queue type."),
@@ -124,6 +128,7 @@ public enum SqsError {
             + "These strings are reserved for internal use."),
     ATTRIBUTE_NAME_CHARACTERS("The message attribute name '%s' is invalid. Attribute name can contain "
             + "A-Z, a-z, 0-9, underscore (_), hyphen (-), and period (.) characters."),
+    ATTRIBUTE_NAME_REPEATED("Message (%s) attribute name '%s' already exists."),
     SYSTEM_ATTRIBUTE_NAME("Message system attribute name '%s' is invalid."),
     ATTRIBUTE_TYPE_EMPTY("The message (%s) attribute '%s' must contain a non-empty message attribute type."),
     ATTRIBUTE_TYPE_TOO_LONG("Message (%s) attribute type must be shorter than 256 bytes."),
@@ -135,7 +140,9 @@ public enum SqsError {
     ATTRIBUTE_BINARY_EMPTY("The message attribute '%s' must contain non-empty message attribute value "
             + "for message attribute type 'Binary'."),
     ATTRIBUTE_NUMBER("Can't cast the value of message (%s) attribute '%s' to a number."),
-    ATTRIBUTE_CHARACTERS(MESSAGE_CONTENTS.text),
+    ATTRIBUTE_CHARACTERS("Message (%s) attribute '%s' contains invalid binary character '#x%X', "
+            + "the set of allowed characters is "
+            + "#x9 | #xA | #xD | [#x20-#xD7FF] | [#xE000-#xFFFD] | [#x10000-#x10FFFF]."),
     ATTRIBUTE_LISTS(
             SqsErrorShape.UNSUPPORTED_OPERATION,
             "Message attribute list values in SendMessage operation are not supported."),
@@ -176,7 +183,12 @@ public enum SqsError {
             SqsErrorShape.RECEIPT_HANDLE_IS_INVALID, "The receipt handle \"%s\" is not valid for this queue."),
     RECEIPT_HANDLE_EXPIRED("Value %s for parameter ReceiptHandle is invalid. Reason: The receipt handle has expired."),
     MESSAGE_GONE("Value %s for parameter ReceiptHandle is invalid. Reason: "
-            + "Message does not exist or is not available for visibility timeout change.");
+            + "Message does not exist or is not available for visibility timeout change."),
+    // clients compare the code and the whole text of these two
+    ENTRY_RECEIPT_HANDLE_EXPIRED(SqsErrorShape.RECEIPT_HANDLE_IS_INVALID, "The receipt handle has expired"),
+    ENTRY_MESSAGE_GONE(
+            SqsErrorShape.RECEIPT_HANDLE_IS_INVALID,
+            "Message does not exist or is not available for visibility timeout change");
 
     private final ErrorShape shape;
     private final String text;

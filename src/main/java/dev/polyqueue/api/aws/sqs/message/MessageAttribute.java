@@ -1,13 +1,16 @@
 package dev.polyqueue.api.aws.sqs.message;
 
+import dev.polyqueue.api.aws.protocol.QueryMap;
 import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,34 +30,41 @@ record MessageAttribute(
     private static final String NUMBER = "Number";
     private static final String STRING = "String";
     private static final int MAX_NAME_BYTES = 256;
-    private static final int MAX_TYPE_BYTES = 255;
+    private static final int MAX_TYPE_BYTES = 256;
 
     private static final int MAX_DIGITS = 38;
-    private static final int MIN_EXPONENT = -128;
-    private static final int MAX_EXPONENT = 126;
+    private static final BigDecimal MIN_MAGNITUDE = new BigDecimal("1E-128");
+    private static final BigDecimal MAX_MAGNITUDE = new BigDecimal("1E126");
 
     /** Far more than any valid number needs. Limits the parsing time, which grows with the square of the length. */
     private static final int MAX_NUMBER_CHARS = 512;
 
+    /** An attribute whose name a form repeats is listed twice, so that it fails its own message and no other. */
     static List<MessageAttribute> of(Map<String, MessageAttributeValue> values) {
         if (values.isEmpty()) {
             return List.of();
         }
         List<MessageAttribute> attributes = new ArrayList<>(values.size());
-        values.forEach((name, value) -> attributes.add(new MessageAttribute(
-                name,
-                value.dataType(),
-                value.stringValue() == null ? null : Utf8Text.of(value.stringValue()),
-                value.binaryValue(),
-                !value.stringListValues().isEmpty() || !value.binaryListValues().isEmpty())));
+        values.forEach((name, value) -> {
+            MessageAttribute attribute = new MessageAttribute(
+                    name,
+                    value.dataType(),
+                    value.stringValue() == null ? null : Utf8Text.of(value.stringValue()),
+                    value.binaryValue(),
+                    !value.stringListValues().isEmpty() || !value.binaryListValues().isEmpty());
+            attributes.add(attribute);
+            if (QueryMap.repeats(values, name)) {
+                attributes.add(attribute);
+            }
+        });
         return attributes;
     }
 
-    /** The bytes that the attribute adds to the size of its message (contract section 4.1). */
+    /** The bytes that the attribute adds to its message (contract section 4.1), with the value of its type. */
     int size() {
         int size = utf8Length(name) + (type == null ? 0 : utf8Length(type));
-        if (binary != null) {
-            return size + binary.length;
+        if (type != null && type.startsWith(BINARY)) {
+            return binary == null ? size : size + binary.length;
         }
         return text == null ? size : size + text.length();
     }
@@ -65,8 +75,12 @@ record MessageAttribute(
             return List.of();
         }
         List<Attribute> attributes = new ArrayList<>(sent.size());
+        Set<String> names = new HashSet<>();
         for (MessageAttribute attribute : sent) {
             checkName(attribute.name, USER);
+            if (!names.add(attribute.name)) {
+                throw SqsError.ATTRIBUTE_NAME_REPEATED.exception(USER, attribute.name);
+            }
             attributes.add(attribute.check(USER));
         }
         return attributes;
@@ -78,6 +92,9 @@ record MessageAttribute(
         for (MessageAttribute attribute : sent) {
             if (!attribute.name.equals(TRACE_HEADER)) {
                 throw SqsError.SYSTEM_ATTRIBUTE_NAME.exception(attribute.name);
+            }
+            if (trace != null) {
+                throw SqsError.ATTRIBUTE_NAME_REPEATED.exception(SYSTEM, attribute.name);
             }
             trace = attribute.check(SYSTEM);
             if (!trace.type().equals(STRING)) {
@@ -123,6 +140,7 @@ record MessageAttribute(
         if (utf8Length(type) > MAX_TYPE_BYTES) {
             throw SqsError.ATTRIBUTE_TYPE_TOO_LONG.exception(kind);
         }
+        checkCharacters(Utf8Text.of(type), kind);
         int dot = type.indexOf('.'); // a custom label follows, as in Number.int
         return switch (dot < 0 ? type : type.substring(0, dot)) {
             case STRING -> new Attribute(name, type, checkText(kind, STRING), false);
@@ -141,10 +159,14 @@ record MessageAttribute(
         if (text.length() == 0) {
             throw SqsError.ATTRIBUTE_TEXT_EMPTY.exception(kind, name, expected);
         }
-        if (!text.legal()) {
-            throw SqsError.ATTRIBUTE_CHARACTERS.exception();
-        }
+        checkCharacters(text, kind);
         return text.bytes();
+    }
+
+    private void checkCharacters(Utf8Text part, String kind) {
+        if (!part.legal()) {
+            throw SqsError.ATTRIBUTE_CHARACTERS.exception(kind, name, part.firstIllegal());
+        }
     }
 
     private byte[] checkNumber(String kind) {
@@ -172,10 +194,11 @@ record MessageAttribute(
             return false;
         }
         try {
-            BigDecimal number = new BigDecimal(new String(utf8, StandardCharsets.UTF_8)).stripTrailingZeros();
-            long exponent = (long) number.precision() - number.scale() - 1;
-            return number.signum() == 0
-                    || number.precision() <= MAX_DIGITS && exponent >= MIN_EXPONENT && exponent <= MAX_EXPONENT;
+            BigDecimal magnitude = new BigDecimal(new String(utf8, StandardCharsets.UTF_8)).abs();
+            return magnitude.signum() == 0
+                    || magnitude.compareTo(MIN_MAGNITUDE) >= 0
+                            && magnitude.compareTo(MAX_MAGNITUDE) <= 0
+                            && magnitude.stripTrailingZeros().precision() <= MAX_DIGITS;
         } catch (NumberFormatException notANumber) {
             return false;
         }

@@ -86,7 +86,7 @@ record MessageDraft(
         checkDeduplicationId(queue, inBatch);
         Utf8Text text = Objects.requireNonNull(body);
         if (!text.legal()) {
-            throw SqsError.MESSAGE_CONTENTS.exception();
+            throw SqsError.MESSAGE_CONTENTS.exception(text.firstIllegal());
         }
         List<Attribute> user = MessageAttribute.checkUser(attributes);
         Attribute trace = MessageAttribute.checkSystem(systemAttributes);

@@ -18,9 +18,6 @@ import org.springframework.stereotype.Service;
 @Service
 class SqsDeleteService {
 
-    /** A valid receipt handle. */
-    private record Deletion(String handle, Receipt receipt) {}
-
     private final MessageService messages;
     private final SqsQueueFinder finder;
     private final SqsReceipts receipts;
@@ -35,8 +32,12 @@ class SqsDeleteService {
 
     CompletableFuture<Void> delete(DeleteMessageRequest request, AwsCaller caller) {
         Queue queue = finder.find(request, caller);
-        Deletion deletion = prepare(queue, request.receiptHandle());
-        return execute(queue, List.of(deletion)).thenAccept(settled -> checkOutcome(deletion, settled.get(0)));
+        Receipt receipt = receipts.read(queue, request.receiptHandle());
+        return execute(queue, List.of(receipt)).thenAccept(settled -> {
+            if (settled.get(0).outcome() == Outcome.STALE) {
+                throw SqsError.RECEIPT_HANDLE_EXPIRED.exception(request.receiptHandle());
+            }
+        });
     }
 
     CompletableFuture<DeleteMessageBatchResult> deleteBatch(DeleteMessageBatchRequest request, AwsCaller caller) {
@@ -44,26 +45,18 @@ class SqsDeleteService {
         return new Batch<>(request.entries(), validator)
                 .run(
                         caller.entries(),
-                        entry -> prepare(queue, entry.receiptHandle()),
-                        deletions -> execute(queue, deletions),
-                        (id, deletion, settled) -> {
-                            checkOutcome(deletion, settled);
+                        entry -> receipts.read(queue, entry.receiptHandle()),
+                        valid -> execute(queue, valid),
+                        (id, receipt, settled) -> {
+                            if (settled.outcome() == Outcome.STALE) {
+                                throw SqsError.ENTRY_RECEIPT_HANDLE_EXPIRED.exception();
+                            }
                             return new DeleteMessageBatchResultEntry(id);
                         })
                 .thenApply(outcome -> new DeleteMessageBatchResult(outcome.successful(), outcome.failed()));
     }
 
-    private Deletion prepare(Queue queue, String handle) {
-        return new Deletion(handle, receipts.read(queue, handle));
-    }
-
-    private CompletableFuture<List<Settled>> execute(Queue queue, List<Deletion> deletions) {
-        return messages.delete(queue, deletions.stream().map(Deletion::receipt).toList(), SqsReceipts.rule(queue));
-    }
-
-    private static void checkOutcome(Deletion deletion, Settled settled) {
-        if (settled.outcome() == Outcome.STALE) {
-            throw SqsError.RECEIPT_HANDLE_EXPIRED.exception(deletion.handle());
-        }
+    private CompletableFuture<List<Settled>> execute(Queue queue, List<Receipt> valid) {
+        return messages.delete(queue, valid, SqsReceipts.rule(queue));
     }
 }

@@ -72,7 +72,7 @@ class SqsReceiveService {
     }
 
     private static @Nullable String attemptId(@Nullable String attemptId, Queue queue) {
-        if (attemptId == null || !queue.isFifo()) {
+        if (attemptId == null || attemptId.isEmpty() || !queue.isFifo()) {
             return null;
         }
         if (!ATTEMPT_ID.matcher(attemptId).matches()) {

@@ -23,9 +23,6 @@ class SqsVisibilityService {
     /** How long a message can stay invisible after it was received: 12 hours. */
     static final int MAX_SECONDS = 43_200;
 
-    /** A valid receipt handle and the change of its message. */
-    private record Change(String handle, VisibilityChange visibility) {}
-
     private final MessageService messages;
     private final SqsQueueFinder finder;
     private final SqsReceipts receipts;
@@ -47,8 +44,9 @@ class SqsVisibilityService {
 
     CompletableFuture<Void> change(ChangeMessageVisibilityRequest request, AwsCaller caller) {
         Queue queue = finder.find(request, caller);
-        Change change = prepare(queue, request.receiptHandle(), request.visibilityTimeout());
-        return execute(queue, List.of(change)).thenAccept(settled -> checkOutcome(change, settled.get(0)));
+        VisibilityChange change = prepare(queue, request.receiptHandle(), request.visibilityTimeout());
+        return execute(queue, List.of(change))
+                .thenAccept(settled -> checkOutcome(request.receiptHandle(), settled.get(0)));
     }
 
     CompletableFuture<ChangeMessageVisibilityBatchResult> changeBatch(
@@ -60,31 +58,39 @@ class SqsVisibilityService {
                         entry -> prepare(queue, entry.receiptHandle(), entry.visibilityTimeout()),
                         changes -> execute(queue, changes),
                         (id, change, settled) -> {
-                            checkOutcome(change, settled);
+                            checkOutcomeOfEntry(settled);
                             return new ChangeMessageVisibilityBatchResultEntry(id);
                         })
                 .thenApply(outcome -> new ChangeMessageVisibilityBatchResult(outcome.successful(), outcome.failed()));
     }
 
-    private Change prepare(Queue queue, String handle, int seconds) {
+    private VisibilityChange prepare(Queue queue, String handle, int seconds) {
         Receipt receipt = receipts.read(queue, handle);
         if (clocks.now(queue.account()) + seconds * 1000L > receipt.receivedAt() + MAX_SECONDS * 1000L) {
             throw SqsError.TOTAL_VISIBILITY_TIMEOUT.exception(seconds);
         }
-        return new Change(handle, new VisibilityChange(receipt, seconds * 1000L));
+        return new VisibilityChange(receipt, seconds * 1000L);
     }
 
-    private CompletableFuture<List<Settled>> execute(Queue queue, List<Change> changes) {
-        return messages.changeVisibility(
-                queue, changes.stream().map(Change::visibility).toList(), SqsReceipts.rule(queue));
+    private CompletableFuture<List<Settled>> execute(Queue queue, List<VisibilityChange> changes) {
+        return messages.changeVisibility(queue, changes, SqsReceipts.rule(queue));
     }
 
-    private static void checkOutcome(Change change, Settled settled) {
+    private static void checkOutcome(String handle, Settled settled) {
         if (settled.outcome() == Outcome.GONE) {
-            throw SqsError.MESSAGE_GONE.exception(change.handle());
+            throw SqsError.MESSAGE_GONE.exception(handle);
         }
         if (settled.outcome() == Outcome.STALE) {
-            throw SqsError.RECEIPT_HANDLE_EXPIRED.exception(change.handle());
+            throw SqsError.RECEIPT_HANDLE_EXPIRED.exception(handle);
+        }
+    }
+
+    private static void checkOutcomeOfEntry(Settled settled) {
+        if (settled.outcome() == Outcome.GONE) {
+            throw SqsError.ENTRY_MESSAGE_GONE.exception();
+        }
+        if (settled.outcome() == Outcome.STALE) {
+            throw SqsError.ENTRY_RECEIPT_HANDLE_EXPIRED.exception();
         }
     }
 }

@@ -6,9 +6,9 @@ import java.nio.charset.StandardCharsets;
  * Text in the form in which it is stored and digested.
  *
  * @param bytes the text in UTF-8
- * @param legal whether it has only characters that a message may contain (contract section 4.1)
+ * @param firstIllegal its first code point that a message must not contain (contract section 4.1); -1 if there is none
  */
-record Utf8Text(byte[] bytes, boolean legal) {
+record Utf8Text(byte[] bytes, int firstIllegal) {
 
     private static final byte ALLOWED = 0;
     private static final byte FORBIDDEN = 1;
@@ -20,7 +20,12 @@ record Utf8Text(byte[] bytes, boolean legal) {
 
     static Utf8Text of(String text) {
         byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
-        return new Utf8Text(utf8, isLegal(text, utf8));
+        return new Utf8Text(utf8, isLegal(text, utf8) ? -1 : firstIllegal(text));
+    }
+
+    /** Whether the text has only characters that a message may contain. */
+    boolean legal() {
+        return firstIllegal < 0;
     }
 
     int length() {
@@ -40,6 +45,16 @@ record Utf8Text(byte[] bytes, boolean legal) {
         }
         // Encoding has replaced each lone surrogate with a question mark.
         return !questionMarks || !hasLoneSurrogate(text);
+    }
+
+    /** Slower than {@link #isLegal}, which every message passes through. */
+    private static int firstIllegal(String text) {
+        return text.codePoints()
+                .filter(point -> point < ' '
+                        ? MEANING[point] == FORBIDDEN
+                        : point == 0xfffe || point == 0xffff || Character.getType(point) == Character.SURROGATE)
+                .findFirst()
+                .orElseThrow();
     }
 
     /** U+FFFE and U+FFFF are EF BF BE and EF BF BF. */

@@ -1,13 +1,9 @@
 package dev.polyqueue.api.aws.sqs.permission;
 
-import dev.polyqueue.api.aws.sqs.queue.QueueNames;
 import dev.polyqueue.api.aws.sqs.queue.QueueRequest;
 import jakarta.validation.constraints.NotEmpty;
-import jakarta.validation.constraints.Pattern;
 import org.jspecify.annotations.Nullable;
 
+/** @param label the {@code Sid} of a statement, which can be any text if the policy was set as a whole */
 record RemovePermissionRequest(
-        @Nullable String queueUrl,
-
-        @NotEmpty @Pattern(regexp = QueueNames.NAME, message = "LABEL")
-        String label) implements QueueRequest {}
+        @Nullable String queueUrl, @NotEmpty String label) implements QueueRequest {}

@@ -21,7 +21,8 @@ import tools.jackson.core.JacksonException;
 
 /**
  * Checks access policies by the IAM grammar for resource-based policies, with the limits and the permissions of SQS
- * (contract sections 2.9, 3.3). Accepts everything that SQS is not known to refuse.
+ * (contract sections 2.9, 3.6). Like SQS, accepts statements that name no principal or no queue; they grant
+ * nothing in {@link QueuePolicy}.
  */
 public final class Policy {
 
@@ -46,7 +47,7 @@ public final class Policy {
             "NotResource",
             "Condition");
 
-    private static final Pattern ACTION = Pattern.compile("\\*|sqs:[a-z*?]+", CASE_INSENSITIVE);
+    private static final Pattern ACTION = Pattern.compile("\\*|[a-z0-9-]+:[a-z0-9*?]+", CASE_INSENSITIVE);
 
     /** Everyone, an account, an ARN, or the unique ID that the service shows for a deleted user or role. */
     private static final Pattern AWS_PRINCIPAL =
@@ -76,7 +77,7 @@ public final class Policy {
                     SqsError.POLICY_TOO_LONG.exception(), "must not be longer than " + MAX_BYTES + " bytes");
         }
         Element statements = policy.get("Statement");
-        checkNumber(statements, statements.items().size(), "statements", DOCUMENT, MAX_STATEMENTS);
+        checkNumber(statements, statements.requiredItems().size(), "statements", DOCUMENT, MAX_STATEMENTS);
         statements.items().forEach(Policy::checkStatement);
     }
 
@@ -84,18 +85,17 @@ public final class Policy {
         statement.checkNames(STATEMENT_ELEMENTS);
         statement.find("Sid").ifPresent(Element::text);
         statement.get("Effect").checkText(Set.of("Allow", "Deny")::contains, "must be Allow or Deny");
-        checkPrincipals(statement.getOrOpposite("Principal"));
-        checkActions(statement.getOrOpposite("Action"));
-        checkResources(statement.getOrOpposite("Resource"));
+        statement.findOrOpposite("Principal").ifPresent(Policy::checkPrincipals);
+        checkActions(statement
+                .findOrOpposite("Action")
+                .orElseThrow(() -> statement.invalid("needs either Action or NotAction")));
+        statement.findOrOpposite("Resource").ifPresent(Policy::checkResources);
         statement.find("Condition").ifPresent(Policy::checkConditions);
     }
 
     private static void checkPrincipals(Element principals) {
         if ("*".equals(principals.value())) {
             return;
-        }
-        if (principals.members().isEmpty()) {
-            throw principals.invalid("must not be empty");
         }
         principals.checkNames(List.of("AWS", "Service", "Federated", "CanonicalUser"));
         int number = 0;
@@ -118,9 +118,12 @@ public final class Policy {
     }
 
     private static void checkActions(Element actions) {
-        checkNumber(actions, actions.items().size(), "actions", STATEMENT, MAX_ACTIONS);
+        checkNumber(actions, actions.requiredItems().size(), "actions", STATEMENT, MAX_ACTIONS);
         for (Element action : actions.items()) {
-            action.checkText(matches(ACTION), "must be * or begin with sqs:");
+            action.checkText(matches(ACTION), "must be * or like sqs:SendMessage");
+            if (!action.text().regionMatches(true, 0, "sqs:", 0, "sqs:".length())) {
+                continue;
+            }
             String name = action.text().substring(action.text().indexOf(':') + 1);
             if (!name.contains("*") && !name.contains("?") && !SqsPermissions.isPermission(name)) {
                 throw action.refused(
@@ -136,7 +139,7 @@ public final class Policy {
         if (resources.items().size() > 1) {
             throw resources.invalid("must be a single queue; add a statement for each of the others");
         }
-        resources.items().get(0).checkText(text -> text.equals("*") || text.startsWith("arn:"), "must be * or an ARN");
+        resources.items().forEach(Element::text);
     }
 
     private static void checkConditions(Element conditions) {
@@ -211,22 +214,28 @@ public final class Policy {
             return find(name).orElseThrow(() -> invalid("needs " + name));
         }
 
-        /** The member of this name or its opposite, such as {@code NotAction}. There must be one, and not both. */
-        Element getOrOpposite(String name) {
+        /** The member of this name or its opposite, such as {@code NotAction}. There must not be both. */
+        Optional<Element> findOrOpposite(String name) {
             String opposite = "Not" + name;
-            if (find(name).isPresent() == find(opposite).isPresent()) {
-                throw invalid("needs either " + name + " or " + opposite);
+            if (find(name).isPresent() && find(opposite).isPresent()) {
+                throw invalid("must not have both " + name + " and " + opposite);
             }
-            return find(name).orElseGet(() -> get(opposite));
+            return find(name).or(() -> find(opposite));
         }
 
-        /** The values of a list, which must not be empty. A single value stands for a list of one. */
+        /** Like {@link #items}, but there must be one at least. */
+        List<Element> requiredItems() {
+            List<Element> items = items();
+            if (items.isEmpty()) {
+                throw invalid("must not be empty");
+            }
+            return items;
+        }
+
+        /** The values of a list. A single value stands for a list of one. */
         List<Element> items() {
             if (!(value instanceof List<?> values)) {
                 return List.of(this);
-            }
-            if (values.isEmpty()) {
-                throw invalid("must not be empty");
             }
             List<Element> items = new ArrayList<>();
             for (Object item : values) {

@@ -33,10 +33,30 @@ public final class QueuePolicy {
         Object content = document instanceof Map<?, ?> policy ? policy.get("Statement") : null;
         for (Object statement :
                 content instanceof List<?> list ? list : List.of(Objects.requireNonNullElse(content, ""))) {
-            if (statement instanceof Map<?, ?> members) {
+            if (statement instanceof Map<?, ?> members && hasEffect(members)) {
                 statements.add(members);
             }
         }
+    }
+
+    /**
+     * A statement without a principal or without a resource is ignored (contract section 3.6). An empty
+     * {@code NotPrincipal} or a mistaken {@code NotResource} includes everything, so it may deny, but not allow.
+     */
+    private static boolean hasEffect(Map<?, ?> statement) {
+        Object principals = elementOrOpposite(statement, "Principal");
+        Object resources = elementOrOpposite(statement, "Resource");
+        if (principals == null || resources == null) {
+            return false;
+        }
+        boolean namesPrincipals = !(principals instanceof Map<?, ?> kinds)
+                || kinds.values().stream().anyMatch(ids -> !texts(ids).isEmpty());
+        boolean namesQueues = texts(resources).stream().anyMatch(text -> text.equals("*") || text.startsWith("arn:"));
+        return namesPrincipals && namesQueues || "Deny".equals(statement.get("Effect"));
+    }
+
+    private static @Nullable Object elementOrOpposite(Map<?, ?> statement, String element) {
+        return statement.get(statement.containsKey(element) ? element : "Not" + element);
     }
 
     /** Reads a policy. Policies are cached, because that of a queue is needed for every request. */

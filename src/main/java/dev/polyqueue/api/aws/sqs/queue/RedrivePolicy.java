@@ -33,9 +33,9 @@ public record RedrivePolicy(QueueArn target, int maxReceiveCount) {
             throw SqsError.REDRIVE_POLICY.exception(
                     text, "Only following attributes are supported: [maxReceiveCount, deadLetterTargetArn].");
         }
+        String count = required(text, members, COUNT);
         QueueArn target = QueueArn.parse(required(text, members, TARGET))
                 .orElseThrow(() -> SqsError.REDRIVE_POLICY.exception(text, "Invalid value for deadLetterTargetArn."));
-        String count = required(text, members, COUNT);
         try {
             int number = Integer.parseInt(count);
             if (number >= 1 && number <= MAX_RECEIVES) {

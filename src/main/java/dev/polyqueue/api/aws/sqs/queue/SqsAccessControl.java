@@ -53,6 +53,11 @@ public class SqsAccessControl {
         checkIdentity(caller, caller.action(), queue);
     }
 
+    /** Checks that the caller may give tags to a queue that it creates (contract section 2.1). */
+    void checkTagging(AwsCaller caller, QueueKey queue) {
+        checkIdentity(caller, "TagQueue", queue);
+    }
+
     /** Checks that the caller may use its action with a queue. */
     void check(AwsCaller caller, Queue queue) {
         checkIdentity(caller, caller.action(), queue.key());

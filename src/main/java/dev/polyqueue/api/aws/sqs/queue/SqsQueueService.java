@@ -74,6 +74,9 @@ public class SqsQueueService {
         QueueKey key = keyOf(request, caller.account(), caller.region());
         caller.recordQueue(key);
         access.checkName(caller, key);
+        if (!request.tags().isEmpty()) {
+            access.checkTagging(caller, key);
+        }
         checkAccessToDeadLetterQueue(request.attributes(), key, caller);
         create(key, request);
         return new CreateQueueResult(url(key, caller));
@@ -107,7 +110,7 @@ public class SqsQueueService {
         }
     }
 
-    /** Succeeds also if the queue exists with the same attributes (contract section 3.2). */
+    /** Succeeds also if the queue exists and has the attributes and tags of the request (contract section 3.2). */
     private void create(QueueKey key, CreateQueueRequest request) {
         QueueKind kind = kindOf(request);
         Map<QueueAttribute, String> wanted = QueueAttributes.check(request.attributes(), kind);
@@ -124,6 +127,10 @@ public class SqsQueueService {
                 QueueAttributes.differences(wanted, present.get()).findFirst().ifPresent(attribute -> {
                     throw SqsError.QUEUE_EXISTS.exception(attribute.wireName());
                 });
+                Map<String, String> tags = present.get().definition().tags();
+                if (!tags.entrySet().containsAll(draft.definition().tags().entrySet())) {
+                    throw SqsError.QUEUE_EXISTS_WITH_OTHER_TAGS.exception();
+                }
                 return;
             }
             RedrivePolicy.check(sent, draft.key(), draft.kind(), DeadLetterCandidate.in(queues));

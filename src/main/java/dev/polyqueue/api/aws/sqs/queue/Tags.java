@@ -6,6 +6,7 @@ import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.QueueKey;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** The rules for the tags of queues: contract section 2.20. */
 public final class Tags {
@@ -15,6 +16,9 @@ public final class Tags {
     private static final int MAX_VALUE_CHARS = 256;
 
     private static final String RESERVED = "aws:";
+
+    /** Marks are part of the letters in many scripts. */
+    private static final Pattern CHARACTERS = Pattern.compile("[\\p{L}\\p{M}\\p{N}\\p{Z}\\s_.:/=+@-]*");
 
     private Tags() {}
 
@@ -29,16 +33,24 @@ public final class Tags {
             throw SqsError.TOO_MANY_TAGS.exception(queueName);
         }
         tags.forEach((key, value) -> {
-            if (key.isEmpty() || key.length() > MAX_KEY_CHARS) {
+            if (key.isEmpty() || key.codePointCount(0, key.length()) > MAX_KEY_CHARS) {
                 throw SqsError.TAG_KEY_LENGTH.exception();
             }
-            if (key.startsWith(RESERVED)) {
-                throw SqsError.TAG_KEY_RESERVED.exception();
-            }
-            if (value.length() > MAX_VALUE_CHARS) {
+            if (value.codePointCount(0, value.length()) > MAX_VALUE_CHARS) {
                 throw SqsError.TAG_VALUE_LENGTH.exception();
             }
+            checkText(key, "keys");
+            checkText(value, "values");
         });
+    }
+
+    private static void checkText(String text, String part) {
+        if (text.startsWith(RESERVED)) {
+            throw SqsError.TAG_RESERVED.exception(part);
+        }
+        if (!CHARACTERS.matcher(text).matches()) {
+            throw SqsError.TAG_CHARACTERS.exception(part);
+        }
     }
 
     /**

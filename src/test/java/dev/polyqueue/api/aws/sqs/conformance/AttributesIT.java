@@ -223,6 +223,16 @@ class AttributesIT {
     }
 
     @Test
+    @Contract(value = "3.4", evidence = Evidence.REPORTED)
+    void anEmptyRedrivePolicyLacksMaxReceiveCountFirst() {
+        String text = "Value {} for parameter RedrivePolicy is invalid. "
+                + "Reason: Redrive policy does not contain mandatory attribute: maxReceiveCount.";
+
+        assertError(400, "InvalidParameterValue", text, () -> sqs.set(sqs.standard(), "RedrivePolicy", "{}"));
+        assertError(400, "InvalidParameterValue", text, () -> sqs.create(Map.of("RedrivePolicy", "{}")));
+    }
+
+    @Test
     @Contract("3.5")
     void redriveAllowPolicyIsEnforced() {
         String queue = sqs.standard();

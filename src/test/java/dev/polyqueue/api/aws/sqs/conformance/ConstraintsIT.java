@@ -71,7 +71,7 @@ class ConstraintsIT {
     static Stream<Arguments> malformed() {
         return Stream.of(
                 arguments("AddPermission", "'Label':'a b'", invalid("a b", "Label", LABEL_RULE)),
-                arguments("RemovePermission", "'Label':'a b'", invalid("a b", "Label", LABEL_RULE)),
+                arguments("RemovePermission", "'Label':'a b'", invalid("a b", "Label", "can't find label.")),
                 arguments(
                         "AddPermission",
                         "'Label':'a','Actions':[" + repeated(8, "'*'") + "]",

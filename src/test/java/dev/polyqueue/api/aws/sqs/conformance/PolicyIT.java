@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Policies that are set as a whole. {@code QUEUE} stands for the ARN of the queue. */
-@Contract({"3.1", "3.3"})
+@Contract({"3.1", "3.6"})
 class PolicyIT {
 
     private static final String STATEMENT = """
@@ -42,11 +42,7 @@ class PolicyIT {
             all but some | {"Version":"2012-10-17","Statement":{"Effect":"Deny","NotPrincipal":{"AWS":"arn:aws-cn:sts::123456789012:assumed-role/a/b"},"NotAction":["sqs:SendMessage","sqs:DeleteQueue"],"NotResource":"*","Condition":{"StringNotEqualsIfExists":{"aws:sourceVpce":"vpce-1a2b3c4d"},"Null":{"aws:TokenAge":true},"NumericLessThan":{"aws:MultiFactorAuthAge":300}}}}
             """)
     void policiesWrittenByCommonToolsAreKeptAsSent(String tool, String document) {
-        String policy = document.replace("QUEUE", sqs.arn(queue));
-        sqs.set(queue, "Policy", policy);
-
-        assertThat(sqs.attributes(queue)).containsEntry("Policy", policy);
-        assertThat(sqs.attributes(sqs.create(Map.of("Policy", policy)))).containsEntry("Policy", policy);
+        assertKept(document);
     }
 
     @ParameterizedTest
@@ -67,7 +63,7 @@ class PolicyIT {
                 "{'Statement':[S],'Comment':'x'}",
                 "{'Statement':[S]} {}",
             })
-    @Contract(value = "3.3", evidence = Evidence.REPORTED)
+    @Contract(value = "3.6", evidence = Evidence.REPORTED)
     void aPolicyMustFollowTheIamGrammar(String document) {
         assertInvalid(document.replace('\'', '"').replace("S]", STATEMENT + "]"));
     }
@@ -80,12 +76,9 @@ class PolicyIT {
             "Effect":"Allow"             | "Effect":"Allow","Effect":"Allow"
             "Effect":"Allow"             | "Effect":"Allow","Sid":1
             "Effect":"Allow"             | "Effect":"Allow","Principle":"*"
-            "Principal":"*",             | ``
             "Principal":"*"              | "Principal":"*","NotPrincipal":"*"
             "Principal":"*"              | "Principal":"123456789012"
             "Principal":"*"              | "Principal":["*"]
-            "Principal":"*"              | "Principal":{}
-            "Principal":"*"              | "Principal":{"AWS":[]}
             "Principal":"*"              | "Principal":{"AWS":"me"}
             "Principal":"*"              | "Principal":{"AWS":"1234"}
             "Principal":"*"              | "Principal":{"AWS":"arn:aws:iam::123456789012:role/*"}
@@ -96,26 +89,62 @@ class PolicyIT {
             "Action":"sqs:SendMessage"   | "Action":[]
             "Action":"sqs:SendMessage"   | "Action":["sqs:SendMessage",null]
             "Action":"sqs:SendMessage"   | "Action":"SendMessage"
-            "Action":"sqs:SendMessage"   | "Action":"sns:Publish"
             "Action":"sqs:SendMessage"   | "Action":"sqs:SendMessage","NotAction":"sqs:DeleteQueue"
-            ,"Resource":"QUEUE"          | ``
+            "Resource":"QUEUE"           | "Resource":"QUEUE","NotResource":"*"
             "Resource":"QUEUE"           | "Resource":["QUEUE","QUEUE-2"]
-            "Resource":"QUEUE"           | "Resource":"http://localhost:9324/123456789012/queue"
+            "Resource":"QUEUE"           | "Resource":1
             "Resource":"QUEUE"           | "Resource":"QUEUE","Condition":"Bool"
             "Resource":"QUEUE"           | "Resource":"QUEUE","Condition":{"aws:SourceArn":"QUEUE"}
             "Resource":"QUEUE"           | "Resource":"QUEUE","Condition":{"Equals":{"aws:SourceArn":"QUEUE"}}
             "Resource":"QUEUE"           | "Resource":"QUEUE","Condition":{"ArnLike":{"aws:SourceArn":{"a":"b"}}}
             """)
-    @Contract(value = "3.3", evidence = Evidence.DOCUMENTED)
+    @Contract(value = "3.6", evidence = Evidence.DOCUMENTED)
     void aPolicyStatementMustFollowTheIamGrammar(String element, String instead) {
         assertThat(STATEMENT).contains(element);
         assertInvalid("{\"Statement\":[" + STATEMENT.replace(element, instead) + "]}");
     }
 
+    /** {@code RightsIT} shows that they have no effect. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            "Principal":"*",    | ``
+            ,"Resource":"QUEUE" | ``
+            "Resource":"QUEUE"  | "Resource":"http://localhost:9324/123456789012/queue"
+            "Resource":"QUEUE"  | "Resource":["orders"]
+            """)
+    @Contract(value = "3.6", evidence = Evidence.REPORTED)
+    void aPolicyStatementNeedsNeitherAPrincipalNorTheArnOfAQueue(String element, String instead) {
+        assertKept(element, instead);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            "Principal":"*"            | "Principal":{}
+            "Principal":"*"            | "Principal":{"AWS":[]}
+            "Resource":"QUEUE"         | "Resource":[]
+            "Resource":"QUEUE"         | "Resource":"QUEUE","Condition":{"ArnLike":{"aws:SourceArn":[]}}
+            "Action":"sqs:SendMessage" | "Action":["sqs:SendMessage","kms:Decrypt","s3:*"]
+            """)
+    @Contract(value = "3.6", evidence = Evidence.ASSUMED)
+    void aPolicyStatementCanHaveEmptyListsAndActionsOfOtherServices(String element, String instead) {
+        assertKept(element, instead);
+    }
+
+    @Test
+    @Contract(value = "2.10", evidence = Evidence.ASSUMED)
+    void removePermissionTakesTheSidOfAnyStatement() {
+        String label = "topic-subscription-arn:aws:sns:eu-central-1:123456789012:news";
+        sqs.set(queue, "Policy", document(STATEMENT.replace("{", "{\"Sid\":\"" + label + "\",")));
+
+        sqs.client.removePermission(request -> request.queueUrl(queue).label(label));
+
+        assertThat(sqs.attributes(queue)).doesNotContainKey("Policy");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"ChangeMessageVisibilityBatch", "DeleteMessageBatch", "SendMessageBatch", "SendMassage"})
     @Contract(
-            value = {"2.9", "3.3"},
+            value = {"2.9", "3.6"},
             evidence = Evidence.REPORTED)
     void batchActionsCannotBePermittedSeparately(String action) {
         String text = "Value SQS:" + action + " for parameter ActionName is invalid. "
@@ -169,6 +198,20 @@ class PolicyIT {
         return STATEMENT
                 .replace("\"*\"", "{\"AWS\":[" + accounts + "]}")
                 .replace("\"QUEUE\"", "\"*\",\"Condition\":{\"StringLike\":{" + conditions + "}}");
+    }
+
+    private void assertKept(String element, String instead) {
+        assertThat(STATEMENT).contains(element);
+        assertKept(document(STATEMENT.replace(element, instead)));
+    }
+
+    private void assertKept(String document) {
+        String policy = document.replace("QUEUE", sqs.arn(queue));
+
+        sqs.set(queue, "Policy", policy);
+
+        assertThat(sqs.attributes(queue)).containsEntry("Policy", policy);
+        assertThat(sqs.attributes(sqs.create(Map.of("Policy", policy)))).containsEntry("Policy", policy);
     }
 
     private void assertInvalid(String document) {

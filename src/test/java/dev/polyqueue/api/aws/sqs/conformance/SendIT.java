@@ -72,8 +72,9 @@ class SendIT {
         assertError(
                 400,
                 "InvalidMessageContents",
-                "Invalid characters found. Valid unicode characters are #x9 | #xA | #xD | #x20 to #xD7FF | "
-                        + "#xE000 to #xFFFD | #x10000 to #x10FFFF",
+                "Invalid binary character '#x%X' was found in the message body, the set of allowed characters is "
+                                .formatted(body.codePointBefore(body.length()))
+                        + "#x9 | #xA | #xD | [#x20-#xD7FF] | [#xE000-#xFFFD] | [#x10000-#x10FFFF].",
                 () -> sqs.send(sqs.standard(), body));
     }
 
@@ -268,7 +269,7 @@ class SendIT {
     }
 
     @Test
-    @Contract(value = "2.11", evidence = Evidence.ASSUMED)
+    @Contract(value = "2.11", evidence = Evidence.REPORTED)
     void refusesADeduplicationIdOnAStandardQueue() {
         assertError(
                 400,

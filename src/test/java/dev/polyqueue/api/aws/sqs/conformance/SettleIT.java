@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.services.sqs.model.BatchResultErrorEntry;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
 
@@ -19,6 +21,58 @@ class SettleIT {
     private static final String GONE = "Message does not exist or is not available for visibility timeout change.";
 
     private final Sqs sqs = Sqs.withClock();
+
+    /** Apache Camel and AWS's messaging library for .NET compare the code and the text. */
+    @Test
+    @Contract(value = "2.17", evidence = Evidence.REPORTED)
+    void aBatchEntryForADeletedMessageFailsWithTheBareReason() {
+        String queue = sqs.standard();
+        sqs.send(queue, "x");
+        Message message = sqs.receiveOne(queue);
+        sqs.delete(queue, message);
+
+        assertEntryFailed(
+                "Message does not exist or is not available for visibility timeout change",
+                failedToChangeInABatch(queue, message));
+    }
+
+    @Test
+    @Contract(
+            value = {"2.15", "2.17"},
+            evidence = Evidence.REPORTED)
+    void aBatchEntryWithAnExpiredFifoHandleFailsWithTheBareReason() {
+        String queue = sqs.fifo();
+        sqs.sendToGroup(queue, "g", "x");
+        Message message = sqs.receiveOne(queue);
+        sqs.advanceClock(Duration.ofSeconds(31));
+
+        assertEntryFailed(
+                "The receipt handle has expired",
+                sqs.client
+                        .deleteMessageBatch(batch -> batch.queueUrl(queue)
+                                .entries(entry -> entry.id("a").receiptHandle(message.receiptHandle())))
+                        .failed());
+        assertEntryFailed("The receipt handle has expired", failedToChangeInABatch(queue, message));
+    }
+
+    private List<BatchResultErrorEntry> failedToChangeInABatch(String queue, Message message) {
+        return sqs.client
+                .changeMessageVisibilityBatch(batch -> batch.queueUrl(queue)
+                        .entries(entry -> entry.id("a")
+                                .receiptHandle(message.receiptHandle())
+                                .visibilityTimeout(5)))
+                .failed();
+    }
+
+    private static void assertEntryFailed(String text, List<BatchResultErrorEntry> failed) {
+        assertThat(failed)
+                .containsExactly(BatchResultErrorEntry.builder()
+                        .id("a")
+                        .senderFault(true)
+                        .code("ReceiptHandleIsInvalid")
+                        .message(text)
+                        .build());
+    }
 
     @Test
     @Contract({"5.1", "6.54"})

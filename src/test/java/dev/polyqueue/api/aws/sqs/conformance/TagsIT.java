@@ -9,6 +9,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.services.sqs.model.QueueNameExistsException;
 
 /** Tags: trap 33. */
 @Contract("2.20")
@@ -88,12 +91,65 @@ class TagsIT {
     }
 
     @Test
-    void tagKeysThatBeginWithAwsAreRefused() {
+    void tagKeysAndValuesThatBeginWithAwsAreRefused() {
         assertError(
                 400,
                 "InvalidParameterValue",
                 "Tag keys must not begin with 'aws:'. This prefix is reserved for internal use.",
                 () -> tag(Map.of("aws:owner", "me")));
+        assertError(
+                400,
+                "InvalidParameterValue",
+                "Tag values must not begin with 'aws:'. This prefix is reserved for internal use.",
+                () -> tag(Map.of("owner", "aws:me")));
+    }
+
+    @Test
+    void tagsCanHaveLettersAndDigitsOfAnyScriptAndTheirLengthIsInCharacters() {
+        String wide = Character.toString(0x20BB7);
+        Map<String, String> tags = Map.of(
+                wide.repeat(128), wide.repeat(256), "Zürich हिन्दी 1", "_ . : / = + - @", "topic", "arn:aws:sns:a:1:b");
+
+        tag(tags);
+
+        assertThat(tags()).isEqualTo(tags);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a,b", "R&D", "(x)", "*", "😀", "\u0000"})
+    void tagsWithOtherSymbolsAreRefused(String text) {
+        String rule = " may only contain letters, digits, white space and these symbols: _ . : / = + - @";
+
+        assertError(400, "InvalidParameterValue", "Tag keys" + rule, () -> tag(Map.of(text, "v")));
+        assertError(400, "InvalidParameterValue", "Tag values" + rule, () -> create(Sqs.newName(), Map.of("k", text)));
+        assertThat(tags()).isEmpty();
+    }
+
+    @Test
+    @Contract(value = "3.2", evidence = Evidence.REPORTED)
+    void aQueueCannotBeCreatedAgainWithOtherTags() {
+        String text = "A queue already exists with the same name and a different value for tags";
+        String name = Sqs.nameOf(queue);
+        assertThat(assertError(400, "QueueAlreadyExists", text, () -> create(name, Map.of("a", "1"))))
+                .isInstanceOf(QueueNameExistsException.class);
+
+        tag(Map.of("a", "1"));
+
+        assertError(400, "QueueAlreadyExists", text, () -> create(name, Map.of("a", "2")));
+        assertError(400, "QueueAlreadyExists", text, () -> create(name, Map.of("a", "1", "b", "")));
+        assertThat(tags()).isEqualTo(Map.of("a", "1"));
+    }
+
+    @Test
+    @Contract(value = "3.2", evidence = Evidence.ASSUMED)
+    void aQueueCanBeCreatedAgainWithAllSomeOrNoneOfItsTags() {
+        Map<String, String> all = Map.of("a", "1", "b", "2");
+        tag(all);
+
+        for (Map<String, String> tags : List.of(all, Map.of("a", "1"), Map.<String, String>of())) {
+            assertThat(create(Sqs.nameOf(queue), tags)).isEqualTo(queue);
+        }
+        assertThat(tags()).isEqualTo(all);
     }
 
     @Test
@@ -113,6 +169,12 @@ class TagsIT {
                 .isEqualTo(200);
         assertThat(caller.form("/", "Action=ListQueueTags&QueueUrl=" + queue).body())
                 .contains("<ListQueueTagsResult/>");
+    }
+
+    private String create(String name, Map<String, String> tags) {
+        return sqs.client
+                .createQueue(request -> request.queueName(name).tags(tags))
+                .queueUrl();
     }
 
     private void tag(Map<String, String> tags) {

@@ -88,7 +88,7 @@ class MessageAttributeTest {
         assertRefused(string("a", "", "1"), text);
         assertRefused(new MessageAttribute("a", null, Utf8Text.of("1"), null, false), text);
         assertRefused(
-                string("a", "String." + "x".repeat(249), "1"),
+                string("a", "String." + "x".repeat(250), "1"),
                 "Message (user) attribute type must be shorter than 256 bytes.");
     }
 
@@ -124,6 +124,8 @@ class MessageAttributeTest {
                 "Infinity",
                 "0x10",
                 "1E127",
+                "-1.1E126",
+                "100E2147483647",
                 "1E-129",
                 "--1",
                 "999999999999999999999999999999999999999",

@@ -18,7 +18,7 @@ class Utf8TextTest {
     void messageTextAllowsExactlyTheDocumentedCodePoints() {
         for (int point = 0; point <= Character.MAX_CODE_POINT; point++) {
             String text = "a" + Character.toString(point) + "?b";
-            assertThat(Utf8Text.of(text).legal()).as("U+%04X", point).isEqualTo(isDocumented(point));
+            assertThat(Utf8Text.of(text).firstIllegal()).isEqualTo(isDocumented(point) ? -1 : point);
         }
     }
 
