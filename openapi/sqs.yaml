@@ -41,7 +41,9 @@ paths:
       operationId: CreateQueue
       tags: [Queues]
       summary: Create a queue
-      description: If the queue exists with the same attributes, returns its URL.
+      description: >-
+        If the queue exists and has the attributes and tags of the request, returns its URL. If it has others, fails with
+        `QueueNameExists`.
       parameters:
         - name: X-Amz-Target
           in: header
@@ -651,7 +653,10 @@ paths:
               required: [QueueUrl, Label]
               properties:
                 QueueUrl: {$ref: '#/components/schemas/QueueUrl'}
-                Label: {$ref: '#/components/schemas/Label'}
+                Label:
+                  description: The `Sid` of the statement
+                  type: string
+                  minLength: 1
             examples:
               known:
                 summary: The statement added by AddPermission
@@ -1113,6 +1118,7 @@ paths:
       operationId: ChangeMessageVisibilityBatch
       tags: [Messages]
       summary: Change the visibility timeout of up to ten messages
+      description: An entry whose message was deleted, or whose FIFO handle has expired, fails with `ReceiptHandleIsInvalid`.
       parameters:
         - name: X-Amz-Target
           in: header
@@ -1260,6 +1266,7 @@ paths:
       operationId: DeleteMessageBatch
       tags: [Messages]
       summary: Delete up to ten messages
+      description: An entry whose FIFO handle has expired fails with `ReceiptHandleIsInvalid`.
       parameters:
         - name: X-Amz-Target
           in: header
@@ -1976,6 +1983,7 @@ components:
       pattern: '^[0-9]{20}$'
 
     Tags:
+      description: 'Keys and values consist of letters, digits, white space and `_ . : / = + - @`, and do not begin with `aws:`'
       type: object
       maxProperties: 50
       propertyNames:
@@ -2068,7 +2076,7 @@ components:
           description: 0 to 43200 seconds; default 30
           $ref: '#/components/schemas/Digits'
         Policy:
-          description: JSON text in the grammar of IAM. Checked, stored and returned, but has no effect
+          description: JSON text in the grammar of IAM. Enforced if requests must be signed. A statement without `Principal` or `Resource` has no effect
           type: string
         RedrivePolicy:
           description: JSON text with `deadLetterTargetArn` and `maxReceiveCount` (1 to 1000)
