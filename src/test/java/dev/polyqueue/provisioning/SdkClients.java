@@ -14,11 +14,11 @@ import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
 /** Clients of the official SDKs. */
-final class SdkClients {
+public final class SdkClients {
 
     private SdkClients() {}
 
-    static SqsClient sqs(String url, String accessKey, String region) {
+    public static SqsClient sqs(String url, String accessKey, String region) {
         return SqsClient.builder()
                 .endpointOverride(URI.create(url))
                 .region(Region.of(region))
@@ -27,7 +27,7 @@ final class SdkClients {
                 .build();
     }
 
-    static Map<QueueAttributeName, String> attributes(SqsClient sqs, String url) {
+    public static Map<QueueAttributeName, String> attributes(SqsClient sqs, String url) {
         return sqs.getQueueAttributes(queue -> queue.queueUrl(url).attributeNames(QueueAttributeName.ALL))
                 .attributes();
     }

@@ -150,7 +150,7 @@ public final class Walkthrough {
     }
 
     /** Removes AWS and Polyqueue settings of the user who runs the tests. */
-    private static void tidy(Map<String, String> environment, Path directory) {
+    public static void tidy(Map<String, String> environment, Path directory) {
         environment.keySet().removeIf(name -> name.startsWith("AWS_") || name.startsWith("POLYQUEUE_"));
         environment.put("AWS_CONFIG_FILE", directory.resolve("no-aws-config").toString());
         environment.put(
@@ -170,7 +170,8 @@ public final class Walkthrough {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static boolean works(String command) {
+    /** Whether a shell command succeeds. */
+    public static boolean works(String command) {
         try {
             Process process = new ProcessBuilder("bash", "-c", command + " >/dev/null 2>&1").start();
             return process.waitFor() == 0;

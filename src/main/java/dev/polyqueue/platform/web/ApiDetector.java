@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface ApiDetector {
 
+    /** Refuses all services of AWS but SQS. To serve another one, give its detector a lower number. */
+    int OTHER_AWS_SERVICES = 50;
+
     /** The JSON protocol of SQS, which is recognized by its content type on any path. */
     int SQS_JSON = 100;
 

@@ -29,6 +29,10 @@ public enum AwsError {
                     + "Consult the service documentation for details.\n\n"
                     + "The Canonical String for this request should have been\n'%s'\n\n"
                     + "The String-to-Sign should have been\n'%s'\n"),
+    SERVICE_NOT_SUPPORTED(
+            AwsErrorShape.SERVICE_NOT_SUPPORTED,
+            "This request is for the AWS service %s, but Polyqueue has only SQS. Run another emulator beside it: "
+                    + "set AWS_ENDPOINT_URL to that one, and AWS_ENDPOINT_URL_SQS to Polyqueue."),
     NOT_AUTHORIZED(AwsErrorShape.ACCESS_DENIED, "User: %s is not authorized to perform: %s on resource: %s %s");
 
     private final ErrorShape shape;

@@ -11,6 +11,8 @@ public enum AwsErrorShape implements ErrorShape {
     UNRECOGNIZED_CLIENT("UnrecognizedClientException", "InvalidClientTokenId", 403),
     INVALID_SIGNATURE("InvalidSignatureException", "SignatureDoesNotMatch", 403),
     UNKNOWN_OPERATION("UnknownOperationException", "InvalidAction", 400),
+    /** Not an error of AWS. Some SDKs would retry the status 501. */
+    SERVICE_NOT_SUPPORTED("ServiceNotSupported", "ServiceNotSupported", 400),
     INTERNAL_FAILURE("InternalFailure", "InternalFailure", 500),
     SERVICE_UNAVAILABLE("ServiceUnavailable", "ServiceUnavailable", 503);
 

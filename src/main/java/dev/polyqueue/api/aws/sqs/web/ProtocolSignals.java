@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 final class ProtocolSignals {
 
     static final String ACTION = "Action";
+    static final String TARGET = "X-Amz-Target";
+    static final String TARGET_PREFIX = "AmazonSQS.";
 
-    private static final String TARGET = "X-Amz-Target";
-    private static final String TARGET_PREFIX = "AmazonSQS.";
     private static final String FORM = "application/x-www-form-urlencoded";
 
     private ProtocolSignals() {}

@@ -21,6 +21,12 @@ class SqsApiConfiguration {
     }
 
     @Bean
+    @Order(ApiDetector.OTHER_AWS_SERVICES)
+    ApiDetector otherAwsServicesDetector(SqsSettings settings) {
+        return request -> OtherServiceCall.detect(request, settings);
+    }
+
+    @Bean
     @Order(ApiDetector.SQS_JSON)
     ApiDetector sqsJsonDetector(SqsSettings settings) {
         return request -> SqsJsonCall.detect(request, settings);

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 
 /** A request to SQS. Each way of calling it has a subclass. */
-abstract sealed class SqsCall extends AwsCall permits SqsJsonCall, SqsQueryCall, SqsPeekCall, SqsPreflightCall {
+abstract sealed class SqsCall extends AwsCall
+        permits SqsJsonCall, SqsQueryCall, SqsPeekCall, SqsPreflightCall, OtherServiceCall {
 
     static final Protocol JSON = new JsonProtocol();
     static final Protocol XML = new QueryProtocol("http://queue.amazonaws.com/doc/2012-11-05/");

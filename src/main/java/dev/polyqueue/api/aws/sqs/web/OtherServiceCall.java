@@ -1,0 +1,52 @@
+package dev.polyqueue.api.aws.sqs.web;
+
+import dev.polyqueue.api.aws.error.AwsError;
+import dev.polyqueue.api.aws.protocol.ErrorFormat;
+import dev.polyqueue.api.aws.protocol.ErrorResponse;
+import dev.polyqueue.api.aws.sqs.SqsSettings;
+import dev.polyqueue.platform.web.ApiRequest;
+import dev.polyqueue.platform.web.ApiResponse;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request for a service of AWS that this server does not have. It is refused before an action is chosen, because other services
+ * have actions with the same names as those of SQS. Metrics and the journal count it as a refused request to SQS.
+ */
+final class OtherServiceCall extends SqsCall {
+
+    private final String service;
+
+    private OtherServiceCall(ApiRequest request, SqsSettings settings, String service) {
+        super(request, XML, settings, null);
+        this.service = service;
+    }
+
+    static @Nullable OtherServiceCall detect(ApiRequest request, SqsSettings settings) {
+        String service = ServiceSignals.otherService(request);
+        return service == null ? null : new OtherServiceCall(request, settings, service);
+    }
+
+    @Override
+    protected String route() {
+        throw noSuchOperation();
+    }
+
+    @Override
+    protected RuntimeException noSuchOperation() {
+        return AwsError.SERVICE_NOT_SUPPORTED.exception(service);
+    }
+
+    @Override
+    protected @Nullable String findQueueName() {
+        return null;
+    }
+
+    @Override
+    protected void render(@Nullable Object body, ApiResponse response) {
+        addCorsHeaders(response);
+        String requestId = addRequestId(response);
+        if (body instanceof ErrorResponse error) {
+            ErrorFormat.of(service, request()).write(error, requestId, response);
+        }
+    }
+}
