@@ -1,9 +1,9 @@
-# The endpoints of Spring Boot's actuator, those that follow LocalStack, and these documents. Written by hand.
+# The endpoints of Spring Boot's actuator, those that follow LocalStack and ElasticMQ, and these documents. Written by hand.
 openapi: 3.1.0
 info:
   title: Polyqueue's server
   version: "1"
-  summary: Health, metrics, LocalStack's endpoints and API documents.
+  summary: Health, metrics, the endpoints of LocalStack and ElasticMQ, and API documents.
   description: |
     These endpoints are read-only: no request changes a queue or a message. `docs/access-control.md` in the source code
     says who may use them. To view the documents and send requests from a browser, open `/swagger-ui.html`.
@@ -24,6 +24,8 @@ tags:
     description: Server and queue metrics
   - name: LocalStack
     description: LocalStack's own endpoints, for scripts and users that rely on them
+  - name: ElasticMQ
+    description: ElasticMQ's own endpoints, for scripts and users that rely on them
   - name: Documents
     description: The APIs as OpenAPI documents
 
@@ -142,6 +144,67 @@ paths:
             text/plain:
               schema: {type: string}
 
+  /health:
+    get:
+      operationId: elasticMqHealth
+      tags: [ElasticMQ]
+      summary: ElasticMQ's health check
+      description: For a host with the port 4566, the response is that of `/_localstack/health`, as in older versions of LocalStack.
+      responses:
+        '200':
+          description: Ready
+          content:
+            text/plain:
+              schema: {type: string}
+              example: OK
+        '503':
+          description: Not ready
+          content:
+            text/plain:
+              schema: {type: string}
+  /statistics/queues:
+    get:
+      operationId: elasticMqStatistics
+      tags: [ElasticMQ]
+      summary: Count the messages in each SQS queue of the default account
+      responses:
+        '200':
+          description: The queues, by name
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  type: object
+                  required: [name, statistics]
+                  properties:
+                    name: {type: string}
+                    statistics:
+                      type: object
+                      properties:
+                        approximateNumberOfVisibleMessages: {type: integer}
+                        approximateNumberOfInvisibleMessages: {type: integer}
+                        approximateNumberOfMessagesDelayed: {type: integer}
+  /statistics/queues/{name}:
+    get:
+      operationId: elasticMqQueue
+      tags: [ElasticMQ]
+      summary: Get the attributes of an SQS queue of the default account
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string}, example: orders}
+      responses:
+        '200':
+          description: All attributes, as `GetQueueAttributes` returns them
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [name, attributes]
+                properties:
+                  name: {type: string}
+                  attributes: {type: object, additionalProperties: {type: string}}
+        '404':
+          description: There is no such queue
   /_localstack/health:
     get:
       operationId: localStackHealth

@@ -3,6 +3,8 @@ package dev.polyqueue;
 import dev.polyqueue.platform.FatalErrors;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import dev.polyqueue.platform.settings.Usage;
+import java.util.ArrayList;
+import java.util.List;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -30,6 +32,20 @@ public class PolyqueueApplication {
         }
         SpringApplication application = new SpringApplication(PolyqueueApplication.class);
         FatalErrors.endProcessOf(application);
-        application.run(args);
+        application.run(withoutSystemProperties(args));
+    }
+
+    /** Sets the arguments like {@code -Dname=value} as system properties. ElasticMQ's image takes them after the program. */
+    private static String[] withoutSystemProperties(String[] args) {
+        List<String> others = new ArrayList<>();
+        for (String argument : args) {
+            if (argument.matches("(?s)-D[^=]+=.*")) {
+                String[] property = argument.substring(2).split("=", 2);
+                System.setProperty(property[0], property[1]);
+            } else {
+                others.add(argument);
+            }
+        }
+        return others.toArray(String[]::new);
     }
 }

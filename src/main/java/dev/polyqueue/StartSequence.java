@@ -1,6 +1,7 @@
 package dev.polyqueue;
 
 import dev.polyqueue.api.aws.sqs.SqsKeys;
+import dev.polyqueue.api.aws.sqs.elasticmq.ElasticMqConfiguration;
 import dev.polyqueue.api.aws.sqs.provisioning.SqsSection;
 import dev.polyqueue.api.mns.MnsKeys;
 import dev.polyqueue.api.mns.provisioning.MnsSection;
@@ -10,14 +11,22 @@ import dev.polyqueue.platform.EphemeralServer;
 import dev.polyqueue.platform.LifecycleLog;
 import dev.polyqueue.platform.StartChecks;
 import dev.polyqueue.platform.database.DatabaseInitializer;
+import dev.polyqueue.platform.settings.ForeignVariables;
 import dev.polyqueue.platform.settings.SettingAliases;
 import dev.polyqueue.platform.settings.Settings;
+import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.QueueFiles;
 import dev.polyqueue.security.keys.KeysFile;
 import java.util.List;
+import java.util.Map;
+import org.springframework.boot.EnvironmentPostProcessor;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.event.ApplicationPreparedEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
  * What happens before Spring creates the first bean: settings and files are checked, so that a mistake is reported at once and leaves
@@ -27,17 +36,35 @@ final class StartSequence implements ApplicationListener<ApplicationPreparedEven
 
     private static final Settings SETTINGS = new Settings(PolyqueueApplication.class);
 
+    /** Runs before Spring Boot reads the first variable. */
+    @Order(Ordered.HIGHEST_PRECEDENCE)
+    static final class FirstStep implements EnvironmentPostProcessor {
+
+        @Override
+        public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
+            if (isServer(application)) {
+                ForeignVariables.hide(environment);
+            }
+        }
+    }
+
+    /** False for another application with this one on its class path. */
+    private static boolean isServer(SpringApplication application) {
+        return application.getAllSources().contains(PolyqueueApplication.class);
+    }
+
     @Override
     public void onApplicationEvent(ApplicationPreparedEvent event) {
-        if (!event.getSpringApplication().getAllSources().contains(PolyqueueApplication.class)) {
-            return; // another application with this one on its class path
+        if (!isServer(event.getSpringApplication())) {
+            return;
         }
         GenericApplicationContext context = (GenericApplicationContext) event.getApplicationContext();
         new SettingAliases().initialize(context);
         new EphemeralServer().initialize(context);
+        Map<String, Value> elasticMq = ElasticMqConfiguration.apply(context);
         new StartChecks(SETTINGS).initialize(context);
         new KeysFile(List.of(new SqsKeys(), new OciKeys(), new MnsKeys())).initialize(context);
-        new QueueFiles(List.of(new SqsSection(), new OciSection(), new MnsSection())).initialize(context);
+        new QueueFiles(List.of(new SqsSection(), new OciSection(), new MnsSection()), elasticMq).initialize(context);
         new LifecycleLog().initialize(context);
         new DatabaseInitializer().initialize(context);
     }

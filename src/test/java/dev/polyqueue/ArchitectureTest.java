@@ -118,7 +118,8 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule ONLY_THE_READERS_OF_FILES_USE_THE_PARSERS_OF_YAML_AND_HOCON = noClasses()
             .that()
-            .resideOutsideOfPackages("dev.polyqueue", "dev.polyqueue.provisioning..", "dev.polyqueue.platform.yaml..")
+            .resideOutsideOfPackages(
+                    "dev.polyqueue", "dev.polyqueue.api.aws.sqs.elasticmq", "dev.polyqueue.platform.yaml..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.snakeyaml..", "com.typesafe.config..")

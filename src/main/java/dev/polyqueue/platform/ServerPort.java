@@ -28,11 +28,8 @@ record ServerPort(int number, @Nullable String address) {
     static ServerPort of(Environment environment) {
         String port = environment.getProperty("server.port", "");
         if (!port.matches("\\d{1,5}") || Integer.parseInt(port) > MAX_PORT) {
-            String hint = port.startsWith("tcp:")
-                    ? " Kubernetes sets this variable if there is a service called polyqueue. To prevent that, set enableServiceLinks: false in the pod's specification."
-                    : "";
             throw new BadSetting("polyqueue.port (POLYQUEUE_PORT) must be a number from 0 to " + MAX_PORT
-                    + ", but is \"" + port + "\"." + hint);
+                    + ", but is \"" + port + "\".");
         }
         return new ServerPort(Integer.parseInt(port), environment.getProperty("server.address"));
     }

@@ -2,6 +2,8 @@ package dev.polyqueue.platform;
 
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import dev.polyqueue.platform.settings.Settings;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -9,6 +11,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 
 /** Checks the settings, the certificate and the port before anything is started. */
 public final class StartChecks implements ApplicationContextInitializer<ConfigurableApplicationContext> {
+
+    private static final Logger log = LoggerFactory.getLogger("polyqueue");
 
     private final Settings settings;
 
@@ -21,7 +25,7 @@ public final class StartChecks implements ApplicationContextInitializer<Configur
     public void initialize(ConfigurableApplicationContext context) {
         ConfigurableEnvironment environment = context.getEnvironment();
         ServerPort port = ServerPort.of(environment);
-        settings.check(environment);
+        settings.check(environment).forEach(log::warn);
         PolyqueueSettings.of(environment).tls().check();
         if (context instanceof WebServerApplicationContext) { // not in a test with a mock web environment
             port.checkFree();

@@ -11,9 +11,9 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.function.Consumer;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.Environment;
 
 /**
  * A file that declares queues.
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param name the path as the user gave it
  * @param optional whether the file may be missing
  */
-record QueueFile(String name, Path path, boolean optional) {
+public record QueueFile(String name, Path path, boolean optional) {
 
     private static final String OPTIONAL = "optional:";
     private static final String ELASTICMQ = ".conf";
@@ -42,21 +42,21 @@ record QueueFile(String name, Path path, boolean optional) {
                 "must be the path of a file, or several separated by commas, but is \"" + setting + "\"");
     }
 
-    /** Whether to read the file: false only for an optional file that is missing. */
-    boolean isWanted() {
-        return !optional || Files.exists(path);
+    /** The files of the setting {@code polyqueue.queues}, except optional ones that are missing. */
+    public static List<QueueFile> allOf(Environment environment) {
+        return QueueFileSettings.of(environment).queues().stream()
+                .map(QueueFile::of)
+                .filter(file -> !file.optional || Files.exists(file.path))
+                .toList();
     }
 
-    /**
-     * Reads the file: as ElasticMQ's configuration if its name ends with {@code .conf}, otherwise as YAML. Returns null if
-     * the file has no readable content.
-     *
-     * @param notice receives lines about ignored parts of the file
-     * @param settings receives the server settings that the file implies
-     * @throws dev.polyqueue.platform.settings.BadSetting if the file is missing or cannot be opened
-     */
-    @Nullable
-    Value read(Problems problems, Consumer<String> notice, Map<String, Object> settings) {
+    /** Whether the file is a configuration of ElasticMQ, and not in YAML. */
+    public boolean isElasticMq() {
+        return name.endsWith(ELASTICMQ);
+    }
+
+    /** @throws dev.polyqueue.platform.settings.BadSetting if the file is missing or a directory */
+    public void checkExists() {
         if (!Files.isRegularFile(path)) {
             throw Files.exists(path)
                     ? QueueFileSettings.bad("must contain files, but " + name + " is a directory")
@@ -64,11 +64,18 @@ record QueueFile(String name, Path path, boolean optional) {
                             + (path.isAbsolute() ? "" : " in " + Path.of("").toAbsolutePath())
                             + ". If the file is optional, put optional: before its name");
         }
+    }
+
+    /**
+     * Reads the file as YAML. Returns null if it has no readable content.
+     *
+     * @throws dev.polyqueue.platform.settings.BadSetting if the file is missing or cannot be opened
+     */
+    @Nullable
+    Value read(Problems problems) {
+        checkExists();
         try {
-            String text = Files.readString(path, StandardCharsets.UTF_8);
-            return name.endsWith(ELASTICMQ)
-                    ? new ElasticMqFile(name, path, problems, notice, settings).read()
-                    : new YamlFile(name, problems).read(text);
+            return new YamlFile(name, problems).read(Files.readString(path, StandardCharsets.UTF_8));
         } catch (StackOverflowError deep) {
             problems.add(Location.of(name), "the file is nested too deeply to be read");
             return null;

@@ -27,11 +27,6 @@ record QueueFileSettings(@DefaultValue List<String> queues) {
         return Binder.get(environment).bindOrCreate(PREFIX, QueueFileSettings.class);
     }
 
-    /** The files to read: all except optional ones that are missing. */
-    List<QueueFile> present() {
-        return queues.stream().map(QueueFile::of).filter(QueueFile::isWanted).toList();
-    }
-
     static BadSetting bad(String reason) {
         return new BadSetting("polyqueue.queues " + reason);
     }

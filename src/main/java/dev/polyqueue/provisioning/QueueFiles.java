@@ -6,17 +6,14 @@ import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.DialectSection.Declarations;
 import dev.polyqueue.provisioning.DialectSection.EngineServices;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.stream.Collectors;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.MapPropertySource;
 
 /**
  * Reads and checks the queue files before the database starts, so that mistakes are reported at once, and applies them before
@@ -31,42 +28,40 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
     private static final String SETTING = "polyqueue.queues";
 
     private final List<DialectSection> dialects;
+    private final Map<String, Value> converted;
 
-    /** @param dialects the dialects that can have a section in the files */
-    public QueueFiles(List<DialectSection> dialects) {
+    /**
+     * @param dialects the dialects that can have a section in the files
+     * @param converted the queues of ElasticMQ's configuration, by the name of their source
+     */
+    public QueueFiles(List<DialectSection> dialects, Map<String, Value> converted) {
         this.dialects = List.copyOf(dialects);
+        this.converted = converted;
     }
 
     /** @throws dev.polyqueue.platform.settings.BadSetting with all mistakes, one per line */
     @Override
     public void initialize(GenericApplicationContext context) {
         ConfigurableEnvironment environment = context.getEnvironment();
-        List<QueueFile> files = QueueFileSettings.of(environment).present();
         Problems problems = new Problems();
-        List<String> notices = new ArrayList<>();
-        Map<String, Object> settings = new HashMap<>(); // those that the files imply; all other sources override them
-        List<Value> contents = files.stream()
-                .map(file -> file.read(problems, notices::add, settings))
-                .filter(Objects::nonNull)
-                .toList();
-        addSettings(settings, environment);
+        List<String> files = new ArrayList<>(converted.keySet());
+        List<Value> contents = new ArrayList<>(converted.values());
+        for (QueueFile file : QueueFile.allOf(environment)) {
+            if (!file.isElasticMq()) {
+                files.add(file.name());
+                Optional.ofNullable(file.read(problems)).ifPresent(contents::add);
+            }
+        }
         DeclaredQueues queues = new DeclaredQueues(dialects, contents, environment, context);
         context.registerBean(DeclaredQueues.class, () -> queues);
         if (!files.isEmpty()) {
-            String names = files.stream().map(QueueFile::name).collect(Collectors.joining(", "));
+            String names = String.join(", ", files);
             List<Declarations> declared = queues.read(contents, AccountMapping.AS_DECLARED, problems);
             problems.throwIfAny(SETTING, names);
-            notices.forEach(log::info);
             context.registerBean(
                     BEAN,
                     BeforeWebServer.class,
                     () -> new BeforeWebServer(() -> apply(declared, names, queues.engine())));
-        }
-    }
-
-    private static void addSettings(Map<String, Object> settings, ConfigurableEnvironment environment) {
-        if (!settings.isEmpty()) {
-            environment.getPropertySources().addLast(new MapPropertySource("queue files", settings));
         }
     }
 

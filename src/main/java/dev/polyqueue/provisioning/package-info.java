@@ -2,7 +2,7 @@
  * Creates queues from files. The files are read and checked before anything starts, and applied before the first request.
  *
  * <p>{@link dev.polyqueue.provisioning.QueueFiles} reads and applies the files. The dialects define what a file can declare; this
- * package knows only the formats, YAML and ElasticMQ's configuration.
+ * package knows only the format, YAML.
  */
 @NullMarked
 package dev.polyqueue.provisioning;

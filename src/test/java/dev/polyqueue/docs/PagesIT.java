@@ -52,7 +52,11 @@ class PagesIT {
             "docs/first-message.md", List.of("<Body>Hello</Body>", "\"Body\": \"Hello\""),
             "docs/moving-from-localstack.md", List.of("/000000000000/from-localstack']", "Hello\nhello/world"),
             "docs/moving-from-elasticmq.md",
-                    List.of("\"Body\": \"Hello\"", "/000000000000/from-elasticmq", "<Body>Hello again</Body>"));
+                    List.of(
+                            "\"Body\": \"Hello\"",
+                            "/000000000000/from-elasticmq",
+                            "{\"name\":\"from-elasticmq\",\"statistics\":",
+                            "<Body>Hello again</Body>"));
 
     private static final Pattern OMISSION = Pattern.compile("(?m)^(//|#) \\.\\.\\.$");
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]+)(#[^)]*)?\\)");

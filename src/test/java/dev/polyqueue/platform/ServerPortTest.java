@@ -27,12 +27,6 @@ class ServerPortTest {
     }
 
     @Test
-    void aPortFromAKubernetesServiceLinkIsRefusedWithARemedy() {
-        assertThatThrownBy(() -> ServerPort.of(environment("tcp://10.0.0.1:9324")))
-                .hasMessageContaining("enableServiceLinks: false");
-    }
-
-    @Test
     void aPortInUseIsRefused() throws IOException {
         try (ServerSocket taken = new ServerSocket(0)) {
             ServerPort port = new ServerPort(taken.getLocalPort(), null);

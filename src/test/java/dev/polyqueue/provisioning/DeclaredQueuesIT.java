@@ -260,7 +260,6 @@ class DeclaredQueuesIT {
             assertThat(sqs.listQueueTags(queue -> queue.queueUrl(uploads)).tags())
                     .isEqualTo(Map.of("team", "shop"));
         }
-        assertThat(output)
-                .contains(file + ": only queues, account and region are read from this file. Ignored: node-address");
+        assertThat(output).contains("Queues of " + file + ": 4 created").doesNotContainPattern("WARN .*" + file);
     }
 }

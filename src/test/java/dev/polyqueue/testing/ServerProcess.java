@@ -91,6 +91,16 @@ public final class ServerProcess implements AutoCloseable {
         return launch(program, Path.of("target"), freePort(), variables);
     }
 
+    /** Starts a server on an existing database with arguments for the program, and waits until it is ready on the port. */
+    public static ServerProcess start(
+            TestDatabase database, int port, Map<String, String> environment, List<String> arguments) {
+        Map<String, String> variables = new HashMap<>(on(database));
+        variables.putAll(environment);
+        List<String> program =
+                Stream.concat(program().stream(), arguments.stream()).toList();
+        return launch(program, Path.of("target"), port, variables).awaitReady();
+    }
+
     private static Map<String, String> on(TestDatabase database) {
         return Map.of(
                 "POLYQUEUE_DATABASE_URL", database.url(),

@@ -1,10 +1,11 @@
 package dev.polyqueue.platform.settings;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.commons.text.similarity.LevenshteinDistance;
@@ -15,22 +16,13 @@ final class GivenSettings {
 
     private static final String NAME = "polyqueue";
     private static final String OPTION = "--";
+    private static final String VARIABLE = "environment variable";
 
     /** Prefixes of Spring Boot's settings, whose full names are not known here. */
     private static final List<String> PREFIXES =
             List.of("server.", "spring.", "logging.", "management.", "springdoc.", "info.");
 
     private static final Set<String> SWITCHES = Set.of("debug", "trace");
-
-    /** Variables that Kubernetes and old Docker links set. For a service called polyqueue, they look like settings. */
-    private static final String SERVICE_VARIABLE =
-            "POLYQUEUE_(.+_)?(SERVICE_(HOST|PORT)(_.+)?|PORT_\\d+_(TCP|UDP|SCTP)(_.+)?)";
-
-    private static final String SERVICE_ADDRESS = "(tcp|udp|sctp)://.*";
-
-    /** What the clients for tests read. They often share a shell or a CI job with the server. */
-    private static final Set<String> CLIENT_VARIABLES =
-            Set.of("POLYQUEUE_URL", "POLYQUEUE_JAR", "POLYQUEUE_IMAGE", "POLYQUEUE_TIMEOUT", "POLYQUEUE_RESET_TIMEOUT");
 
     private final Supplier<List<KnownSetting>> known;
 
@@ -54,19 +46,38 @@ final class GivenSettings {
         }
     }
 
-    /** @throws BadSetting if a variable looks like a setting of Polyqueue but is not */
-    void refuseUnknownVariables(Map<String, ?> environment) {
-        environment.forEach((name, value) -> {
+    /**
+     * Checks environment variables. Other programs may have some that begin like settings, so only near misses are refused.
+     *
+     * @return a warning for each other unknown variable that begins like a setting
+     * @throws BadSetting for the first near miss
+     */
+    List<String> checkVariables(Set<String> names) {
+        List<String> warnings = new ArrayList<>();
+        for (String name : new TreeSet<>(names)) {
             if (isOurs(name)) { // Docker allows dots in names
-                refuseUnknown(name, () -> "environment variable", "");
-            } else if (isOurs(name, '_')
-                    && !CLIENT_VARIABLES.contains(name)
-                    && known.get().stream().noneMatch(setting -> setting.matchesVariable(name))
-                    && !isServiceVariable(name, String.valueOf(value))) {
-                Stream<String> variables = known.get().stream().flatMap(KnownSetting::variables);
-                throw unknown(name, "environment variable", nearest(name.toUpperCase(Locale.ROOT), variables));
+                refuseUnknown(name, () -> VARIABLE, "");
+            } else if (name.toUpperCase(Locale.ROOT).contains("QU") // spares most variables the comparisons
+                    && known.get().stream().noneMatch(setting -> setting.matchesVariable(name))) {
+                refuseNearMiss(name);
+                if (isOurs(name, '_')) {
+                    warnings.add("Ignoring the environment variable " + name
+                            + ", which is no setting. --help lists all settings.");
+                }
             }
-        });
+        }
+        return warnings;
+    }
+
+    private void refuseNearMiss(String name) {
+        String upper = name.toUpperCase(Locale.ROOT);
+        List<String> candidates = known.get().stream()
+                .flatMap(KnownSetting::variables)
+                .filter(variable -> NearMisses.isAboutSecurity(upper) || NearMisses.isNear(upper, variable))
+                .toList();
+        if (!candidates.isEmpty()) {
+            throw unknown(name, VARIABLE, nearest(upper, candidates.stream()));
+        }
     }
 
     /**
@@ -109,9 +120,5 @@ final class GivenSettings {
         return name.length() > NAME.length()
                 && name.charAt(NAME.length()) == separator
                 && name.regionMatches(true, 0, NAME, 0, NAME.length());
-    }
-
-    private static boolean isServiceVariable(String variable, String value) {
-        return variable.matches(SERVICE_VARIABLE) || variable.endsWith("_PORT") && value.matches(SERVICE_ADDRESS);
     }
 }

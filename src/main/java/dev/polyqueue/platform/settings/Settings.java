@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.settings;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -42,10 +43,12 @@ public final class Settings {
     /**
      * Checks all settings, including those in files, before anything starts.
      *
+     * @return warnings about environment variables that are ignored
      * @throws BadSetting for the first setting that is unknown or has an invalid value
      */
-    public void check(ConfigurableEnvironment environment) {
-        environment.getPropertySources().forEach(this::refuseUnknown);
+    public List<String> check(ConfigurableEnvironment environment) {
+        List<String> warnings = new ArrayList<>();
+        environment.getPropertySources().forEach(source -> checkNames(source, warnings));
         Binder binder = Binder.get(environment);
         try {
             for (SettingsRecord each : records.get()) {
@@ -57,6 +60,7 @@ public final class Settings {
         } catch (BindException unreadable) {
             throw new BadSetting(BadSetting.describe(unreadable), unreadable);
         }
+        return warnings;
     }
 
     private static boolean isAnySet(String prefix, ConfigurableEnvironment environment) {
@@ -69,7 +73,7 @@ public final class Settings {
         return false;
     }
 
-    private void refuseUnknown(PropertySource<?> source) {
+    private void checkNames(PropertySource<?> source, List<String> warnings) {
         if (source instanceof CommandLinePropertySource<?> args) {
             String nonOption = args.getProperty(CommandLinePropertySource.DEFAULT_NON_OPTION_ARGS_PROPERTY_NAME);
             given.refuseUnknownArguments(
@@ -79,7 +83,7 @@ public final class Settings {
                                     .map("--"::concat)
                                     .toList());
         } else if (source instanceof SystemEnvironmentPropertySource variables) {
-            given.refuseUnknownVariables(variables.getSource());
+            warnings.addAll(given.checkVariables(variables.getSource().keySet()));
         } else if (source instanceof EnumerablePropertySource<?> others) {
             for (String name : others.getPropertyNames()) {
                 given.refuseUnknown(name, () -> origin(name, others), "");

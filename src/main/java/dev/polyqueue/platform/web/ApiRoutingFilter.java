@@ -13,7 +13,7 @@ import org.springframework.web.filter.OncePerRequestFilter;
 final class ApiRoutingFilter extends OncePerRequestFilter {
 
     /** Needs no slot: only a few checks wait at a time, and a busy server must not look dead. */
-    private static final Pattern HEALTH = Pattern.compile("/actuator/health(/\\w+)?");
+    private static final Pattern HEALTH = Pattern.compile("/health|/actuator/health(/\\w+)?");
 
     private final Supplier<ApiRouter> router;
     private final AllowedHosts hosts;

@@ -3,7 +3,6 @@ package dev.polyqueue.platform.yaml;
 import dev.polyqueue.platform.yaml.Value.Entries;
 import dev.polyqueue.platform.yaml.Value.Entry;
 import dev.polyqueue.platform.yaml.Value.Items;
-import dev.polyqueue.platform.yaml.Value.KeyNames;
 import dev.polyqueue.platform.yaml.Value.Scalar;
 import dev.polyqueue.platform.yaml.Value.Type;
 import java.util.Comparator;
@@ -85,11 +84,6 @@ public final class Section {
         return section.location();
     }
 
-    /** The words that the file's format uses for the keys. */
-    public KeyNames words() {
-        return section instanceof Entries mapping ? mapping.words() : KeyNames.OWN;
-    }
-
     /** The location of a key's value, or of the section if the key is absent. */
     public Location location(String key) {
         Entry entry = entries.get(key);
@@ -110,7 +104,7 @@ public final class Section {
     /** Like {@link #text}, but reports a missing key. */
     public @Nullable String requiredText(String key) {
         if (value(key) == null && (section instanceof Entries || isNothing(section))) {
-            problems.add(location(), what + " requires the key " + words().key(key));
+            problems.add(location(), what + " requires the key " + key);
         }
         return text(key);
     }
@@ -123,7 +117,7 @@ public final class Section {
     public String text(String key, String defaultValue, Predicate<String> isValid, String rule) {
         String text = text(key);
         if (text != null && !isValid.test(text)) {
-            problems.add(location(key), words().key(key) + " must " + rule + ", not \"" + text + "\"");
+            problems.add(location(key), key + " must " + rule + ", not \"" + text + "\"");
         }
         return text == null ? defaultValue : text;
     }
@@ -152,7 +146,7 @@ public final class Section {
             return items.values();
         }
         if (value != null && !isNothing(value)) {
-            problems.add(value.location(), words().key(key) + " must be a list, not " + value.kind());
+            problems.add(value.location(), key + " must be a list, not " + value.kind());
         }
         return List.of();
     }
@@ -172,24 +166,24 @@ public final class Section {
                 }
             }
         } else if (!isNothing(value)) {
-            problems.add(value.location(), words().key(key) + " must be a mapping, not " + value.kind());
+            problems.add(value.location(), key + " must be a mapping, not " + value.kind());
         }
         return texts;
     }
 
     private @Nullable String text(String key, Value value) {
         if (isNothing(value)) {
-            problems.add(value.location(), words().key(key) + " has no value; set one or remove the key");
+            problems.add(value.location(), key + " has no value; set one or remove the key");
             return null;
         }
         if (value instanceof Scalar scalar) {
             if (scalar.text().indexOf('\0') < 0) { // PostgreSQL accepts no such text
                 return scalar.text();
             }
-            problems.add(value.location(), words().key(key) + " must not contain a null character");
+            problems.add(value.location(), key + " must not contain a null character");
             return null;
         }
-        problems.add(value.location(), words().key(key) + " must be a single value, not " + value.kind());
+        problems.add(value.location(), key + " must be a single value, not " + value.kind());
         return null;
     }
 

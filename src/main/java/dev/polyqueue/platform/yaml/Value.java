@@ -33,7 +33,7 @@ public sealed interface Value permits Value.Scalar, Value.Items, Value.Entries {
      * A single value.
      *
      * @param text the value without quotation marks
-     * @param written the value for messages, as the file has it
+     * @param written the value for messages
      */
     record Scalar(Location location, String text, Type type, String written) implements Value {
 
@@ -103,20 +103,11 @@ public sealed interface Value permits Value.Scalar, Value.Items, Value.Entries {
         }
     }
 
-    /**
-     * A mapping without duplicate keys, in file order.
-     *
-     * @param words the words that the file's format uses for the keys
-     */
-    record Entries(Location location, List<Entry> entries, KeyNames words) implements Value {
+    /** A mapping without duplicate keys, in file order. */
+    record Entries(Location location, List<Entry> entries) implements Value {
 
         public Entries {
             entries = List.copyOf(entries);
-        }
-
-        /** A mapping with Polyqueue's own keys. */
-        public Entries(Location location, List<Entry> entries) {
-            this(location, entries, KeyNames.OWN);
         }
 
         @Override
@@ -138,26 +129,4 @@ public sealed interface Value permits Value.Scalar, Value.Items, Value.Entries {
      * @param location the location of the key
      */
     record Entry(Location location, String key, Value value) {}
-
-    /**
-     * The words that a file format uses for Polyqueue's keys, so that messages can use the words in the user's file.
-     *
-     * @param names the format's names by Polyqueue's keys, where they differ
-     * @param assignment the text between a key and its value
-     */
-    record KeyNames(Map<String, String> names, String assignment) {
-
-        /** The words of Polyqueue's own format. */
-        public static final KeyNames OWN = new KeyNames(Map.of(), ": ");
-
-        /** The format's name for a key. */
-        public String key(String key) {
-            return names.getOrDefault(key, key);
-        }
-
-        /** A key with its value, as written in the file. */
-        public String setting(String key, String value) {
-            return key(key) + assignment + value;
-        }
-    }
 }

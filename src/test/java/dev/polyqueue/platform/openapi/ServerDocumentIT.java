@@ -25,6 +25,7 @@ class ServerDocumentIT {
             "post /_aws/sqs/messages",
             "get /_aws/sqs/messages/{region}/{account}/{queue}",
             "post /_aws/sqs/messages/{region}/{account}/{queue}",
+            "get /statistics/queues/",
             "get /actuator/health/readiness",
             "get /actuator/health/liveness");
 

@@ -34,8 +34,14 @@ class SettingsTest {
         "POLYQUEUE_OCI_KEYS_0_IT, POLYQUEUE_OCI_KEYS_0_ID",
         "POLYQUEUE_OCI_KEYS_ID, POLYQUEUE_OCI_KEYS_0_ID",
         "polyqueue_data_dri, POLYQUEUE_DATA_DIR",
+        "POLYQUEUE_KEY_FILE, POLYQUEUE_KEYS_FILE",
+        "POLYQUEUE_PROT, POLYQUEUE_PORT",
+        "POLYQUEUE_QUEUE, POLYQUEUE_QUEUES",
+        "POLYQUEUE_CORS_ORIGINS, POLYQUEUE_SQS_CORS_ORIGINS",
+        "POLYQUE_KEYS_FILE, POLYQUEUE_KEYS_FILE",
+        "POLY_QUEUE_KEYS_FILE, POLYQUEUE_KEYS_FILE",
     })
-    void anUnknownVariableIsRefusedWithTheMostSimilarOne(String variable, String meant) {
+    void aNearMissIsRefusedWithTheMostSimilarOne(String variable, String meant) {
         assertThatThrownBy(() -> settings.check(variables(Map.of(variable, "1"))))
                 .isInstanceOf(BadSetting.class)
                 .hasMessage("Unknown setting " + variable + " (environment variable). Did you mean " + meant
@@ -43,8 +49,24 @@ class SettingsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"POLYQUEUE_FOO", "POLYQUEUE_SQS_FOO", "POLYQUEUE_SQS", "POLYQUEUE_"})
-    void anUnknownVariableIsAlwaysRefusedWithASuggestion(String variable) {
+    @ValueSource(strings = {"POLYQUEUE_FOO", "POLYQUEUE_SQS_FOO", "POLYQUEUE_SQS", "POLYQUEUE_", "POLYQUEUE_HOST"})
+    void anyOtherUnknownVariableIsAWarning(String variable) {
+        assertThat(settings.check(variables(Map.of(variable, "secret", "MY_QUEUE_PORT", "1"))))
+                .containsExactly("Ignoring the environment variable " + variable
+                        + ", which is no setting. --help lists all settings.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "POLYQUEUE_KEYS",
+                "POLYQUEUE_KEYS_PATH",
+                "POLYQUEUE_SQS_KEY_ID",
+                "POLYQUEUE_TLS_CERT",
+                "POLYQUEUE_SSL",
+                "POLYQUEUE_CONSOLE_PASSWORD"
+            })
+    void anUnknownVariableAboutAccessIsAlwaysRefused(String variable) {
         assertThatThrownBy(() -> settings.check(variables(Map.of(variable, ""))))
                 .isInstanceOf(BadSetting.class)
                 .hasMessageStartingWith("Unknown setting " + variable + " (environment variable). Did you mean POL");
@@ -128,22 +150,24 @@ class SettingsTest {
     @ParameterizedTest
     @CsvSource({"URL", "JAR", "IMAGE", "TIMEOUT", "RESET_TIMEOUT"})
     void variablesOfTheClientsAreIgnored(String name) {
-        assertThatCode(() -> settings.check(variables(Map.of("POLYQUEUE_" + name, "any value"))))
-                .doesNotThrowAnyException();
+        assertThat(settings.check(variables(Map.of("POLYQUEUE_" + name, "any value"))))
+                .isEmpty();
     }
 
     @Test
-    void variablesThatKubernetesSetsForServicesAreIgnored() {
+    void variablesOfServiceLinksAreIgnored() {
         Map<String, Object> told = Map.of(
                 "POLYQUEUE_SERVICE_HOST", "10.0.0.1",
-                "POLYQUEUE_SERVICE_PORT", "9324",
                 "POLYQUEUE_SERVICE_PORT_HTTP", "9324",
+                "POLYQUEUE_PORT", "tcp://10.0.0.1:9324",
+                "POLYQUEUE_NAME", "/app/polyqueue",
+                "POLYQUEUE_ENV_POLYQUEUE_KEYS_FILE", "keys.yaml",
                 "POLYQUEUE_PORT_9324_TCP", "tcp://10.0.0.1:9324",
                 "POLYQUEUE_PORT_9324_TCP_ADDR", "10.0.0.1",
                 "POLYQUEUE_CONSOLE_PORT", "tcp://10.0.0.2:80",
                 "POLYQUEUE_CONSOLE_SERVICE_HOST", "10.0.0.2",
                 "POLYQUEUER", "somebody else");
-        assertThatCode(() -> settings.check(variables(told))).doesNotThrowAnyException();
+        assertThat(settings.check(variables(told))).isEmpty();
     }
 
     @ParameterizedTest
@@ -245,6 +269,7 @@ class SettingsTest {
                 .getPropertySources()
                 .addLast(new SystemEnvironmentPropertySource(
                         StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, variables));
+        ForeignVariables.hide(environment);
         return environment;
     }
 

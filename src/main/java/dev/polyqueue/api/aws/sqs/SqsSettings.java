@@ -34,6 +34,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     queue fails with {@code OverLimit}, and any other receive returns no messages
  * @param strict whether to reject, as SQS does, a second purge within a minute and the re-creation of a queue that was just
  *     deleted. A server knows only about purges and deletions that it handled itself since it started
+ * @param autoCreateQueues whether to create a queue when a request first names it, as ElasticMQ can. With keys, only for
+ *     callers that may use {@code CreateQueue}
  */
 @ConfigurationProperties(prefix = SqsSettings.PREFIX, ignoreUnknownFields = false)
 public record SqsSettings(
@@ -55,7 +57,8 @@ public record SqsSettings(
         @DefaultValue("120000") @Min(value = 1, message = "must be at least {value}")
         int inFlightLimit,
 
-        @DefaultValue("false") boolean strict) {
+        @DefaultValue("false") boolean strict,
+        @DefaultValue("false") boolean autoCreateQueues) {
 
     /** The prefix of the names of all these settings. */
     public static final String PREFIX = "polyqueue.sqs";

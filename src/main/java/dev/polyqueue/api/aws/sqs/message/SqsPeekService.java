@@ -40,7 +40,7 @@ class SqsPeekService {
 
     CompletableFuture<ReceiveMessageResult> peek(
             PeekMessagesRequest request, boolean showInvisible, boolean showDelayed, AwsCaller caller) {
-        Queue queue = finder.find(request, caller);
+        Queue queue = finder.findExisting(request, caller);
         Browse browse = new Browse(showInvisible, showDelayed, MAX_MESSAGES, MAX_BYTES);
         return messages.browse(queue, queue.primary(), browse).thenApply(found -> {
             long now = clocks.now(queue.account());

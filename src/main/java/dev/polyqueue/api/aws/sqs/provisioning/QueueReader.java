@@ -106,8 +106,7 @@ final class QueueReader {
         if (name.endsWith(QueueNames.FIFO_SUFFIX) != (kind == QueueKind.FIFO)) {
             mistake = kind == QueueKind.FIFO
                     ? "the name of a FIFO queue must end with .fifo; change it to " + name + QueueNames.FIFO_SUFFIX
-                    : "only names of FIFO queues may end with .fifo; add "
-                            + section.words().setting(FIFO_QUEUE, "true");
+                    : "only names of FIFO queues may end with .fifo; add FifoQueue: true";
         } else {
             try {
                 QueueNames.check(name, kind);
@@ -128,7 +127,7 @@ final class QueueReader {
         for (String name : QueueAttribute.settable()) {
             Value value = section.value(name);
             if (value != null && !(name.equals(FIFO_QUEUE) && kind == QueueKind.STANDARD && isFalse(value))) {
-                attributes.putAll(check(name, section.words().key(name), value, text(name, value)));
+                attributes.putAll(check(name, name, value, text(name, value)));
             }
         }
         Value deadLetterQueue = section.value(DEAD_LETTER_QUEUE);
@@ -138,9 +137,8 @@ final class QueueReader {
                         deadLetterQueue.location(),
                         "RedrivePolicy and deadLetterQueue have the same meaning; remove one of them");
             }
-            String fileKey = section.words().key(DEAD_LETTER_QUEUE);
-            String policy = redrivePolicy(fileKey, deadLetterQueue);
-            attributes.putAll(check(REDRIVE_POLICY, fileKey, deadLetterQueue, policy));
+            String policy = redrivePolicy(deadLetterQueue);
+            attributes.putAll(check(REDRIVE_POLICY, DEAD_LETTER_QUEUE, deadLetterQueue, policy));
         }
         return attributes;
     }
@@ -161,8 +159,8 @@ final class QueueReader {
         return Objects.requireNonNull(QueueAttribute.named(name));
     }
 
-    private @Nullable String redrivePolicy(String fileKey, Value value) {
-        Section redrive = new Section(value, fileKey, List.of(NAME, MAX_RECEIVE_COUNT), problems);
+    private @Nullable String redrivePolicy(Value value) {
+        Section redrive = new Section(value, DEAD_LETTER_QUEUE, List.of(NAME, MAX_RECEIVE_COUNT), problems);
         String name = redrive.requiredText(NAME);
         String count = redrive.requiredText(MAX_RECEIVE_COUNT);
         return name == null || count == null ? null : RedrivePolicy.unchecked(key.sibling(name), count);
@@ -207,8 +205,7 @@ final class QueueReader {
 
     private String reason(QueueAttribute attribute, Value value, String refusal) {
         if (kind == QueueKind.STANDARD && attribute.fifoOnly() && attribute != QueueAttribute.FIFO_QUEUE) {
-            return " is only for FIFO queues; remove it, or add "
-                    + section.words().setting(FIFO_QUEUE, "true");
+            return " is only for FIFO queues; remove it, or add FifoQueue: true";
         }
         return attribute.range().isEmpty()
                 ? ": " + refusal.replaceFirst("(?s)^.*?Reason: ", "") // the text before it repeats the value

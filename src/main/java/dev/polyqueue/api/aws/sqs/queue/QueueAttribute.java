@@ -105,6 +105,11 @@ public enum QueueAttribute {
         return rule == null ? "" : rule.range;
     }
 
+    /** The largest value; 0 if clients cannot set the attribute to a number. */
+    public int max() {
+        return rule == null ? 0 : rule.max;
+    }
+
     /**
      * Converts a value to the form in which it is stored and compared; empty to remove the attribute.
      *
@@ -143,9 +148,14 @@ public enum QueueAttribute {
      * The rule for the values of an attribute.
      *
      * @param range describes the valid values in error messages; empty if that takes more than a few words
+     * @param max the largest value; 0 if the values are no numbers
      * @param canonical converts a value to the form in which it is stored; returns null if the value is not valid
      */
-    private record Rule(String range, Function<String, @Nullable String> canonical) {
+    private record Rule(String range, int max, Function<String, @Nullable String> canonical) {
+
+        Rule(String range, Function<String, @Nullable String> canonical) {
+            this(range, 0, canonical);
+        }
 
         /** Keeps a value byte for byte, because Terraform waits until it reads back exactly what it wrote. */
         static Rule unchanged(Consumer<String> check) {
@@ -175,7 +185,7 @@ public enum QueueAttribute {
 
         /** A whole number without leading zeros or a plus sign. */
         static Rule number(String kind, int min, int max) {
-            return new Rule(kind + " from " + min + " to " + max, value -> {
+            return new Rule(kind + " from " + min + " to " + max, max, value -> {
                 try {
                     int number = Integer.parseInt(value);
                     return number >= min

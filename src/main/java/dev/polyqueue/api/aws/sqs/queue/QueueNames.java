@@ -20,17 +20,30 @@ public final class QueueNames {
 
     /** @throws AwsException if the name is not valid for that kind of queue */
     public static String check(String name, QueueKind kind) {
-        if (kind == QueueKind.STANDARD && !name.matches(NAME)) {
-            throw SqsError.QUEUE_NAME.exception();
-        }
-        if (kind == QueueKind.FIFO
-                && (name.length() > MAX_CHARS
-                        || !name.endsWith(FIFO_SUFFIX)
-                        || !name.substring(0, name.length() - FIFO_SUFFIX.length())
-                                .matches(NAME))) {
-            throw SqsError.FIFO_QUEUE_NAME.exception();
+        if (!isValid(name, kind)) {
+            throw (kind == QueueKind.FIFO ? SqsError.FIFO_QUEUE_NAME : SqsError.QUEUE_NAME).exception();
         }
         return name;
+    }
+
+    /** Whether a queue of that kind can have the name. */
+    public static boolean isValid(String name, QueueKind kind) {
+        if (kind == QueueKind.STANDARD) {
+            return name.matches(NAME);
+        }
+        return name.length() <= MAX_CHARS
+                && name.endsWith(FIFO_SUFFIX)
+                && name.substring(0, name.length() - FIFO_SUFFIX.length()).matches(NAME);
+    }
+
+    /** The only kind of queue that can have a name with this ending. */
+    public static QueueKind kindOf(String name) {
+        return name.endsWith(FIFO_SUFFIX) ? QueueKind.FIFO : QueueKind.STANDARD;
+    }
+
+    /** Adds the suffix to the name of a FIFO queue that lacks it. */
+    public static String withSuffixOf(QueueKind kind, String name) {
+        return kind == QueueKind.FIFO && !name.endsWith(FIFO_SUFFIX) ? name + FIFO_SUFFIX : name;
     }
 
     /** Whether a queue with this key can exist. Other keys need no lookup, and the database would reject some of them. */

@@ -18,7 +18,9 @@ public record RedrivePolicy(QueueArn target, int maxReceiveCount) {
 
     private static final String TARGET = "deadLetterTargetArn";
     private static final String COUNT = "maxReceiveCount";
-    private static final int MAX_RECEIVES = 1000;
+
+    /** The largest {@code maxReceiveCount}. */
+    public static final int MAX_RECEIVES = 1000;
 
     static RedrivePolicy of(QueueKey source, Redrive redrive) {
         return new RedrivePolicy(

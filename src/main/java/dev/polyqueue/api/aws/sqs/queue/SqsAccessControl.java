@@ -58,6 +58,14 @@ public class SqsAccessControl {
         checkIdentity(caller, "TagQueue", queue);
     }
 
+    /** Whether CreateQueue would let the caller create this queue. Does not throw. */
+    boolean mayCreate(AwsCaller caller, QueueKey queue) {
+        return caller.signer() == null
+                || queue.account().equals(caller.account())
+                        && allows(caller, "CreateQueue")
+                        && caller.rights().allowsQueue(queue.name());
+    }
+
     /** Checks that the caller may use its action with a queue. */
     void check(AwsCaller caller, Queue queue) {
         checkIdentity(caller, caller.action(), queue.key());

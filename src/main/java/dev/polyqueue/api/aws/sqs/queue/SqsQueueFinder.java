@@ -9,6 +9,7 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.queue.QueueKey;
 import java.util.Optional;
+import java.util.function.Function;
 import org.springframework.stereotype.Component;
 
 /**
@@ -20,26 +21,40 @@ public class SqsQueueFinder {
 
     private final QueueCache cache;
     private final SqsAccessControl access;
+    private final SqsQueueAutoCreator autoCreator;
     private final SqsSettings settings;
 
-    SqsQueueFinder(QueueCache cache, SqsAccessControl access, SqsSettings settings) {
+    SqsQueueFinder(QueueCache cache, SqsAccessControl access, SqsQueueAutoCreator autoCreator, SqsSettings settings) {
         this.cache = cache;
         this.access = access;
+        this.autoCreator = autoCreator;
         this.settings = settings;
     }
 
     /**
-     * Finds the queue in the parameter {@code QueueUrl} or, without that, in the request's path.
+     * Finds the queue in the parameter {@code QueueUrl} or, without that, in the request's path. Creates it if it is missing and
+     * {@code polyqueue.sqs.auto-create-queues} is set.
      *
      * @throws AwsException if the request names no queue, the queue does not exist, or the caller may not use it
      */
     public Queue find(QueueRequest request, AwsCaller caller) {
+        return find(request, caller, key -> autoCreator.create(key, caller));
+    }
+
+    /** Like {@link #find}, but never creates the queue. */
+    public Queue findExisting(QueueRequest request, AwsCaller caller) {
+        return find(request, caller, key -> {
+            throw SqsError.QUEUE_DOES_NOT_EXIST.exception();
+        });
+    }
+
+    private Queue find(QueueRequest request, AwsCaller caller, Function<QueueKey, Queue> ifMissing) {
         QueueKey key = keyOf(request, caller);
         if (!QueueNames.canExist(key)) {
             throw SqsError.QUEUE_DOES_NOT_EXIST.exception();
         }
         caller.recordQueue(key);
-        Queue queue = cache.find(key).orElseThrow(SqsError.QUEUE_DOES_NOT_EXIST::exception);
+        Queue queue = cache.find(key).orElseGet(() -> ifMissing.apply(key));
         access.check(caller, queue);
         return queue;
     }

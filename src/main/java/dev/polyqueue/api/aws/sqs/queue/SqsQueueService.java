@@ -50,6 +50,7 @@ public class SqsQueueService {
     private final MessageService messages;
     private final SqsQueueFinder finder;
     private final SqsAccessControl access;
+    private final SqsQueueAutoCreator autoCreator;
     private final UrlStyle urlStyle;
     private final CoolDown afterDeletion;
     private final CoolDown afterPurge;
@@ -59,12 +60,14 @@ public class SqsQueueService {
             MessageService messages,
             SqsQueueFinder finder,
             SqsAccessControl access,
+            SqsQueueAutoCreator autoCreator,
             Clocks clocks,
             SqsSettings settings) {
         this.queues = queues;
         this.messages = messages;
         this.finder = finder;
         this.access = access;
+        this.autoCreator = autoCreator;
         this.urlStyle = settings.urlStyle();
         this.afterDeletion = new CoolDown(settings.strict(), clocks);
         this.afterPurge = new CoolDown(settings.strict(), clocks);
@@ -148,10 +151,10 @@ public class SqsQueueService {
         String owner = request.queueOwnerAwsAccountId();
         String account = owner == null || owner.isEmpty() ? caller.account() : owner;
         QueueKey key = new QueueKey(Dialect.SQS, account, caller.region(), request.queueName());
-        Queue queue = Optional.of(key)
-                .filter(QueueNames::canExist)
-                .flatMap(queues::find)
-                .orElseThrow(SqsError.QUEUE_DOES_NOT_EXIST::exception);
+        if (!QueueNames.canExist(key)) {
+            throw SqsError.QUEUE_DOES_NOT_EXIST.exception();
+        }
+        Queue queue = queues.find(key).orElseGet(() -> autoCreator.create(key, caller));
         caller.recordQueue(key);
         access.check(caller, queue);
         return new GetQueueUrlResult(url(key, caller));
@@ -222,7 +225,15 @@ public class SqsQueueService {
 
     CompletableFuture<GetQueueAttributesResult> getAttributes(GetQueueAttributesRequest request, AwsCaller caller) {
         Queue queue = finder.find(request, caller);
-        Set<QueueAttribute> wanted = QueueAttribute.named(request.attributeNames());
+        return attributes(queue, QueueAttribute.named(request.attributeNames())).thenApply(GetQueueAttributesResult::new);
+    }
+
+    /** All attributes of a queue, as GetQueueAttributes returns them. Checks nobody's rights. */
+    public CompletableFuture<Map<String, String>> allAttributes(Queue queue) {
+        return attributes(queue, Set.of(QueueAttribute.values()));
+    }
+
+    private CompletableFuture<Map<String, String>> attributes(Queue queue, Set<QueueAttribute> wanted) {
         CompletableFuture<MessageCounts> counts = wanted.stream().anyMatch(QueueAttribute::isCounter)
                 ? messages.counts(queue, queue.primary())
                 : CompletableFuture.completedFuture(MessageCounts.NONE);
@@ -237,7 +248,7 @@ public class SqsQueueService {
             values.keySet().retainAll(wanted);
             Map<String, String> shown = new LinkedHashMap<>();
             values.forEach((attribute, value) -> shown.put(attribute.wireName(), value));
-            return new GetQueueAttributesResult(shown);
+            return shown;
         });
     }
 

@@ -37,9 +37,10 @@ class QueuePathTest {
                 List.of("*"),
                 List.of(),
                 120_000,
+                false,
                 false);
         return new Call(
-                new SqsQueueFinder(null, null, settings),
+                new SqsQueueFinder(null, null, null, settings),
                 new AwsCaller(null, null, "111111111111", "eu-west-1", signed, null));
     }
 

@@ -100,13 +100,13 @@ class SqsCallTest {
         assertThat(call().region()).isEqualTo("elasticmq");
 
         settings = new SqsSettings(
-                "eu-west-1", true, "000000000000", null, UrlStyle.PATH, false, List.of("*"), List.of(), 120_000, false);
+                "eu-west-1", true, "000000000000", null, UrlStyle.PATH, false, List.of("*"), List.of(), 120_000, false, false);
         assertThat(call().region()).isEqualTo("eu-west-1");
     }
 
     private static SqsSettings settings(String region, String account) {
         return new SqsSettings(
-                region, false, account, null, UrlStyle.PATH, false, List.of("*"), List.of(), 120_000, false);
+                region, false, account, null, UrlStyle.PATH, false, List.of("*"), List.of(), 120_000, false, false);
     }
 
     private void authorize(String value) {

@@ -1,0 +1,96 @@
+package dev.polyqueue.admin;
+
+import dev.polyqueue.api.aws.sqs.SqsSettings;
+import dev.polyqueue.api.aws.sqs.queue.SqsQueueService;
+import dev.polyqueue.engine.message.MessageCounts;
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.platform.web.InvalidRequest;
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Answers ElasticMQ's health check, and the statistics that its versions up to 1.6 have on port 9325. */
+@RestController
+class ElasticMqController {
+
+    private static final int LOCALSTACK_PORT = 4566;
+
+    record QueueStatistics(String name, Counts statistics) {}
+
+    record Counts(
+            long approximateNumberOfVisibleMessages,
+            long approximateNumberOfInvisibleMessages,
+            long approximateNumberOfMessagesDelayed) {}
+
+    record QueueAttributes(String name, Map<String, String> attributes) {}
+
+    private final LocalStackController localStack;
+    private final QueueService queues;
+    private final MessageService messages;
+    private final SqsQueueService sqs;
+    private final SqsSettings settings;
+
+    ElasticMqController(
+            LocalStackController localStack,
+            QueueService queues,
+            MessageService messages,
+            SqsQueueService sqs,
+            SqsSettings settings) {
+        this.localStack = localStack;
+        this.queues = queues;
+        this.messages = messages;
+        this.sqs = sqs;
+        this.settings = settings;
+    }
+
+    /** Older versions of LocalStack have their health check at the same path, so who calls their port gets their answer. */
+    @GetMapping("/health")
+    ResponseEntity<String> health(HttpServletRequest request) {
+        ResponseEntity<String> health = localStack.health();
+        if (request.getServerPort() == LOCALSTACK_PORT) {
+            return health;
+        }
+        return ResponseEntity.status(health.getStatusCode())
+                .contentType(MediaType.TEXT_PLAIN)
+                .body(health.getStatusCode().is2xxSuccessful() ? "OK" : "Not ready");
+    }
+
+    /** Counts one queue at a time, so that a server with many queues is not flooded. */
+    @GetMapping({"/statistics/queues", "/statistics/queues/"})
+    List<QueueStatistics> statistics() {
+        return ofDefaultAccount()
+                .map(queue -> {
+                    MessageCounts counts = messages.counts(queue, queue.primary()).join();
+                    return new QueueStatistics(
+                            queue.key().name(), new Counts(counts.visible(), counts.inFlight(), counts.delayed()));
+                })
+                .toList();
+    }
+
+    @GetMapping("/statistics/queues/{name}")
+    QueueAttributes attributes(@PathVariable String name) {
+        Queue queue = ofDefaultAccount()
+                .filter(each -> each.key().name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> InvalidRequest.notFound("There is no queue " + name));
+        return new QueueAttributes(name, sqs.allAttributes(queue).join());
+    }
+
+    /** The SQS queues in all regions that clients can reach, by name. */
+    private Stream<Queue> ofDefaultAccount() {
+        return queues.ofAccount(settings.account()).stream()
+                .filter(queue -> queue.key().dialect() == Dialect.SQS)
+                .filter(queue -> !settings.oneRegion() || queue.key().region().equals(settings.region()))
+                .sorted(Comparator.comparing(queue -> queue.key().name()));
+    }
+}

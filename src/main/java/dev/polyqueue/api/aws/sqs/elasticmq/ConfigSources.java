@@ -1,0 +1,105 @@
+package dev.polyqueue.api.aws.sqs.elasticmq;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigSyntax;
+import dev.polyqueue.platform.settings.BadSetting;
+import dev.polyqueue.provisioning.QueueFile;
+import java.io.File;
+import java.net.URL;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+/** Where ElasticMQ's configuration comes from: files in HOCON, and system properties that override single values. */
+final class ConfigSources {
+
+    /** ElasticMQ's image always has this file, so commands name it even if nothing is mounted there. */
+    private static final File OF_THE_IMAGE = new File("/opt/elasticmq.conf");
+
+    /** Without {@code aws.*}, which are also properties of the AWS SDK, and so do not show that ElasticMQ is meant. */
+    private static final Pattern OWN_PROPERTY = Pattern.compile(
+            "(node-address|rest-sqs|rest-stats|queues|auto-create-queues|queues-storage|messages-storage)\\..+"
+                    + "|generate-node-address|config\\.(file|override_with_env_vars)");
+
+    private final List<String> files = new ArrayList<>();
+    private final Map<String, Object> properties;
+
+    /** @throws BadSetting if a file is missing */
+    ConfigSources(ConfigurableEnvironment environment) {
+        this.properties = environment.getSystemProperties();
+        for (QueueFile file : QueueFile.allOf(environment)) {
+            if (file.isElasticMq()) {
+                file.checkExists();
+                files.add(file.name());
+            }
+        }
+        if (properties.get("config.file") instanceof String name) {
+            File file = new File(name).getAbsoluteFile();
+            files.removeIf(other -> List.of(file, OF_THE_IMAGE).contains(new File(other).getAbsoluteFile()));
+            if (file.isFile()) {
+                files.add(name);
+            } else if (file.exists() || !file.equals(OF_THE_IMAGE)) {
+                throw new BadSetting("config.file is " + name + ", but there is no such file");
+            }
+        }
+    }
+
+    boolean isEmpty() {
+        return files.isEmpty() && properties.keySet().stream().noneMatch(OWN_PROPERTY.asMatchPredicate());
+    }
+
+    /** What messages call the sources. */
+    String name() {
+        return files.isEmpty() ? "system properties" : String.join(", ", files);
+    }
+
+    /** Merges the sources as ElasticMQ does. Of several files, the later one wins. */
+    Config load() {
+        ConfigParseOptions options = ConfigParseOptions.defaults()
+                .setSyntax(ConfigSyntax.CONF)
+                .setAllowMissing(false)
+                .setClassLoader(new ElasticMqClassPath());
+        Config config = defaults();
+        for (String file : files) { // absolute, because included files are looked up in its directory
+            config = ConfigFactory.parseFile(new File(file).getAbsoluteFile(), options)
+                    .withFallback(config);
+        }
+        Properties overrides = new Properties();
+        overrides.putAll(properties);
+        Config system = ConfigFactory.parseProperties(
+                overrides, ConfigParseOptions.defaults().setOriginDescription("system properties"));
+        if ("true".equals(properties.get("config.override_with_env_vars"))) {
+            system = ConfigFactory.systemEnvironmentOverrides().withFallback(system);
+        }
+        Config resolved = system.withFallback(config).resolve();
+        for (String key : system.root().keySet()) { // those of Java itself were only there for substitutions
+            if (!config.root().containsKey(key)) {
+                resolved = resolved.root().withoutKey(key).toConfig();
+            }
+        }
+        return resolved;
+    }
+
+    /** All of ElasticMQ's keys outside of queues, with their defaults. */
+    static Config defaults() {
+        return ConfigFactory.parseResources(ConfigSources.class, "reference.conf");
+    }
+
+    /** Lets {@code include classpath(...)} find the files that ElasticMQ has there, and none of this server's. */
+    private static final class ElasticMqClassPath extends ClassLoader {
+
+        @Override
+        public Enumeration<URL> getResources(String name) {
+            return Collections.enumeration(
+                    Stream.ofNullable(ConfigSources.class.getResource(name)).toList());
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package dev.polyqueue.platform.settings;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+/** Hides the environment variables that look like settings, but are meant for other programs. */
+public final class ForeignVariables {
+
+    private static final Set<String> NAMES = Set.of(
+            // LocalStack's users set these. Spring Boot would log every decision about a bean
+            "DEBUG",
+            "TRACE",
+            // The clients for tests read these. They often share a shell or a CI job with the server
+            "POLYQUEUE_URL",
+            "POLYQUEUE_JAR",
+            "POLYQUEUE_IMAGE",
+            "POLYQUEUE_TIMEOUT",
+            "POLYQUEUE_RESET_TIMEOUT");
+
+    /** What Kubernetes and Docker's links set for a service whose name begins with polyqueue. */
+    private static final Pattern SERVICE_LINK =
+            Pattern.compile("POLYQUEUE_((.+_)?(SERVICE_(HOST|PORT)|PORT_\\d+_(TCP|UDP|SCTP))(_.+)?|(\\d+_)?(NAME|ENV_.+))");
+
+    private static final Pattern SERVICE_ADDRESS = Pattern.compile("(tcp|udp|sctp)://.*");
+
+    private ForeignVariables() {}
+
+    /** To be called before logging is set up. */
+    public static void hide(ConfigurableEnvironment environment) {
+        String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
+        if (environment.getPropertySources().get(name) instanceof SystemEnvironmentPropertySource all) {
+            Map<String, Object> own = new HashMap<>(all.getSource());
+            own.entrySet().removeIf(variable -> isForeign(variable.getKey(), String.valueOf(variable.getValue())));
+            environment.getPropertySources().replace(name, new SystemEnvironmentPropertySource(name, own));
+        }
+    }
+
+    private static boolean isForeign(String name, String value) {
+        return NAMES.contains(name)
+                || SERVICE_LINK.matcher(name).matches()
+                || name.endsWith("_PORT") && SERVICE_ADDRESS.matcher(value).matches();
+    }
+}

@@ -1,0 +1,227 @@
+package dev.polyqueue.api.aws.sqs.elasticmq;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.polyqueue.api.aws.sqs.provisioning.SqsSection;
+import dev.polyqueue.platform.settings.BadSetting;
+import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.provisioning.QueueFiles;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.mock.env.MockEnvironment;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The tables of {@code docs/moving-from-elasticmq.md}, without a server. */
+class ElasticMqConfigurationTest {
+
+    @TempDir
+    private Path folder;
+
+    private final List<String> warnings = new ArrayList<>();
+    private final Map<String, Object> systemProperties = new HashMap<>(Map.of("user.name", "ada"));
+    private final MockEnvironment environment = new MockEnvironment() {
+        @Override
+        public Map<String, Object> getSystemProperties() {
+            return systemProperties;
+        }
+    };
+
+    /** Checks the queues as the server does when it starts, and returns them. */
+    private JsonNode start() {
+        GenericApplicationContext context = new GenericApplicationContext();
+        context.setEnvironment(environment);
+        Map<String, Value> converted = ElasticMqConfiguration.apply(context, warnings::add);
+        new QueueFiles(List.of(new SqsSection()), converted).initialize(context);
+        JsonNode files = JsonMapper.shared()
+                .valueToTree(converted.values().stream().map(Value::plain).toList());
+        return files.at("/0/sqs/queues");
+    }
+
+    private JsonNode start(String text) throws IOException {
+        environment.setProperty("polyqueue.queues", file("e.conf", text));
+        return start();
+    }
+
+    private String file(String name, String text) throws IOException {
+        return Files.writeString(folder.resolve(name), text).toString();
+    }
+
+    private void assertWarns(String warning) {
+        if (warning == null) {
+            assertThat(warnings).isEmpty();
+        } else {
+            assertThat(warnings).singleElement().asString().contains("e.conf:2: ", warning);
+        }
+    }
+
+    /** The value is at a JSON pointer into the list of queues, and empty if it is left out. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a { delay = 2 minutes }                    | /0/DelaySeconds | 120 |
+            a { delay = null }                         | /0/DelaySeconds | |
+            a { delay = 0 }                            | /0/DelaySeconds | 0 |
+            a { delay = 5000 }                         | /0/DelaySeconds | 5 |
+            a { delay = 30 }                           | /0/DelaySeconds | 0 | has no unit, and so is in milliseconds
+            a { delay = 1500 ms }                      | /0/DelaySeconds | 1 | 0 to 900; using 1 seconds
+            a { delay = -3 s }                         | /0/DelaySeconds | 0 | 0 to 900; using 0 seconds
+            a { delay = 1 hour }                       | /0/DelaySeconds | 900 | delay = 1 hour is not
+            a { receiveMessageWait = 1 minute }        | /0/ReceiveMessageWaitTimeSeconds | 20 | 0 to 20
+            a { defaultVisibilityTimeout = 1 day }     | /0/VisibilityTimeout | 43200 | 0 to 43200
+            a { default-visibility-timeout = 1s }      | /0/VisibilityTimeout | | did you mean "defaultVisibilityTimeout"?
+            a.b { }                                    | /0/name | a | unknown key "b"
+            a { fifo = yes }                           | /0/name | a.fifo |
+            "a.fifo" { fifo = true }                   | /0/name | a.fifo |
+            "a.fifo" { }                               | /0/FifoQueue | true | lacks fifo = true
+            a { fifo = on }, "a.fifo" { fifo = on }    | /1/name | | is declared twice
+            a { contentBasedDeduplication = false }    | /0/ContentBasedDeduplication | |
+            a { contentBasedDeduplication = true }     | /0/ContentBasedDeduplication | | a is no FIFO queue
+            a { fifo = on, contentBasedDeduplication = on } | /0/ContentBasedDeduplication | true |
+            a { tags { n = 1, user = ${user.name} } }  | /0/tags/user | ada |
+            a { tags { "aws:n" = 1, m = 2 } }          | /0/tags/m | 2 | the tag "aws:n" is left out
+            a { tags.port = ${node-address.port} }     | /0/tags/port | 9324 |
+            a { deadLettersQueue { name = b, maxReceiveCount = 3 } } | /0/name | b | b, which is not declared
+            a { deadLettersQueue { name = b, maxReceiveCount = 3 } } | /1/deadLetterQueue/name | b | it is created
+            a { fifo = on, deadLettersQueue { name = b, maxReceiveCount = 3 } } | /0/name | b.fifo | it is created
+            a { deadLettersQueue { name = b, maxReceiveCount = 0 } }, b {} | /0/deadLetterQueue/maxReceiveCount | 1 | using 1
+            a { deadLettersQueue { name = b, maxReceiveCount = 1, x = 1 } }, b {} | /0/deadLetterQueue/name | b | unknown key "x"
+            a { deadLettersQueue { name = "", maxReceiveCount = 1 } } | /0/deadLetterQueue/name | | is not the name of a queue
+            a { fifo = on, deadLettersQueue { name = b, maxReceiveCount = 1 } }, b { fifo = on } | /0/deadLetterQueue/name | b.fifo |
+            a { fifo = on, deadLettersQueue { name = b, maxReceiveCount = 1 } }, b {} | /0/deadLetterQueue/name | | must both be FIFO
+            a { fifo = on, deadLettersQueue { name = a, maxReceiveCount = 1 } } | /0/deadLetterQueue/name | | would come back
+            a { copyTo = b }, b {}                     | /0/copyTo | b |
+            a { copyTo = "" }                          | /0/copyTo | '' |
+            a { moveTo = b }                           | /0/moveTo | | b is not declared
+            a { moveTo = b }, b { fifo = true }        | /0/moveTo | | must both be FIFO
+            a { fifo = on, moveTo = b }, b { fifo = on, copyTo = a } | /1/copyTo | | would come back from a.fifo
+            """)
+    void queuesStartWithTheNearestValuesThatSqsAllows(String queues, String pointer, String value, String warning)
+            throws IOException {
+        JsonNode found = start("queues {\n" + queues + "\n}").at(pointer);
+        assertThat(found.isMissingNode() ? null : found.asString()).isEqualTo(value);
+        assertWarns(warning);
+    }
+
+    @Test
+    void aQueueWhoseNameIsTooLongIsLeftOut() throws IOException {
+        assertThat(start("queues {\n" + "n".repeat(81) + " {}, b {} }").findValuesAsString("name"))
+                .containsExactly("b");
+        assertWarns("longer than 80 characters");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            queues {}                                  | polyqueue.sqs.one-region | true |
+            queues {}                                  | polyqueue.sqs.region | elasticmq |
+            queues {}                                  | polyqueue.sqs.auto-create-queues | false |
+            queues {}                                  | server.address | |
+            auto-create-queues.enabled = true          | polyqueue.sqs.auto-create-queues | true |
+            aws.region = eu-west-1                     | polyqueue.sqs.region | eu-west-1 |
+            aws.region = "moon base"                   | polyqueue.sqs.region | elasticmq | aws.region must be
+            aws.regoin = x                             | polyqueue.sqs.region | elasticmq | did you mean "region"?
+            aws.accountId = 000000000001               | polyqueue.sqs.account | 000000000001 |
+            aws.accountId = queue                      | polyqueue.sqs.account | 000000000000 | must be 12 digits
+            rest-sqs.bind-port = 4100                  | polyqueue.port | 4100 |
+            rest-sqs.bind-hostname = "127.0.0.1"       | server.address | 127.0.0.1 |
+            node-address.host = sqs                    | polyqueue.sqs.public-base-url | http://sqs:9324/ |
+            node-address { port = 1, context-path = a } | polyqueue.sqs.public-base-url | http://localhost:1/a |
+            node-address { protocol = https, host = h } | polyqueue.sqs.public-base-url | https://h:9324/ |
+            node-address.host = "*"                    | polyqueue.sqs.public-base-url | |
+            node-address.host = localhost              | polyqueue.sqs.public-base-url | |
+            node-address.host = "a b"                  | polyqueue.sqs.public-base-url | | use the host of the request
+            node-address.port = 1, generate-node-address = true | polyqueue.sqs.public-base-url | |
+            rest-sqs.sqs-limits = relaxed              | polyqueue.port | 9324 | limits always apply
+            rest-sqs.enabled = false                   | polyqueue.port | 9324 | SQS is always served
+            rest-stats { enabled = false }             | polyqueue.port | 9324 |
+            rest-stats.bind-port = 1                   | polyqueue.port | 9324 | POLYQUEUE_ADDITIONAL_PORTS
+            queues-storage { enabled = true, path = q } | polyqueue.port | 9324 | data is not read
+            messages-storage.enabled = true            | polyqueue.port | 9324 | data is not read
+            messages-storage.prune-data-on-init = true | polyqueue.port | 9324 | survive a restart
+            akka.http.server.request-timeout = 40 s    | polyqueue.port | 9324 | "akka" has no effect
+            include required(classpath("application.conf")) | polyqueue.port | 9324 |
+            include classpath("application")           | polyqueue.port | 9324 |
+            """)
+    void otherSectionsBecomeSettings(String text, String setting, String value, String warning) throws IOException {
+        start("\n" + text);
+        assertThat(environment.getProperty(setting)).isEqualTo(value);
+        assertWarns(warning);
+    }
+
+    @Test
+    void settingsOverrideTheFileAndAnotherPortDisablesItsAddress() throws IOException {
+        environment.withProperty("polyqueue.port", "0").withProperty("polyqueue.sqs.region", "us-east-2");
+        start("aws.region = eu-west-1, node-address.host = sqs");
+        assertThat(environment.getProperty("polyqueue.port")).isEqualTo("0");
+        assertThat(environment.getProperty("polyqueue.sqs.region")).isEqualTo("us-east-2");
+        assertThat(environment.getProperty("polyqueue.sqs.public-base-url")).isNull();
+    }
+
+    @Test
+    void includesAndSubstitutionsWorkInAnyEncoding() throws IOException {
+        Files.writeString(
+                folder.resolve("more.conf"), "# für alle\nqueues.included.delay = ${wait}", StandardCharsets.ISO_8859_1);
+        JsonNode queues = start("include \"more.conf\"\nwait = 2m\nqueues.own = ${queues.included}");
+        assertThat(queues.findValuesAsString("name")).containsExactlyInAnyOrder("included", "own");
+        assertThat(queues.findValuesAsString("DelaySeconds")).containsExactly("120", "120");
+    }
+
+    @Test
+    void configFileMayHaveAnyNameAndSystemPropertiesOverrideIt() throws IOException {
+        systemProperties.put("config.file", file("sqs.config", "queues.a.delay = 1s, aws.region = one"));
+        systemProperties.put("queues.a.delay", "2s");
+        systemProperties.put("aws.region", "two");
+        assertThat(start().at("/0/DelaySeconds").asString()).isEqualTo("2");
+        assertThat(environment.getProperty("polyqueue.sqs.region")).isEqualTo("two");
+    }
+
+    @Test
+    void systemPropertiesNeedNoFileButThoseOfTheAwsSdkAreNotEnough() {
+        systemProperties.put("aws.region", "two");
+        start();
+        assertThat(environment.containsProperty("polyqueue.sqs.region")).isFalse();
+
+        systemProperties.put("node-address.host", "*");
+        start();
+        assertThat(environment.getProperty("polyqueue.sqs.region")).isEqualTo("two");
+    }
+
+    @Test
+    void onlyTheFileOfTheImageMayBeMissing() {
+        systemProperties.put("config.file", "/opt/elasticmq.conf");
+        start();
+        assertThat(environment.getProperty("polyqueue.sqs.one-region")).isEqualTo("true");
+
+        systemProperties.put("config.file", "/none.conf");
+        assertThatThrownBy(this::start).hasMessage("config.file is /none.conf, but there is no such file");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            queues.a.delay = soon                    | No number in duration value
+            queues.a.delay = ${nothing}              | Could not resolve substitution
+            queues.a.delay = = 1                     | Expecting a value
+            queues { a.fifo { fifo = true } }        | put the name in quotation marks
+            queues { "a b" {} }                      | a name consists of letters
+            queues.a.deadLettersQueue { name = b }   | maxReceiveCount
+            queues.a.tags = [a]                      | has type LIST rather than OBJECT
+            queues = x                               | has type STRING rather than OBJECT
+            rest-sqs.bind-port = any                 | has type STRING rather than NUMBER
+            """)
+    void whatStopsElasticMqIsReportedWithItsLine(String text, String mistake) {
+        assertThatThrownBy(() -> start("\n" + text))
+                .isInstanceOf(BadSetting.class)
+                .hasMessageContainingAll("e.conf:2: ", mistake);
+    }
+}
