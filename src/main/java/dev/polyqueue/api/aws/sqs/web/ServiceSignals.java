@@ -61,11 +61,11 @@ final class ServiceSignals {
     /** The service in the target of the JSON protocol, or by the version in the query protocol. */
     private static @Nullable String named(ApiRequest request) {
         String target = request.header(ProtocolSignals.TARGET);
-        if (target != null) {
+        if (target != null && target.startsWith(ProtocolSignals.TARGET_PREFIX)) {
+            return SQS;
+        }
+        if (target != null && ProtocolSignals.isJson(request)) { // some clients of the query protocol send a wrong one
             Matcher parts = TARGET.matcher(target);
-            if (target.startsWith(ProtocolSignals.TARGET_PREFIX)) {
-                return SQS;
-            }
             return parts.matches() ? parts.group(1).toLowerCase(Locale.ROOT) : null;
         }
         String version = group(VERSION, request.query());
