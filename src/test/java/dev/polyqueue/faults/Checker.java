@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -55,6 +56,7 @@ final class Checker {
     List<Violation> violations() {
         return Stream.of(
                         lost().stream(),
+                        messages.stream().flatMap(Checker::doubled),
                         messages.stream().flatMap(Checker::invented),
                         messages.stream().flatMap(Checker::foundAfterDeletion),
                         messages.stream().flatMap(Checker::deliveredWhileHeld),
@@ -71,13 +73,35 @@ final class Checker {
 
     /** The messages that are lost unless a consumer still receives them. */
     List<Violation> lost() {
+        return Stream.concat(gone(), partlyArrived()).toList();
+    }
+
+    private Stream<Violation> gone() {
         return messages.stream()
                 .filter(MessageHistory::mustStillExist)
                 .map(message -> new Violation(
                         Rule.NOTHING_LOST,
                         "%s is gone, but was not deleted after its %d deliveries"
-                                .formatted(message, message.deliveries().size())))
-                .toList();
+                                .formatted(message, message.deliveries().size())));
+    }
+
+    /** If the send was acknowledged, such a message is {@link #gone}. */
+    private Stream<Violation> partlyArrived() {
+        Map<String, Delivery> arrived = messages.stream()
+                .filter(message -> !message.sends().isEmpty())
+                .flatMap(message -> message.deliveries().stream())
+                .collect(toMap(Delivery::message, delivery -> delivery, (first, later) -> first));
+        return messages.stream()
+                .filter(message -> message.deliveries().isEmpty() && !message.mustStillExist())
+                .flatMap(message -> message.sends().stream().limit(1))
+                .filter(send -> arrived.containsKey(send.message()))
+                .map(send -> violation(Rule.ALL_OR_NONE, send, "never arrived, despite", arrived.get(send.message())));
+    }
+
+    private static Stream<Violation> doubled(MessageHistory message) {
+        return pairs(message.deliveries())
+                .filter(pair -> !Objects.equals(pair.first.id(), pair.second.id()))
+                .map(pair -> violation(Rule.NOTHING_DOUBLED, pair.second, "is another copy than", pair.first));
     }
 
     private static Stream<Violation> invented(MessageHistory message) {

@@ -557,6 +557,53 @@ class CheckerTest {
         assertThat(script.brokenRules()).isEmpty();
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"ACKNOWLEDGED", "UNKNOWN"})
+    void aPublishThatReachesAllQueuesBreaksNoRule(Outcome outcome) {
+        Script script = new Script(QueueType.MNS);
+        Script other = script.otherQueue();
+        script.publish(0, 1, outcome, "a", other);
+        script.consume(2, "a");
+        other.receiveOtherCopies();
+        other.consume(50, "a");
+        assertThat(script.brokenRules()).isEmpty();
+    }
+
+    @Test
+    void anUnansweredPublishMayReachNoQueue() {
+        Script script = new Script(QueueType.MNS);
+        script.publish(0, 1, UNKNOWN, "a", script.otherQueue());
+        assertThat(script.brokenRules()).isEmpty();
+    }
+
+    @Test
+    void anUnansweredPublishMustNotReachOnlySomeQueues() {
+        Script script = new Script(QueueType.MNS);
+        script.publish(0, 1, UNKNOWN, "a", script.otherQueue());
+        script.consume(2, "a");
+        assertThat(script.brokenRules()).containsExactly(Rule.ALL_OR_NONE);
+    }
+
+    @Test
+    void anAcknowledgedPublishThatMissesAQueueIsLost() {
+        Script script = new Script(QueueType.MNS);
+        script.publish(0, 1, ACKNOWLEDGED, "a", script.otherQueue());
+        script.consume(2, "a");
+        assertThat(script.brokenRules()).containsExactly(Rule.NOTHING_LOST);
+    }
+
+    @Test
+    void aSecondCopyOfAPublishedMessageIsRejectedEvenIfItLooksLikeARedelivery() {
+        Script script = new Script(QueueType.MNS);
+        Script other = script.otherQueue();
+        script.publish(0, 1, ACKNOWLEDGED, "a", other);
+        other.consume(2, "a");
+        script.delete(4, 5, UNKNOWN, script.receive(2, 3, 10, "a"));
+        script.receiveOtherCopies();
+        script.consume(30, "a");
+        assertThat(script.brokenRules()).containsExactly(Rule.NOTHING_DOUBLED);
+    }
+
     @Test
     void workAfterAFaultIsProgress() {
         Script script = new Script(QueueType.SQS_STANDARD);

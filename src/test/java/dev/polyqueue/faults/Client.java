@@ -83,7 +83,8 @@ final class Client {
                     receipts.size(),
                     message.receiveCount(),
                     timeout,
-                    message.sequenceNumber());
+                    message.sequenceNumber(),
+                    message.id());
             receipts.add(new Receipt(delivery, message.handle()));
         }
         history.add(exchange.request, receipts.stream().map(Receipt::delivery).toList());

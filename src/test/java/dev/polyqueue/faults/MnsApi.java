@@ -9,9 +9,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.io.support.ClassicRequestBuilder;
+import org.jspecify.annotations.Nullable;
 
-/** A queue of MNS. Bodies and receipt handles contain nothing that XML or a URL would have to escape. */
-record MnsApi(Queue queue) implements QueueApi {
+/**
+ * A queue of MNS. Bodies and receipt handles contain nothing that XML or a URL would have to escape.
+ *
+ * @param topic where its messages are published; null if they are sent to the queue itself
+ */
+record MnsApi(Queue queue, @Nullable Topic topic) implements QueueApi {
+
+    /** @param queues are subscribed to it */
+    record Topic(String name, List<Queue> queues) {}
 
     /** A receive cannot choose its own. */
     private static final Duration VISIBILITY_TIMEOUT = Duration.ofSeconds(3);
@@ -21,7 +29,31 @@ record MnsApi(Queue queue) implements QueueApi {
     static MnsApi create(Http http, Queue queue) throws IOException {
         String attributes = element("VisibilityTimeout", Long.toString(VISIBILITY_TIMEOUT.toSeconds()));
         call(http, "PUT", "/queues/" + queue.name(), "Queue", attributes).success();
-        return new MnsApi(queue);
+        return new MnsApi(queue, null);
+    }
+
+    /** Creates a topic with its queues. A send through any of them is a publish. */
+    static List<MnsApi> create(Http http, Topic topic) throws IOException {
+        String path = "/topics/" + topic.name();
+        call(http, "PUT", path, "Topic", "").success();
+        for (Queue queue : topic.queues()) {
+            create(http, queue);
+            String subscription = element("Endpoint", "acs:mns:any:1:queues/" + queue.name())
+                    + element("NotifyContentFormat", "SIMPLIFIED");
+            call(http, "PUT", path + "/subscriptions/" + queue.name(), "Subscription", subscription)
+                    .success();
+        }
+        return topic.queues().stream().map(queue -> new MnsApi(queue, topic)).toList();
+    }
+
+    @Override
+    public List<Queue> recipients(Message message) {
+        return topic == null ? List.of(queue) : topic.queues();
+    }
+
+    @Override
+    public boolean sendsBatches() {
+        return topic == null;
     }
 
     @Override
@@ -39,9 +71,10 @@ record MnsApi(Queue queue) implements QueueApi {
         List<String> bodies = messages.stream()
                 .map(message -> element("MessageBody", message.body()))
                 .toList();
+        String path = topic == null ? messages() : "/topics/" + topic.name() + "/messages";
         Response response = bodies.size() == 1
-                ? call(http, "POST", messages(), "Message", bodies.get(0))
-                : call(http, "POST", messages(), "Messages", elements("Message", bodies));
+                ? call(http, "POST", path, "Message", bodies.get(0))
+                : call(http, "POST", path, "Messages", elements("Message", bodies));
         response.success();
         return Collections.nCopies(messages.size(), new Sent(Outcome.ACKNOWLEDGED, null));
     }
@@ -59,7 +92,8 @@ record MnsApi(Queue queue) implements QueueApi {
                         content("MessageBody", message),
                         content("ReceiptHandle", message),
                         Integer.parseInt(content("DequeueCount", message)),
-                        null))
+                        null,
+                        content("MessageId", message)))
                 .toList();
     }
 

@@ -33,7 +33,8 @@ sealed interface Operation {
     }
 
     /**
-     * A send. One to an OCI queue is recorded for each consumer group that is to get the message.
+     * A send. One to an OCI queue is recorded for each consumer group that is to get the message, and one to a topic
+     * for each subscribed queue.
      *
      * @param position in the request, from 0
      * @param messageGroup on FIFO queues, else null
@@ -62,6 +63,7 @@ sealed interface Operation {
      * @param position in the response, from 0
      * @param receiveCount as the server reported it
      * @param sequenceNumber on FIFO queues, else null
+     * @param id the message ID in MNS, else null
      */
     record Delivery(
             Request request,
@@ -69,7 +71,8 @@ sealed interface Operation {
             int position,
             int receiveCount,
             Duration visibilityTimeout,
-            @Nullable BigInteger sequenceNumber)
+            @Nullable BigInteger sequenceNumber,
+            @Nullable String id)
             implements Operation {
 
         @Override

@@ -34,7 +34,7 @@ final class Producer implements Runnable {
         boolean fifo = client.api().queue().type() == QueueType.SQS_FIFO;
         int firstMessageGroup = random.nextInt(MESSAGE_GROUPS);
         List<Message> messages = new ArrayList<>();
-        for (int left = random.nextInt(MAX_BATCH); left >= 0; left--) {
+        for (int left = client.api().sendsBatches() ? random.nextInt(MAX_BATCH) : 0; left >= 0; left--) {
             long number = numbers.incrementAndGet();
             String messageGroup = fifo ? "message-group-" + (firstMessageGroup + random.nextInt(2)) : null;
             messages.add(new Message("message-" + number, number, messageGroup));

@@ -20,11 +20,18 @@ interface QueueApi {
 
     record Sent(Outcome outcome, @Nullable BigInteger sequenceNumber) {}
 
+    /** @param id tells the copies of a published message apart; null for queues that topics do not send to */
     record Received(
             String body,
             String handle,
             int receiveCount,
-            @Nullable BigInteger sequenceNumber) {}
+            @Nullable BigInteger sequenceNumber,
+            @Nullable String id) {
+
+        Received(String body, String handle, int receiveCount, @Nullable BigInteger sequenceNumber) {
+            this(body, handle, receiveCount, sequenceNumber, null);
+        }
+    }
 
     /** @param handle the one to use from now on */
     record Changed(Outcome outcome, String handle) {}
@@ -34,6 +41,11 @@ interface QueueApi {
     /** The queues in which a message must arrive. */
     default List<Queue> recipients(Message message) {
         return List.of(queue());
+    }
+
+    /** Whether one request can send several messages. */
+    default boolean sendsBatches() {
+        return true;
     }
 
     /** The visibility timeout that a receive gets if it asks for this one. */

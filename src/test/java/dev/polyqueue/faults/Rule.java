@@ -4,6 +4,10 @@ package dev.polyqueue.faults;
 enum Rule {
     /** A message that was acknowledged or delivered stays until a client deletes it. */
     NOTHING_LOST,
+    /** A message for several queues or consumer groups reaches all of them or none, even if its send got no response. */
+    ALL_OR_NONE,
+    /** A queue gets one copy of a published message, so all its deliveries have the same message ID. */
+    NOTHING_DOUBLED,
     /** A delivered message was sent before, and was meant for this queue or consumer group. */
     NOTHING_INVENTED,
     /** A request that begins after the deletion of a message was acknowledged does not find it. */

@@ -15,17 +15,43 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a history of one queue by hand. Times are in seconds. Receive counts grow in the order of the calls. FIFO messages are of one
+ * Writes a history of one queue by hand, or of several that are subscribed to a topic. Times are in seconds. Receive counts grow in the order of the calls. FIFO messages are of one
  * message group, and their sequence numbers are in the order of their first letters.
  */
 final class Script {
 
-    private final History history = new History();
+    private final History history;
     private final Queue queue;
     private final Map<String, Integer> receiveCounts = new HashMap<>();
+    private String idPrefix = "";
 
     Script(QueueType type) {
-        queue = new Queue("queue", type);
+        this(new History(), new Queue("queue", type));
+    }
+
+    private Script(History history, Queue queue) {
+        this.history = history;
+        this.queue = queue;
+    }
+
+    /** A script for a second queue in the same history. */
+    Script otherQueue() {
+        return new Script(history, new Queue("other", queue.type()));
+    }
+
+    /** Publishes to a topic that this queue and the other one are subscribed to. */
+    void publish(double start, double end, Outcome outcome, String message, Script other) {
+        Request request = request(Action.SEND, start, end, 1, outcome);
+        history.add(
+                request,
+                List.of(
+                        new Send(request, queue, message, outcome, 0, null, null),
+                        new Send(request, other.queue, message, outcome, 0, null, null)));
+    }
+
+    /** Later receives get a second copy of each message, which has another ID. */
+    void receiveOtherCopies() {
+        idPrefix = "copy-of-";
     }
 
     void send(double start, double end, Outcome outcome, String... messages) {
@@ -55,7 +81,8 @@ final class Script {
         for (String message : messages) {
             int count = receiveCounts.merge(message, 1, Integer::sum);
             Duration timeout = Duration.ofSeconds(visibilitySeconds);
-            deliveries.add(new Delivery(request, message, deliveries.size(), count, timeout, sequenceNumber(message)));
+            deliveries.add(new Delivery(
+                    request, message, deliveries.size(), count, timeout, sequenceNumber(message), idPrefix + message));
         }
         history.add(request, deliveries);
         return deliveries;

@@ -54,8 +54,10 @@ final class Workload implements AutoCloseable {
         QueueApi fifo = SqsApi.create(http, new Queue("sqs.fifo", QueueType.SQS_FIFO));
         List<OciApi> oci = OciApi.create(http);
         QueueApi mns = MnsApi.create(http, new Queue("mns", QueueType.MNS));
-        producedTo = List.of(standard, fifo, oci.get(0), mns);
-        consumedFrom = List.of(standard, fifo, oci.get(0), oci.get(1), mns);
+        List<Queue> queues = List.of(new Queue("mns-topic-a", QueueType.MNS), new Queue("mns-topic-b", QueueType.MNS));
+        List<MnsApi> subscribed = MnsApi.create(http, new MnsApi.Topic("topic", queues));
+        producedTo = List.of(standard, fifo, oci.get(0), mns, subscribed.get(0));
+        consumedFrom = List.of(standard, fifo, oci.get(0), oci.get(1), mns, subscribed.get(0), subscribed.get(1));
         use(first);
     }
 

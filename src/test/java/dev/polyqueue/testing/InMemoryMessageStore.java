@@ -9,6 +9,7 @@ import dev.polyqueue.engine.message.Claim;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.Delivery;
+import dev.polyqueue.engine.message.JointWrite;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageStore;
@@ -211,7 +212,13 @@ public final class InMemoryMessageStore implements MessageStore {
 
     @Override
     public CompletableFuture<List<SentMessage>> send(
-            List<Queue> queues, List<RoutedMessage> routed, Consumer<List<SentMessage>> committed) {
+            List<Queue> queues,
+            List<RoutedMessage> routed,
+            @Nullable JointWrite<?> joint,
+            Consumer<List<SentMessage>> committed) {
+        if (joint != null) {
+            throw new UnsupportedOperationException("a joint write needs a database");
+        }
         return CompletableFuture.completedFuture(routed.stream()
                 .map(each -> store(each.message(), each.recipients()))
                 .toList());

@@ -269,6 +269,10 @@ class DiagramController {
                         .orElse(null);
                 edges.add(new DiagramEdge(
                         id, target, "subscription", subscription.definition().tag(), null, failure));
+                String dead = subscription.definition().deadLetterQueue();
+                if (dead != null) { // from the topic, because the subscribed queue never had these messages
+                    edges.add(new DiagramEdge(id, id(topic.key().queue(dead)), "deadLetters", null, null, null));
+                }
             }
         }
 

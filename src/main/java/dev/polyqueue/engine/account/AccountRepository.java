@@ -146,17 +146,18 @@ class AccountRepository {
 
     private static final String RESTORE_TOPICS = """
             INSERT INTO topic (id, dialect, account, region, name, maximum_message_size, retention_ms, attributes,
-              created_at, modified_at)
+              tags, created_at, modified_at)
             SELECT nextval('topic_number'), kept.dialect, kept.account, kept.region, kept.name, kept.maximum_message_size,
-              kept.retention_ms, kept.attributes, kept.created_at, kept.modified_at
+              kept.retention_ms, kept.attributes, coalesce(kept.tags, '{}'), kept.created_at, kept.modified_at
             FROM snapshot CROSS JOIN LATERAL jsonb_populate_recordset(NULL::topic, snapshot.topics) AS kept
             WHERE snapshot.account = :account AND snapshot.name = :name
             """;
 
     private static final String RESTORE_SUBSCRIPTIONS = """
-            INSERT INTO subscription (topic_id, id, name, endpoint, queue, format, retry, tag, created_at, modified_at)
+            INSERT INTO subscription (topic_id, id, name, endpoint, queue, format, retry, tag, dead_letter_queue,
+              created_at, modified_at)
             SELECT topic.id, nextval('subscription_number'), kept.name, kept.endpoint, kept.queue, kept.format, kept.retry,
-              kept.tag, kept.created_at, kept.modified_at
+              kept.tag, kept.dead_letter_queue, kept.created_at, kept.modified_at
             FROM snapshot
             CROSS JOIN LATERAL jsonb_array_elements(snapshot.topics) AS definition(topic)
             CROSS JOIN LATERAL jsonb_populate_record(NULL::topic, definition.topic) AS kept_topic

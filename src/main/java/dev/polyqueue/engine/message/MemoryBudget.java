@@ -36,7 +36,12 @@ public final class MemoryBudget {
      * never fit counts as three eighths of the budget, so that one such request is served at a time.
      */
     public Optional<Reservation> tryReserveForRequest(long bytes) {
-        return tryReserve(Math.min(bytes, limit / 8 * 3), limit / 2);
+        return tryReserve(Math.min(bytes, maxPerRequest()), limit / 2);
+    }
+
+    /** The most bytes that one request should hold. So many can be reserved while the server has nothing else to do. */
+    public long maxPerRequest() {
+        return limit / 8 * 3;
     }
 
     /** Runs a call that stores messages while their memory is reserved. Fails with {@link Overloaded} if there is not enough. */

@@ -86,10 +86,18 @@ public class MessageService {
     }
 
     /**
-     * Sends to several queues of the same kind; either all messages are stored or none. The results are in the order of
+     * Sends to several queues; either all messages are stored or none. The results are in the order of
      * the requests and, within each, of its messages.
      */
     public CompletableFuture<List<SentMessage>> send(List<SendRequest> requests) {
+        return send(requests, null);
+    }
+
+    /**
+     * Sends to several queues, and makes a change of the caller in the same commit. If that change is refused, nothing is
+     * stored and the result is empty.
+     */
+    public CompletableFuture<List<SentMessage>> send(List<SendRequest> requests, @Nullable JointWrite<?> joint) {
         List<Queue> targets = requests.stream().map(SendRequest::queue).toList();
         List<RoutedMessage> routed = new ArrayList<>();
         for (SendRequest request : requests) {
@@ -97,10 +105,10 @@ public class MessageService {
                 routed.add(new RoutedMessage(request.queue(), message, recipients.of(request.queue(), message)));
             }
         }
-        return store.send(targets, routed, sent -> reportSent(requests, routed, sent))
+        return store.send(targets, routed, joint, sent -> reportSent(requests, routed, sent))
                 .whenComplete((sent, failure) -> {
                     if (sent != null) {
-                        for (int i = 0; i < routed.size(); i++) {
+                        for (int i = 0; i < sent.size(); i++) {
                             wakeReceivers(routed.get(i), sent.get(i));
                         }
                     } else if (EngineException.causeOf(failure) instanceof QueueChanged) {

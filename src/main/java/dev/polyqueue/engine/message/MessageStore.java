@@ -21,10 +21,14 @@ public interface MessageStore {
      * Stores the messages in the given order, all or none; they are durable when the future completes. Fails with
      * {@link dev.polyqueue.engine.EngineException.QueueChanged} if one of the given queues is outdated.
      *
-     * @param queues at least one, all of the same kind: those of the messages, and any others that must be up to date
+     * @param queues at least one: those of the messages, and any others that must be up to date
+     * @param joint what else the transaction writes, or null. If that is refused, the result is empty and not reported
      */
     CompletableFuture<List<SentMessage>> send(
-            List<Queue> queues, List<RoutedMessage> messages, Consumer<List<SentMessage>> committed);
+            List<Queue> queues,
+            List<RoutedMessage> messages,
+            @Nullable JointWrite<?> joint,
+            Consumer<List<SentMessage>> committed);
 
     /** Runs a claim when its turn comes, and asks for its request only then. What it takes is durable before it is delivered. */
     void claim(Claim claim);

@@ -41,6 +41,11 @@ public record NewMessage(
         return new NewMessage(body, attributes, millis, priority, channel, messageGroup, deduplicationId);
     }
 
+    /** About how much memory it takes. */
+    public long bytes() {
+        return body.length + attributes.valueBytes();
+    }
+
     /** The bucket to store it in: that of its channel, or its priority if it has no channel. */
     public int bucket() {
         return channel == null ? priority : channel.bucket();

@@ -24,7 +24,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Starts pushes: those of a new message immediately, others when they are due. One thread looks for due pushes, woken
+ * Starts the pushes that are stored, as soon as they are due and there is room. One thread looks for due pushes, woken
  * by a signal, an alarm or a poll; pushes in progress hold no thread. A lease lasts longer than an attempt, so only one
  * node at a time attempts a push, and another node takes over if that node crashes.
  */
@@ -91,48 +91,17 @@ public final class Dispatcher implements AutoCloseable {
         return inFlight.count(account);
     }
 
-    /** Stores a message with its pushes, if it has any. Completes when its pushes to queues have been attempted. */
-    CompletableFuture<?> send(Topic topic, Publication publication, List<Subscription> subscriptions) {
-        if (subscriptions.isEmpty()) {
-            deliveries.reportPublished(topic, publication, subscriptions);
-            return CompletableFuture.completedFuture(null);
+    /**
+     * Takes room for the first attempt of a push to an external endpoint; empty if there is none. The caller stores the
+     * push with its lease, and then must either {@link #start} or {@link #finish} it.
+     */
+    Optional<InFlightPush> admit(Push push, long now) {
+        InFlightPush attempt = new InFlightPush(push, push.leaseUntil(now + LEASE_MILLIS));
+        if (inFlight.reserve(attempt.address(), 1) == 0) {
+            return Optional.empty();
         }
-        long now = clocks.now(topic.account());
-        List<InFlightPush> prepared = subscriptions.stream() // may throw, so it comes before any reservation
-                .map(subscription -> deliveries.prepare(
-                        new Push(topic, subscription, publication, 0),
-                        new Lease(topic.id(), publication.id(), subscription.id(), now + LEASE_MILLIS)))
-                .toList();
-        List<Lease> leases = new ArrayList<>(prepared.size());
-        List<InFlightPush> starting = new ArrayList<>(prepared.size());
-        for (InFlightPush attempt : prepared) {
-            boolean startsNow = !attempt.isExternal() || inFlight.reserve(attempt.address(), 1) > 0;
-            leases.add(startsNow ? attempt.lease() : attempt.dueAt(now));
-            if (startsNow) {
-                starting.add(attempt);
-            }
-        }
-        starting.forEach(inFlight::begin);
-        return store.add(publication, leases)
-                .whenComplete((added, failure) -> {
-                    if (failure != null) {
-                        starting.forEach(this::finish);
-                    }
-                })
-                .thenCompose(added -> {
-                    deliveries.reportPublished(topic, publication, subscriptions);
-                    if (starting.size() < leases.size()) {
-                        wake();
-                    }
-                    return CompletableFuture.allOf(starting.stream()
-                            .map(attempt -> attempt.isExternal() ? startInBackground(attempt) : start(attempt))
-                            .toArray(CompletableFuture[]::new));
-                });
-    }
-
-    private CompletableFuture<?> startInBackground(InFlightPush attempt) {
-        start(attempt);
-        return CompletableFuture.completedFuture(null);
+        inFlight.begin(attempt);
+        return Optional.of(attempt);
     }
 
     private void run() {
@@ -174,7 +143,7 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     /** Wakes the dispatcher at a time of the topic's account. */
-    private void wakeAt(long time, Topic topic) {
+    void wakeAt(long time, Topic topic) {
         long wait = clocks.of(topic.account()).realMillisUntil(time);
         if (wait < Long.MAX_VALUE) { // else the clock is frozen
             alarm.setNoLaterThan(clocks.service().now() + wait);
@@ -228,7 +197,7 @@ public final class Dispatcher implements AutoCloseable {
 
     private void start(Leased leased, DuePushes request) {
         Push push = new Push(request.topic, request.subscription, leased.publication(), leased.failures());
-        InFlightPush attempt = deliveries.prepare(push, leased.lease());
+        InFlightPush attempt = new InFlightPush(push, leased.lease());
         if (inFlight.begin(attempt)) {
             request.left--;
             start(attempt);
@@ -258,34 +227,31 @@ public final class Dispatcher implements AutoCloseable {
         }
     }
 
-    /** Starts a push. The future completes when the outcome has been stored, or could not be, and never fails. */
-    private CompletableFuture<?> start(InFlightPush attempt) {
-        return deliveries
-                .attempt(attempt)
-                .thenCompose(accepted -> settle(attempt, accepted))
-                .handle((settled, failure) -> { // if the outcome is not stored, the push is due when the lease expires
-                    finish(attempt);
-                    return null;
-                });
+    /** Starts a push. If its outcome cannot be stored, it is due again when its lease expires. */
+    void start(InFlightPush attempt) {
+        var unused = CompletableFuture.completedFuture(attempt.push())
+                .thenCompose(deliveries::attempt)
+                .thenCompose(result -> settle(attempt, result))
+                .whenComplete((settled, failure) -> finish(attempt));
     }
 
-    private CompletableFuture<Boolean> settle(InFlightPush attempt, boolean accepted) {
+    private CompletableFuture<Boolean> settle(InFlightPush attempt, Result result) {
         InFlightPush current = inFlight.current(attempt);
-        if (current == null || closed && !accepted) {
+        if (current == null || closed && result.outcome() != Push.Outcome.DELIVERED) {
             return CompletableFuture.completedFuture(false);
         }
-        Result result = deliveries.result(current.push(), accepted);
         return deliveries.settle(current, result).thenCompose(settled -> {
             if (result.isRetried()) {
                 wakeAt(result.dueAt(), attempt.push().topic());
             }
             InFlightPush now = inFlight.current(attempt);
             boolean renewed = now != null && !now.lease().equals(current.lease());
-            return settled || !renewed ? CompletableFuture.completedFuture(settled) : settle(attempt, accepted);
+            return settled || !renewed ? CompletableFuture.completedFuture(settled) : settle(attempt, result);
         });
     }
 
-    private void finish(InFlightPush attempt) {
+    /** Gives up the room of a push. */
+    void finish(InFlightPush attempt) {
         inFlight.end(attempt);
         if (attempt.isExternal()) {
             inFlight.release(attempt.address(), 1);

@@ -132,30 +132,41 @@ final class FastForward {
         Subscription subscription =
                 topic.get().subscription(lease.subscriptionId()).orElseThrow();
         InFlightPush attempt =
-                attempts.prepare(new Push(topic.get(), subscription, push.publication(), push.failures()), lease);
+                new InFlightPush(new Push(topic.get(), subscription, push.publication(), push.failures()), lease);
         if (attempt.isExternal() && inFlight.reserve(attempt.address(), 1) == 0) {
             return false;
         }
         if (inFlight.begin(attempt)) {
-            started.add(attempts.attempt(attempt).thenAccept(accepted -> end(attempt, accepted)));
+            try {
+                started.add(attempts.attempt(attempt.push()).thenCompose(result -> end(attempt, result)));
+            } catch (RuntimeException cannotFindQueue) {
+                inFlight.end(attempt);
+                throw cannotFindQueue;
+            }
         } else if (attempt.isExternal()) { // another attempt has just begun
             inFlight.release(attempt.address(), 1);
         }
         return true;
     }
 
-    private synchronized void end(InFlightPush attempt, boolean accepted) {
+    /** Completes when the clock may move on, so that a message gets to its queue at the time of the attempt. */
+    private synchronized CompletableFuture<?> end(InFlightPush attempt, Result result) {
         if (attempt.isExternal()) {
             inFlight.release(attempt.address(), 1);
         }
         Push push = attempt.push();
-        Result result = attempts.result(push, accepted);
         if (result.isRetried() && result.dueAt() <= until) {
             inFlight.end(attempt);
-            attempts.report(push, result.outcome());
+            attempts.report(push, result);
             waiting.add(new Leased(attempt.lease(), push.publication(), result.dueAt(), push.failures() + 1));
         } else {
-            settled.add(attempts.settle(attempt, result).whenComplete((stored, failure) -> inFlight.end(attempt)));
+            CompletableFuture<?> stored =
+                    attempts.settle(attempt, result).whenComplete((held, failure) -> inFlight.end(attempt));
+            if (result.queue() != null) {
+                return stored;
+            }
+            settled.add(stored);
         }
+        return CompletableFuture.completedFuture(null);
     }
 }

@@ -1,6 +1,5 @@
 package dev.polyqueue.engine.topic;
 
-import dev.polyqueue.engine.queue.Queue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,12 +9,8 @@ import org.jspecify.annotations.Nullable;
 /** The pushes in progress on this node, and the room left for further pushes to external endpoints. */
 final class InFlightPushes {
 
-    /**
-     * A push in progress on this node.
-     *
-     * @param queue the queue to push to; null if the endpoint is external or the queue does not exist
-     */
-    record InFlightPush(Push push, Lease lease, @Nullable Queue queue) {
+    /** A push in progress on this node. */
+    record InFlightPush(Push push, Lease lease) {
 
         boolean isExternal() {
             return push.subscription().endpoint().queue() == null;
@@ -25,13 +20,8 @@ final class InFlightPushes {
             return push.subscription().endpoint().address();
         }
 
-        /** A lease that ends now, so that the next search for due pushes takes the push. */
-        Lease dueAt(long now) {
-            return new Lease(lease.topicId(), lease.publicationId(), lease.subscriptionId(), now);
-        }
-
         InFlightPush withLease(Lease renewed) {
-            return new InFlightPush(push, renewed, queue);
+            return new InFlightPush(push, renewed);
         }
     }
 

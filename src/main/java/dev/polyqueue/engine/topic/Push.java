@@ -7,11 +7,18 @@ package dev.polyqueue.engine.topic;
  */
 public record Push(Topic topic, Subscription subscription, Publication publication, int failures) {
 
+    /** Its lease until a time in epoch milliseconds. */
+    Lease leaseUntil(long time) {
+        return new Lease(topic.id(), publication.id(), subscription.id(), time);
+    }
+
     /** The outcome of one attempt. */
     public enum Outcome {
         DELIVERED,
         /** Not accepted; there will be another attempt. */
         FAILED,
+        /** Not accepted and not retried, and now in the dead-letter queue of the subscription. */
+        DEAD_LETTERED,
         /** Not accepted and not retried: this was the last attempt, or the message expires before the next one. */
         DROPPED
     }

@@ -1,21 +1,25 @@
 package dev.polyqueue.engine.topic;
 
 import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.InFlightPushes.InFlightPush;
+import dev.polyqueue.engine.topic.Push.Outcome;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 
 /** Attempts single pushes, to a queue of this service or through a {@link PushSender}, and records their outcome. */
@@ -23,6 +27,10 @@ import org.springframework.stereotype.Component;
 final class PushAttempts {
 
     private static final Logger log = LoggerFactory.getLogger(PushAttempts.class);
+    private static final CompletableFuture<?> READY = CompletableFuture.completedFuture(null);
+
+    /** How long a push waits if the server is overloaded or the database fails. */
+    private static final long UNAVAILABLE_MILLIS = 1_000;
 
     private final PushService store;
     private final QueueService queues;
@@ -30,16 +38,21 @@ final class PushAttempts {
     private final Map<Dialect, PushSender> pushSenders;
     private final List<PushObserver> observers;
     private final Clocks clocks;
+    private final Executor lookups;
     private final Random random = new Random();
 
-    /** @param pushSenders one for each dialect that has topics */
+    /**
+     * @param pushSenders one for each dialect that has topics
+     * @param lookups finds dead-letter queues, which the threads that end an attempt must not wait for
+     */
     PushAttempts(
             PushService store,
             QueueService queues,
             MessageService messages,
             List<PushSender> pushSenders,
             List<PushObserver> observers,
-            Clocks clocks) {
+            Clocks clocks,
+            @Qualifier("applicationTaskExecutor") Executor lookups) {
         this.store = store;
         this.queues = queues;
         this.messages = messages;
@@ -47,102 +60,142 @@ final class PushAttempts {
                 .collect(Collectors.toUnmodifiableMap(PushSender::dialect, pushSender -> pushSender));
         this.observers = List.copyOf(observers);
         this.clocks = clocks;
-    }
-
-    /** Prepares a push. Blocks for a database round trip if its queue is not cached. */
-    InFlightPush prepare(Push push, Lease lease) {
-        String name = push.subscription().endpoint().queue();
-        Optional<Queue> queue =
-                name == null ? Optional.empty() : queues.find(push.topic().key().queue(name));
-        return new InFlightPush(push, lease, queue.orElse(null));
-    }
-
-    /** Attempts a push. The future completes with whether the message was accepted, and never fails. */
-    CompletableFuture<Boolean> attempt(InFlightPush attempt) {
-        CompletableFuture<Boolean> accepted;
-        try {
-            accepted = deliver(attempt);
-        } catch (RuntimeException e) {
-            accepted = CompletableFuture.failedFuture(e);
-        }
-        return accepted.exceptionally(failure -> {
-            log.debug("Cannot push a message to {}: {}", attempt.address(), failure.toString());
-            return false;
-        });
-    }
-
-    private CompletableFuture<Boolean> deliver(InFlightPush attempt) {
-        Push push = attempt.push();
-        if (push.publication().expiresAt() <= clocks.now(push.topic().account())) {
-            return CompletableFuture.completedFuture(false);
-        }
-        if (attempt.isExternal()) {
-            return pushSender(push).send(push);
-        }
-        Queue queue = attempt.queue();
-        return queue == null
-                ? CompletableFuture.completedFuture(false)
-                : messages.onCurrentQueue(() -> send(push, queue.key()));
-    }
-
-    /**
-     * Sends to the current version of the queue. The lookup does not block unless the queue has left the cache since
-     * {@link #prepare}.
-     */
-    private CompletableFuture<Boolean> send(Push push, QueueKey key) {
-        return queues.find(key)
-                .map(queue -> messages.send(queue, List.of(pushSender(push).write(push, queue)))
-                        .thenApply(sent -> true))
-                .orElseGet(() -> CompletableFuture.completedFuture(false));
+        this.lookups = lookups;
     }
 
     /**
      * What follows an attempt.
      *
      * @param dueAt when the next attempt is due, in epoch milliseconds; 0 if there is none
+     * @param queue name of the queue that gets the message when the push ends, or null
+     * @param reason as in {@link PushSender#ended}
      */
-    record Result(Push.Outcome outcome, long dueAt) {
+    record Result(
+            Outcome outcome,
+            long dueAt,
+            @Nullable String queue,
+            @Nullable String reason) {
+
+        static Result delivered(Push push) {
+            return new Result(
+                    Outcome.DELIVERED, 0, push.subscription().endpoint().queue(), null);
+        }
 
         boolean isRetried() {
-            return outcome == Push.Outcome.FAILED;
+            return outcome == Outcome.FAILED;
         }
     }
 
-    Result result(Push push, boolean accepted) {
-        if (accepted) {
-            return new Result(Push.Outcome.DELIVERED, 0);
-        }
-        OptionalLong pause = push.subscription().definition().retry().pauseMillis(push.failures() + 1, random);
-        long dueAt = clocks.now(push.topic().account()) + pause.orElse(0);
-        return pause.isEmpty() || dueAt >= push.publication().expiresAt()
-                ? new Result(Push.Outcome.DROPPED, 0)
-                : new Result(Push.Outcome.FAILED, dueAt);
+    /** A queue that can take a message, or else the reason why it cannot. */
+    record Target(@Nullable Queue queue, @Nullable String refusal) {}
+
+    /** Finds a queue for a push. Blocks for a database round trip if it is not cached. */
+    Target target(Push push, String name) {
+        Optional<Queue> queue = queues.find(push.topic().key().queue(name));
+        String refusal = queue.isEmpty()
+                ? "the queue " + name + " does not exist"
+                : pushSender(push).refusal(push, queue.get()).orElse(null);
+        return new Target(refusal == null ? queue.get() : null, refusal);
     }
 
-    /** Stores the result of an attempt. False if the lease was lost. */
+    NewMessage write(Push push, Queue queue) {
+        return pushSender(push).write(push, queue);
+    }
+
+    /**
+     * Attempts a push. A queue gets the message only when the result is {@link #settle settled}. The future never fails.
+     * Blocks like {@link #target}, and throws if that fails.
+     */
+    CompletableFuture<Result> attempt(Push push) {
+        if (push.publication().expiresAt() <= now(push)) {
+            return CompletableFuture.completedFuture(failed(push, "the message has expired"));
+        }
+        String queue = push.subscription().endpoint().queue();
+        if (queue != null) {
+            String refusal = target(push, queue).refusal();
+            return CompletableFuture.completedFuture(refusal == null ? Result.delivered(push) : failed(push, refusal));
+        }
+        return READY.thenCompose(ready -> pushSender(push).send(push))
+                .exceptionally(failure -> {
+                    log.debug(
+                            "Cannot push a message to {}: {}",
+                            push.subscription().endpoint().address(),
+                            failure.toString());
+                    return false;
+                })
+                .thenApply(accepted -> accepted ? Result.delivered(push) : failed(push, null));
+    }
+
+    /** The result of an attempt that has failed. */
+    Result failed(Push push, @Nullable String reason) {
+        Subscription.Definition definition = push.subscription().definition();
+        OptionalLong pause = definition.retry().pauseMillis(push.failures() + 1, random);
+        long dueAt = now(push) + pause.orElse(0);
+        if (pause.isPresent() && dueAt < push.publication().expiresAt()) {
+            return new Result(Outcome.FAILED, dueAt, null, reason);
+        }
+        String target = definition.deadLetterQueue();
+        return new Result(target == null ? Outcome.DROPPED : Outcome.DEAD_LETTERED, 0, target, reason);
+    }
+
+    /** Stores the result of an attempt, in the same commit as the message if a queue gets one. False if the lease was lost. */
     CompletableFuture<Boolean> settle(InFlightPush attempt, Result result) {
         Push push = attempt.push();
-        CompletableFuture<Boolean> stored = result.isRetried()
-                ? store.postpone(attempt.lease(), push.failures() + 1, result.dueAt())
-                : store.end(attempt.lease());
+        String queue = result.queue();
+        if (queue == null) {
+            return reported(
+                    push,
+                    result,
+                    result.isRetried()
+                            ? store.postpone(attempt.lease(), push.failures() + 1, result.dueAt())
+                            : store.end(attempt.lease()));
+        }
+        Executor executor = result.outcome() == Outcome.DEAD_LETTERED ? lookups : Runnable::run;
+        return READY.thenComposeAsync(ready -> messages.onCurrentQueue(() -> endIn(queue, attempt, result)), executor)
+                .exceptionallyCompose(failure -> {
+                    // Not the subscriber's fault, so it uses up no retry. If it was committed after all, the lease is gone.
+                    log.debug("Cannot push a message to the queue {}: {}", queue, failure.toString());
+                    return store.postpone(attempt.lease(), push.failures(), now(push) + UNAVAILABLE_MILLIS);
+                });
+    }
+
+    private CompletableFuture<Boolean> endIn(String name, InFlightPush attempt, Result result) {
+        Push push = attempt.push();
+        Target target = target(push, name);
+        Queue queue = target.queue();
+        if (queue != null) {
+            return reported(push, result, store.end(attempt.lease(), queue, write(push, queue)));
+        }
+        if (result.outcome() == Outcome.DELIVERED) { // the queue has been deleted since the attempt
+            return settle(attempt, failed(push, target.refusal()));
+        }
+        return settle(attempt, new Result(Outcome.DROPPED, 0, null, "cannot dead-letter it: " + target.refusal()));
+    }
+
+    private CompletableFuture<Boolean> reported(Push push, Result result, CompletableFuture<Boolean> stored) {
         return stored.thenApply(settled -> {
             if (settled) {
-                report(push, result.outcome());
+                report(push, result);
             }
             return settled;
         });
     }
 
-    /** Reports the outcome of an attempt. */
-    void report(Push push, Push.Outcome outcome) {
+    /** Reports the result of an attempt. */
+    void report(Push push, Result result) {
         PushSender sender = pushSender(push);
-        sender.ended(push, outcome);
-        String reason = outcome == Push.Outcome.DELIVERED
-                ? null
+        Outcome outcome = result.outcome();
+        sender.ended(push, outcome, result.reason());
+        String reason = outcome == Outcome.DELIVERED || result.reason() != null
+                ? result.reason()
                 : sender.latestFailure(push.subscription())
                         .map(PushSender.Failure::reason)
                         .orElse(null);
         observers.forEach(observer -> observer.ended(push, outcome, reason));
+    }
+
+    private long now(Push push) {
+        return clocks.now(push.topic().account());
     }
 
     /** Reports a message that was accepted, before its first push. */

@@ -1,18 +1,22 @@
 package dev.polyqueue.engine.topic;
 
 import dev.polyqueue.engine.database.Batch;
-import dev.polyqueue.engine.database.Job;
 import dev.polyqueue.engine.database.LockTimeout;
-import dev.polyqueue.engine.topic.PushRepository.Key;
+import dev.polyqueue.engine.message.JointWrite;
+import dev.polyqueue.engine.topic.PushChange.Add;
+import dev.polyqueue.engine.topic.PushChange.End;
+import dev.polyqueue.engine.topic.PushChange.Postpone;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/** The transaction in which messages are published and their pushes settled. */
+/** Stores and settles pushes, in a transaction of its own or in one that sends messages to queues. */
 @Service
-class PushBatchService {
+class PushBatchService implements JointWrite.Writer<PushChange> {
 
     private final PushRepository repository;
     private final LockTimeout lockTimeout;
@@ -24,27 +28,38 @@ class PushBatchService {
 
     /** Runs the jobs and sets their results. */
     @Transactional
-    void execute(Batch<Job<?>> batch) {
+    void execute(Batch<PushJob> batch) {
         lockTimeout.applyTo(batch);
-        List<PublishJob> publishes = batch.jobs(PublishJob.class);
-        if (!publishes.isEmpty()) {
-            repository.insert(publishes);
-            publishes.forEach(job -> job.setResult(true));
-        }
-        List<SettlePushJob> settles = batch.jobs(SettlePushJob.class);
-        List<Lease> ends = settles.stream()
-                .filter(SettlePushJob::ends)
-                .map(job -> job.lease)
+        Iterator<Boolean> made =
+                write(batch.jobs().stream().map(job -> job.change).toList()).iterator();
+        batch.jobs().forEach(job -> job.setResult(made.next()));
+    }
+
+    @Override
+    public List<Boolean> write(List<PushChange> changes) {
+        List<Add> adds = only(Add.class, changes).stream()
+                .filter(add -> !add.pushes().isEmpty())
                 .toList();
-        List<SettlePushJob> postponements =
-                settles.stream().filter(job -> !job.ends()).toList();
-        Set<Key> settled = new HashSet<>();
-        if (!ends.isEmpty()) {
-            settled.addAll(repository.end(ends));
+        if (!adds.isEmpty()) {
+            repository.insert(adds);
         }
-        if (!postponements.isEmpty()) {
-            settled.addAll(repository.postpone(postponements));
+        List<Lease> ends = only(End.class, changes).stream().map(End::lease).toList();
+        Set<Lease> ended = new HashSet<>(ends.isEmpty() ? List.of() : repository.end(ends));
+        List<Postpone> postponements = only(Postpone.class, changes);
+        Set<Lease> postponed = new HashSet<>(postponements.isEmpty() ? List.of() : repository.postpone(postponements));
+
+        List<Boolean> made = new ArrayList<>(changes.size());
+        for (PushChange change : changes) { // of two changes with the same lease, only one counts
+            if (change instanceof End end) {
+                made.add(ended.remove(end.lease()));
+            } else {
+                made.add(!(change instanceof Postpone postpone) || postponed.remove(postpone.lease()));
+            }
         }
-        settles.forEach(job -> job.setResult(settled.contains(Key.of(job.lease))));
+        return made;
+    }
+
+    private static <T> List<T> only(Class<T> kind, List<PushChange> changes) {
+        return changes.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 }

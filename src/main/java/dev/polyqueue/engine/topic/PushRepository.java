@@ -6,6 +6,9 @@ import static dev.polyqueue.engine.database.SqlArrays.longs;
 import static dev.polyqueue.engine.database.SqlArrays.texts;
 
 import dev.polyqueue.engine.message.PackedAttributes;
+import dev.polyqueue.engine.topic.PushChange.Add;
+import dev.polyqueue.engine.topic.PushChange.NewPush;
+import dev.polyqueue.engine.topic.PushChange.Postpone;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -28,8 +31,9 @@ class PushRepository {
             """;
 
     private static final String PUSHES = """
-            INSERT INTO push (topic_id, publication_id, subscription_id, due_at)
-            SELECT * FROM unnest(:topicId::int8[], :publicationId::int8[], :subscriptionId::int8[], :dueAt::int8[])
+            INSERT INTO push (topic_id, publication_id, subscription_id, due_at, failures)
+            SELECT * FROM unnest(:topicId::int8[], :publicationId::int8[], :subscriptionId::int8[], :dueAt::int8[],
+                                 :failures::int4[])
             """;
 
     // Steps through the index from one subscription to the next, however many pushes each one has.
@@ -83,7 +87,7 @@ class PushRepository {
                   AS lease(topic_id, publication_id, subscription_id, due_at)
             WHERE push.topic_id = lease.topic_id AND push.publication_id = lease.publication_id
               AND push.subscription_id = lease.subscription_id AND push.due_at = lease.due_at
-            RETURNING push.topic_id, push.publication_id, push.subscription_id
+            RETURNING push.topic_id, push.publication_id, push.subscription_id, lease.due_at
             """;
 
     private static final String POSTPONE = """
@@ -93,7 +97,7 @@ class PushRepository {
                  AS lease(topic_id, publication_id, subscription_id, due_at, failures, next_due_at)
             WHERE push.topic_id = lease.topic_id AND push.publication_id = lease.publication_id
               AND push.subscription_id = lease.subscription_id AND push.due_at = lease.due_at
-            RETURNING push.topic_id, push.publication_id, push.subscription_id
+            RETURNING push.topic_id, push.publication_id, push.subscription_id, lease.due_at
             """;
 
     // Locks messages after their pushes were removed. If two nodes remove the last two pushes of a message, the one
@@ -117,7 +121,7 @@ class PushRepository {
             DELETE FROM push WHERE ctid = ANY (ARRAY(
               SELECT ctid FROM push WHERE topic_id = :topicId AND subscription_id = :subscriptionId
               LIMIT :limit FOR UPDATE SKIP LOCKED))
-            RETURNING topic_id, publication_id, subscription_id
+            RETURNING topic_id, publication_id, subscription_id, due_at
             """;
 
     private static final String EXPIRED = """
@@ -125,19 +129,13 @@ class PushRepository {
             ORDER BY expires_at LIMIT :limit FOR UPDATE SKIP LOCKED
             """;
 
+    // Leaves those to the dispatcher that must go to a dead-letter queue.
     private static final String DROP = """
             DELETE FROM push
             USING unnest(:topicId::int8[], :publicationId::int8[]) AS expired(topic_id, publication_id)
-            WHERE push.topic_id = expired.topic_id AND push.publication_id = expired.publication_id
+            WHERE push.topic_id = expired.topic_id AND push.publication_id = expired.publication_id AND NOT EXISTS (
+              SELECT 1 FROM subscription WHERE subscription.id = push.subscription_id AND dead_letter_queue IS NOT NULL)
             """;
-
-    /** Identifies a push. */
-    record Key(long topicId, long publicationId, long subscriptionId) {
-
-        static Key of(Lease lease) {
-            return new Key(lease.topicId(), lease.publicationId(), lease.subscriptionId());
-        }
-    }
 
     private record PublicationKey(long topicId, long publicationId) {}
 
@@ -147,23 +145,25 @@ class PushRepository {
         this.jdbc = jdbc;
     }
 
-    void insert(List<PublishJob> jobs) {
+    void insert(List<Add> adds) {
+        List<Long> topicIds = adds.stream()
+                .flatMap(add -> add.publications().stream().map(publication -> add.topicId()))
+                .toList();
+        List<Publication> all =
+                adds.stream().flatMap(add -> add.publications().stream()).toList();
         jdbc.sql(PUBLICATIONS)
-                .param("topicId", longs(jobs, job -> job.pushes.get(0).topicId()))
-                .param("id", longs(jobs, job -> job.publication.id()))
-                .param("publishedAt", longs(jobs, job -> job.publication.publishedAt()))
-                .param("expiresAt", longs(jobs, job -> job.publication.expiresAt()))
-                .param("tag", texts(jobs, job -> job.publication.draft().tag()))
-                .param("origin", texts(jobs, job -> job.publication.draft().origin()))
-                .param(
-                        "attributes",
-                        bytes(
-                                jobs,
-                                job -> PackedAttributes.pack(
-                                        job.publication.draft().attributes())))
-                .param("body", bytes(jobs, job -> job.publication.draft().body()))
+                .param("topicId", longs(topicIds, Long::longValue))
+                .param("id", longs(all, Publication::id))
+                .param("publishedAt", longs(all, Publication::publishedAt))
+                .param("expiresAt", longs(all, Publication::expiresAt))
+                .param("tag", texts(all, each -> each.draft().tag()))
+                .param("origin", texts(all, each -> each.draft().origin()))
+                .param("attributes", bytes(all, each -> PackedAttributes.pack(each.draft().attributes())))
+                .param("body", bytes(all, each -> each.draft().body()))
                 .update();
-        withLeases(PUSHES, jobs.stream().flatMap(job -> job.pushes.stream()).toList())
+        List<NewPush> pushes = adds.stream().flatMap(add -> add.pushes().stream()).toList();
+        withLeases(PUSHES, pushes.stream().map(NewPush::lease).toList())
+                .param("failures", ints(pushes, NewPush::failures))
                 .update();
     }
 
@@ -185,7 +185,7 @@ class PushRepository {
     }
 
     private static Leased leased(ResultSet row) throws SQLException {
-        Lease lease = new Lease(row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4));
+        Lease lease = leaseOf(row);
         Publication.Draft draft = new Publication.Draft(
                 row.getBytes(11), PackedAttributes.unpack(row.getBytes(10)), row.getString(8), row.getString(9));
         Publication publication = new Publication(lease.publicationId(), row.getLong(6), row.getLong(7), draft);
@@ -193,26 +193,26 @@ class PushRepository {
     }
 
     /** Deletes the pushes that still have the given leases, and returns them. */
-    List<Key> end(List<Lease> leases) {
+    List<Lease> end(List<Lease> leases) {
         return forgetPublications(
-                withLeases(END, leases).query(PushRepository::key).list());
+                withLeases(END, leases).query((row, n) -> leaseOf(row)).list());
     }
 
     /** Postpones the pushes that still have the given leases, and returns them. */
-    List<Key> postpone(List<SettlePushJob> jobs) {
-        return withLeases(POSTPONE, jobs.stream().map(job -> job.lease).toList())
-                .param("failures", ints(jobs, job -> job.failures))
-                .param("nextDueAt", longs(jobs, job -> job.dueAt))
-                .query(PushRepository::key)
+    List<Lease> postpone(List<Postpone> changes) {
+        return withLeases(POSTPONE, changes.stream().map(Postpone::lease).toList())
+                .param("failures", ints(changes, Postpone::failures))
+                .param("nextDueAt", longs(changes, Postpone::dueAt))
+                .query((row, n) -> leaseOf(row))
                 .list();
     }
 
     int discard(long topicId, long subscriptionId) {
-        List<Key> discarded = jdbc.sql(DISCARD)
+        List<Lease> discarded = jdbc.sql(DISCARD)
                 .param("topicId", topicId)
                 .param("subscriptionId", subscriptionId)
                 .param("limit", MAX_PER_STEP)
-                .query(PushRepository::key)
+                .query((row, n) -> leaseOf(row))
                 .list();
         return forgetPublications(discarded).size();
     }
@@ -223,11 +223,11 @@ class PushRepository {
                 .param("limit", MAX_PER_STEP)
                 .query((row, n) -> new PublicationKey(row.getLong(1), row.getLong(2)))
                 .list();
-        if (!expired.isEmpty()) {
-            withPublications(DROP, expired).update();
-            withPublications(FORGET, expired).update();
+        if (expired.isEmpty()) {
+            return 0;
         }
-        return expired.size();
+        withPublications(DROP, expired).update();
+        return withPublications(FORGET, expired).update();
     }
 
     List<WaitingPushes> waiting(long topicId, List<Long> subscriptionIds) {
@@ -248,7 +248,7 @@ class PushRepository {
     }
 
     /** Deletes the messages that had one of the pushes, which are gone, and have no others. Returns its argument. */
-    private List<Key> forgetPublications(List<Key> ended) {
+    private List<Lease> forgetPublications(List<Lease> ended) {
         if (!ended.isEmpty()) {
             List<PublicationKey> publications = ended.stream()
                     .map(key -> new PublicationKey(key.topicId(), key.publicationId()))
@@ -274,7 +274,7 @@ class PushRepository {
                 .param("dueAt", longs(leases, Lease::until));
     }
 
-    private static Key key(ResultSet row, int number) throws SQLException {
-        return new Key(row.getLong(1), row.getLong(2), row.getLong(3));
+    private static Lease leaseOf(ResultSet row) throws SQLException {
+        return new Lease(row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4));
     }
 }

@@ -6,13 +6,22 @@ import dev.polyqueue.engine.queue.Queue;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Delivers the messages of a dialect's topics to their subscribers. */
 public interface PushSender {
 
     Dialect dialect();
 
-    /** The message to send to a subscribed queue. */
+    /** Why a queue cannot take a message, for people; empty if it can. */
+    default Optional<String> refusal(Push push, Queue queue) {
+        return Optional.empty();
+    }
+
+    /**
+     * The message for a subscribed queue or a dead-letter queue that does not refuse it. If its body is the one that was
+     * published, it should be the same array, which then counts only once against the memory budget.
+     */
     NewMessage write(Push push, Queue queue);
 
     /**
@@ -32,6 +41,10 @@ public interface PushSender {
      */
     record Failure(String reason, Duration age) {}
 
-    /** Called after each attempt to push, including pushes to queues, with its outcome. Must return quickly. */
-    void ended(Push push, Push.Outcome outcome);
+    /**
+     * Called after each attempt to push, including pushes to queues, with its outcome. Must return quickly.
+     *
+     * @param reason why it failed, for people; null if it succeeded, or if only {@link #send} knows
+     */
+    void ended(Push push, Push.Outcome outcome, @Nullable String reason);
 }

@@ -2,11 +2,18 @@ package dev.polyqueue.engine.topic;
 
 import dev.polyqueue.engine.database.BatchExecutor;
 import dev.polyqueue.engine.database.DatabaseTimeouts;
-import dev.polyqueue.engine.database.Job;
 import dev.polyqueue.engine.database.Pacing;
 import dev.polyqueue.engine.database.TransactionExecutor;
+import dev.polyqueue.engine.message.JointWrite;
 import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.SendRequest;
+import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.topic.PushChange.Add;
+import dev.polyqueue.engine.topic.PushChange.End;
+import dev.polyqueue.engine.topic.PushChange.Postpone;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.List;
@@ -16,7 +23,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Service;
 
 /**
- * Stores published messages until they have been pushed. A push has a due time. Leasing it moves that time to the end
+ * Stores published messages that cannot be delivered at once. A push has a due time. Leasing it moves that time to the end
  * of the lease, and until then only the holder of the lease settles the push. Calls return immediately; concurrent
  * calls are merged into batches. Futures fail with {@link dev.polyqueue.engine.EngineException}.
  */
@@ -24,7 +31,9 @@ import org.springframework.stereotype.Service;
 class PushService implements MeterBinder, AutoCloseable {
 
     private final PushRepository repository;
-    private final BatchExecutor<Job<?>> batches;
+    private final PushBatchService service;
+    private final MessageService messages;
+    private final BatchExecutor<PushJob> batches;
     private final TransactionExecutor shortTransactions;
     private final MemoryBudget memory;
     private final Clocks clocks;
@@ -32,21 +41,34 @@ class PushService implements MeterBinder, AutoCloseable {
     PushService(
             PushRepository repository,
             PushBatchService service,
+            MessageService messages,
             TransactionExecutor shortTransactions,
             MemoryBudget memory,
             Clocks clocks,
             DatabaseTimeouts timeouts) {
         this.repository = repository;
+        this.service = service;
+        this.messages = messages;
         this.batches = new BatchExecutor<>("push", 1, timeouts, service::execute);
         this.shortTransactions = shortTransactions;
         this.memory = memory;
         this.clocks = clocks;
     }
 
-    /** Stores a message with its pushes, leased or already due; durable when the future completes. */
-    CompletableFuture<Boolean> add(Publication publication, List<Lease> pushes) {
-        PublishJob job = new PublishJob(publication, pushes);
-        return memory.whileReserved(job.bytes(), () -> submit(job));
+    /**
+     * Stores pushes and sends messages to queues, in one commit. Either may be missing. Fails like
+     * {@link MessageService#send}.
+     *
+     * @param committed runs after the commit, before anything about the messages is reported
+     */
+    CompletableFuture<?> add(Add add, List<SendRequest> toQueues, Runnable committed) {
+        if (!toQueues.isEmpty()) {
+            return messages.send(toQueues, jointly(add, committed));
+        }
+        CompletableFuture<?> stored = add.pushes().isEmpty()
+                ? CompletableFuture.completedFuture(null)
+                : memory.whileReserved(add.bytes(), () -> submit(add));
+        return stored.thenRun(committed);
     }
 
     /** All subscriptions that have pushes, due or not. */
@@ -64,12 +86,18 @@ class PushService implements MeterBinder, AutoCloseable {
      * again.
      */
     CompletableFuture<Boolean> end(Lease lease) {
-        return submit(new SettlePushJob(lease, 0, 0));
+        return submit(new End(lease));
     }
 
-    /** Postpones a push until it is due again. False as for {@link #end}. */
+    /** Removes a push and sends a message, in one commit. False as for {@link #end(Lease)}; then nothing is sent. */
+    CompletableFuture<Boolean> end(Lease lease, Queue queue, NewMessage message) {
+        return messages.send(List.of(new SendRequest(queue, List.of(message))), jointly(new End(lease), () -> {}))
+                .thenApply(sent -> !sent.isEmpty());
+    }
+
+    /** Postpones a push until it is due again. False as for {@link #end(Lease)}. */
     CompletableFuture<Boolean> postpone(Lease lease, int failures, long dueAt) {
-        return submit(new SettlePushJob(lease, failures, dueAt));
+        return submit(new Postpone(lease, failures, dueAt));
     }
 
     /** Removes the pushes of a deleted subscription, a bounded number per call; completes with how many. */
@@ -78,7 +106,8 @@ class PushService implements MeterBinder, AutoCloseable {
     }
 
     /**
-     * Removes expired messages with their pushes, a bounded number per call; completes with how many messages.
+     * Removes expired messages with their pushes, a bounded number per call; completes with how many messages. Pushes for
+     * subscriptions with a dead-letter queue stay, because their next attempt moves them there.
      *
      * @param now the time that the clocks of all accounts have reached, in epoch milliseconds
      */
@@ -101,7 +130,12 @@ class PushService implements MeterBinder, AutoCloseable {
         Pacing.inBackground(() -> removeExpired(clocks.times().earliest()).join());
     }
 
-    private CompletableFuture<Boolean> submit(Job<Boolean> job) {
+    private JointWrite<PushChange> jointly(PushChange change, Runnable committed) {
+        return new JointWrite<>(service, change, change.rows(), change.bytes(), committed);
+    }
+
+    private CompletableFuture<Boolean> submit(PushChange change) {
+        PushJob job = new PushJob(change);
         batches.submit(job);
         return job.future();
     }

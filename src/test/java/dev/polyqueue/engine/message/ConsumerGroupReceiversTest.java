@@ -707,7 +707,7 @@ class ConsumerGroupReceiversTest {
     private void sendElsewhere(String body, long delayMillis) {
         RoutedMessage routed =
                 new RoutedMessage(queue, message(body).withDelay(delayMillis), queue.allConsumerGroups());
-        store.send(List.of(queue), List.of(routed), sent -> {});
+        store.send(List.of(queue), List.of(routed), null, sent -> {});
     }
 
     private static NewMessage message(String body) {

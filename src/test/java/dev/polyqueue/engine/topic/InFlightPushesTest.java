@@ -71,6 +71,6 @@ class InFlightPushesTest {
                 0);
         Publication publication =
                 new Publication(5, 0, 1, new Publication.Draft(new byte[0], Attributes.NONE, null, ""));
-        return new InFlightPush(new Push(topic, subscription, publication, 0), new Lease(3, 5, 7, until), null);
+        return new InFlightPush(new Push(topic, subscription, publication, 0), new Lease(3, 5, 7, until));
     }
 }

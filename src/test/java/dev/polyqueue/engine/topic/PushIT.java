@@ -1,11 +1,15 @@
 package dev.polyqueue.engine.topic;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.message.Attributes;
+import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.time.UniqueIds;
+import dev.polyqueue.engine.topic.Publisher.Entry;
 import dev.polyqueue.engine.topic.Push.Outcome;
 import dev.polyqueue.engine.topic.Subscription.Endpoint;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
@@ -13,17 +17,22 @@ import dev.polyqueue.engine.topic.TopicFixture.StoredPush;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /** How messages get from a topic to its subscriptions. On a server of its own, since it moves the clock. */
 class PushIT {
@@ -39,6 +48,8 @@ class PushIT {
                 PushSender.class,
                 PUSH_SENDER,
                 TestPostgres.newDatabase(),
+                "polyqueue.memory-budget=8MB",
+                "polyqueue.database.writers=2",
                 "polyqueue.mns.push.in-flight=6",
                 "polyqueue.mns.push.in-flight-per-endpoint=4");
         engine = new TopicFixture(server);
@@ -67,6 +78,205 @@ class PushIT {
         assertThat(engine.stored(topic)).isEmpty();
         assertThat(engine.storedMessages(topic)).isZero();
         assertThat(PUSH_SENDER.outcomes("at-once")).containsExactly(Outcome.DELIVERED);
+    }
+
+    @Test
+    void oneCommitReachesAllQueuesAndWritesNoPush() {
+        Topic topic = engine.create();
+        Queue first = engine.subscribed(topic, "one-a", QueueKind.STANDARD);
+        Queue second = engine.subscribed(topic, "one-b", QueueKind.STANDARD);
+        Queue fifo = engine.subscribed(topic, "one-c", QueueKind.FIFO);
+        engine.subscribe(topic, "again", new Endpoint("one-a", "one-a"), RetrySchedule.BACKOFF, null);
+
+        whileInsertsFail("publication", "topic_id", topic.id(), () -> engine.publish(topic, "x", null));
+
+        assertThat(writers(topic, first, second, fifo)).hasSize(4).containsOnly(writers(topic, fifo).get(0));
+        assertThat(engine.receive(first)).containsExactly("x", "x");
+        assertThat(engine.receive(second)).containsExactly("x");
+        assertThat(engine.receive(fifo)).containsExactly("x");
+    }
+
+    @Test
+    void theSameCommitStoresThePushesForEndpointsAndMissingQueues() {
+        CompletableFuture<Boolean> answer = new CompletableFuture<>();
+        PUSH_SENDER.answer("same", push -> answer);
+        Topic topic = engine.createFor("same", RetrySchedule.BACKOFF);
+        Queue queue = engine.subscribed(topic, "same-a", QueueKind.STANDARD);
+        engine.subscribe(topic, "missing", new Endpoint("same-b", "same-b"), RetrySchedule.BACKOFF, null);
+        engine.clock.freeze();
+
+        engine.publish(topic, "x", null);
+
+        List<String> writers = writers(topic, queue);
+        answer.complete(true);
+        assertThat(writers).as("a message, a publication, two pushes").hasSize(4).containsOnly(writers.get(0));
+    }
+
+    @Test
+    void aPublishThatFailsHalfWayReachesNobody() {
+        PUSH_SENDER.answer("half", true);
+        Topic topic = engine.createFor("half", RetrySchedule.BACKOFF);
+        Queue standard = engine.subscribed(topic, "half-a", QueueKind.STANDARD);
+        Queue writtenLast = engine.subscribed(topic, "half-b", QueueKind.FIFO);
+
+        whileInsertsFail("fifo_delivery", "consumer_group_id", writtenLast.primary().id(), () -> {
+            for (int i = 0; i < 5; i++) { // more than the endpoint has room for, should a failure keep it
+                assertThatThrownBy(() -> engine.publish(topic, "failed", null))
+                        .hasStackTraceContaining("StoreUnavailable");
+            }
+        });
+
+        assertThat(writers(topic, standard, writtenLast)).isEmpty();
+        assertThat(PUSH_SENDER.outcomes("half-a")).isEmpty();
+        engine.publish(topic, "next", null);
+        await().until(() -> PUSH_SENDER.outcomes("half").size() == 1);
+        assertThat(PUSH_SENDER.tries("half")).extracting(TestPushSender::body).containsExactly("next");
+    }
+
+    @Test
+    void oneCommitPublishesSeveralMessagesEachToItsOwnSubscriptions() {
+        Topic created = engine.create();
+        Queue standard = engine.subscribed(created, "batch-a", QueueKind.STANDARD);
+        Queue fifo = engine.subscribed(created, "batch-b", QueueKind.FIFO);
+        Topic topic = engine.topics.find(created.key()).orElseThrow();
+        List<Subscription> all = topic.subscriptions();
+
+        TopicFixture.get(server.bean(Publisher.class)
+                .publish(
+                        topic,
+                        List.of(
+                                new Entry(draft("1"), all),
+                                new Entry(draft("2"), all.subList(1, 2)),
+                                new Entry(draft("3"), List.of()),
+                                new Entry(draft("1"), all))));
+
+        assertThat(Set.copyOf(writers(topic, standard, fifo))).hasSize(1);
+        assertThat(engine.receive(standard)).containsExactly("1", "1");
+        assertThat(engine.receive(fifo)).as("deduplicated").containsExactly("1", "2");
+    }
+
+    @Test
+    void aPublishNoticesThatAnotherNodeHasDeletedAQueue() {
+        Topic topic = engine.create();
+        Queue kept = engine.subscribed(topic, "stale-a", QueueKind.STANDARD);
+        Queue deleted = engine.subscribed(topic, "stale-b", QueueKind.STANDARD);
+        engine.clock.freeze();
+        engine.publish(topic, "1", null);
+        server.database().jdbc().update("DELETE FROM queue WHERE id = ?", deleted.id());
+
+        engine.publish(topic, "2", null);
+
+        assertThat(engine.receive(kept)).containsExactly("1", "2");
+        assertThat(engine.stored(topic)).extracting(StoredPush::failures).containsExactly(1);
+    }
+
+    @Test
+    void aPublishOfMoreThanTheMemoryBudgetReachesEverySubscriptionOnce() {
+        Topic topic = engine.create();
+        Queue raw = engine.queue(topic, "large-a");
+        Queue enveloped = engine.queue(topic, "large-b");
+        Endpoint withEnvelope = new Endpoint(TestPushSender.ENVELOPED, "large-b");
+        for (int i = 0; i < 20; i++) {
+            engine.subscribe(topic, "a" + i, new Endpoint("large-a", "large-a"), RetrySchedule.BACKOFF, "raw");
+            engine.subscribe(topic, "b" + i, withEnvelope, RetrySchedule.BACKOFF, "enveloped");
+        }
+        String body = "x".repeat(500_000);
+
+        engine.publish(topic, body, "raw");
+        assertThat(writers(topic, raw)).hasSize(20).containsOnly(writers(topic, raw).get(0));
+
+        engine.publish(topic, body, "enveloped");
+        await().until(() -> PUSH_SENDER.outcomes(TestPushSender.ENVELOPED).size() == 20);
+        assertThat(PUSH_SENDER.outcomes(TestPushSender.ENVELOPED)).containsOnly(Outcome.DELIVERED);
+        assertThat(writers(topic, enveloped)).hasSize(20);
+    }
+
+    @Test
+    void onlyTheHolderOfTheLeaseCanEndAPushWithAMessageAndOnlyOnce() {
+        Topic topic = engine.createFor("lease", RetrySchedule.BACKOFF);
+        Queue queue = engine.queue(topic, "lease");
+        long until = engine.clock.now() + 600_000;
+        Publication publication = new Publication(1, 0, until, draft(""));
+        long subscription = topic.subscriptions().get(0).id();
+        Lease lease = new Lease(topic.id(), 1, subscription, until);
+        Lease earlier = new Lease(topic.id(), 1, subscription, until - 1);
+        PushService store = server.bean(PushService.class);
+        TopicFixture.store(store, publication, lease);
+
+        List<CompletableFuture<Boolean>> ended = Stream.of(earlier, earlier, lease, lease)
+                .map(each -> store.end(each, queue, NewMessage.standard(new byte[] {'x'}, Attributes.NONE, 0)))
+                .toList();
+
+        assertThat(ended).map(TopicFixture::get).containsExactly(false, false, true, false);
+        assertThat(engine.receive(queue)).containsExactly("x");
+        assertThat(engine.storedMessages(topic)).isZero();
+    }
+
+    @Test
+    void aRetryThatCannotStoreItsMessageKeepsThePushAndUsesUpNoAttempt() {
+        Topic topic = engine.create();
+        engine.subscribe(topic, "s", new Endpoint("kept", "kept"), RetrySchedule.EXPONENTIAL_DECAY, null);
+        engine.clock.freeze();
+        long start = engine.clock.now();
+        engine.publish(topic, "x", null);
+        Queue queue = engine.queue(topic, "kept");
+
+        whileInsertsFail("delivery", "consumer_group_id", queue.primary().id(), () -> {
+            engine.clock.advance(Duration.ofSeconds(1));
+            await().until(() -> engine.stored(topic).equals(List.of(new StoredPush(start + 2_000, 1))));
+        });
+        engine.clock.advance(Duration.ofSeconds(1));
+
+        await().until(() -> engine.stored(topic).isEmpty());
+        assertThat(engine.receive(queue)).containsExactly("x");
+    }
+
+    @Test
+    void aMessageThatExpiresWhileNoServerPushesItBecomesADeadLetter() {
+        PUSH_SENDER.answer("expires", false);
+        Topic topic = engine.createFor("expires", RetrySchedule.EXPONENTIAL_DECAY);
+        Queue dead = engine.queue(topic, "expired");
+        engine.topics.changeSubscription(topic.key(), "s", before -> before.withDeadLetterQueue("expired"));
+        engine.clock.freeze();
+        engine.publish(topic, "x", null);
+        await().until(() -> PUSH_SENDER.outcomes("expires").size() == 1);
+
+        Duration pause = Duration.ofDays(2);
+        TopicFixture.get(server.bean(PushService.class).removeExpired(engine.clock.now() + pause.toMillis()));
+        engine.clock.advance(pause);
+
+        await().untilAsserted(() ->
+                assertThat(PUSH_SENDER.outcomes("expires")).containsExactly(Outcome.FAILED, Outcome.DEAD_LETTERED));
+        assertThat(engine.receive(dead)).containsExactly("x");
+        assertThat(engine.storedMessages(topic)).isZero();
+    }
+
+    private static Publication.Draft draft(String body) {
+        return new Publication.Draft(body.getBytes(StandardCharsets.UTF_8), Attributes.NONE, null, "");
+    }
+
+    /** The transaction that has written each message of the queues, and each publication and push of the topic. */
+    private static List<String> writers(Topic topic, Queue... queues) {
+        String groups = Stream.of(queues)
+                .map(queue -> String.valueOf(queue.primary().id()))
+                .collect(Collectors.joining(","));
+        String sql = """
+                SELECT xmin::text FROM delivery WHERE consumer_group_id IN (%1$s)
+                UNION ALL SELECT xmin::text FROM fifo_delivery WHERE consumer_group_id IN (%1$s)
+                UNION ALL SELECT xmin::text FROM publication WHERE topic_id = %2$d
+                UNION ALL SELECT xmin::text FROM push WHERE topic_id = %2$d
+                """;
+        return server.database().jdbc().queryForList(sql.formatted(groups, topic.id()), String.class);
+    }
+
+    private static void whileInsertsFail(String table, String column, long value, Runnable action) {
+        JdbcTemplate jdbc = server.database().jdbc();
+        jdbc.execute("ALTER TABLE %s ADD CONSTRAINT on_purpose CHECK (%s <> %d)".formatted(table, column, value));
+        try {
+            action.run();
+        } finally {
+            jdbc.execute("ALTER TABLE " + table + " DROP CONSTRAINT on_purpose");
+        }
     }
 
     @Test
@@ -325,7 +535,7 @@ class PushIT {
                 new Publication.Draft(new byte[0], Attributes.NONE, null, ""));
         Lease due = new Lease(
                 topic.id(), publication.id(), topic.subscriptions().get(0).id(), now);
-        TopicFixture.get(server.bean(PushService.class).add(publication, List.of(due)));
+        TopicFixture.store(server.bean(PushService.class), publication, due);
         server.bean(Dispatcher.class).wake();
         await().until(() -> PUSH_SENDER.outcomes(address).size() == 1);
     }

@@ -91,7 +91,7 @@ class PushTwoNodesIT {
                     new Publication.Draft(new byte[] {1}, Attributes.NONE, null, ""));
             Lease one = new Lease(topic.id(), publication.id(), first, now + 300_000);
             Lease other = new Lease(topic.id(), publication.id(), second, now + 300_000);
-            TopicFixture.get(ofA.add(publication, List.of(one, other)));
+            TopicFixture.store(ofA, publication, one, other);
             ended.add(ofA.end(one));
             ended.add(ofB.end(other));
         }
@@ -113,7 +113,7 @@ class PushTwoNodesIT {
                 new Publication.Draft("left".getBytes(StandardCharsets.UTF_8), Attributes.NONE, null, ""));
         long subscription = topic.subscriptions().get(0).id();
         Lease ofTheDead = new Lease(topic.id(), publication.id(), subscription, now + 100_000);
-        TopicFixture.get(serverA.bean(PushService.class).add(publication, List.of(ofTheDead)));
+        TopicFixture.store(serverA.bean(PushService.class), publication, ofTheDead);
         await().during(Duration.ofSeconds(2)) // in which both look more than once
                 .until(() -> OF_A.tries("dead").isEmpty() && OF_B.tries("dead").isEmpty());
 

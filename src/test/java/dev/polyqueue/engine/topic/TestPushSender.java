@@ -11,9 +11,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** A pushSender for topics of the SQS dialect, which has no topics of its own. Each endpoint answers as the test says. */
 final class TestPushSender implements PushSender {
+
+    /** The address of subscriptions that get a body of their own. */
+    static final String ENVELOPED = "enveloped";
 
     private final Map<String, Function<Push, CompletableFuture<Boolean>>> endpoints = new ConcurrentHashMap<>();
     private final Map<String, List<Push>> tries = new ConcurrentHashMap<>();
@@ -47,7 +51,12 @@ final class TestPushSender implements PushSender {
     @Override
     public NewMessage write(Push push, Queue queue) {
         Publication.Draft draft = push.publication().draft();
-        return NewMessage.standard(draft.body(), draft.attributes(), 0);
+        if (push.subscription().endpoint().address().equals(ENVELOPED)) {
+            return NewMessage.standard(draft.body().clone(), draft.attributes(), 0);
+        }
+        return queue.isFifo()
+                ? NewMessage.fifo(draft.body(), draft.attributes(), 0, "group", body(push))
+                : NewMessage.standard(draft.body(), draft.attributes(), 0);
     }
 
     @Override
@@ -63,7 +72,7 @@ final class TestPushSender implements PushSender {
     }
 
     @Override
-    public void ended(Push push, Push.Outcome outcome) {
+    public void ended(Push push, Push.Outcome outcome, @Nullable String reason) {
         outcomes(push.subscription().endpoint().address()).add(outcome);
     }
 }

@@ -12,6 +12,8 @@ import dev.polyqueue.engine.queue.Queue.QueueDraft;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.topic.PushChange.Add;
+import dev.polyqueue.engine.topic.PushChange.NewPush;
 import dev.polyqueue.engine.topic.Subscription.Endpoint;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
@@ -30,6 +32,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Topics of a running server, with short methods for what tests often do. */
@@ -70,10 +73,20 @@ final class TopicFixture {
     }
 
     Queue queue(Topic topic, String name) {
+        return queue(topic, name, QueueKind.STANDARD);
+    }
+
+    /** Creates a queue and subscribes it under its name. */
+    Queue subscribed(Topic topic, String name, QueueKind kind) {
+        subscribe(topic, name, new Endpoint(name, name), RetrySchedule.BACKOFF, null);
+        return queue(topic, name, kind);
+    }
+
+    private Queue queue(Topic topic, String name, QueueKind kind) {
         return server.bean(QueueService.class)
                 .create(new QueueDraft(
                         topic.key().queue(name),
-                        QueueKind.STANDARD,
+                        kind,
                         new QueueDefinition(PlainQueue.SETTINGS, Map.of(), Map.of())))
                 .orElseThrow();
     }
@@ -84,6 +97,13 @@ final class TopicFixture {
                 .publish(
                         topics.known(topic.key()).orElseThrow(),
                         new Publication.Draft(body.getBytes(StandardCharsets.UTF_8), attributes, tag, "http://here")));
+    }
+
+    /** Stores pushes as a publish would, but does not start them. */
+    static void store(PushService store, Publication publication, Lease... leases) {
+        List<NewPush> pushes =
+                Stream.of(leases).map(lease -> new NewPush(lease, 0)).toList();
+        get(store.add(new Add(leases[0].topicId(), List.of(publication), pushes), List.of(), () -> {}));
     }
 
     List<String> receive(Queue queue) {

@@ -118,8 +118,10 @@ class SchemaIT {
             }
         }
         assertThat(checksums)
-                .containsExactlyInAnyOrderEntriesOf(
-                        Map.of("V1__baseline.sql", "41b9f70e", "V2__test_accounts.sql", "7660044e"));
+                .containsExactlyInAnyOrderEntriesOf(Map.of(
+                        "V1__baseline.sql", "41b9f70e",
+                        "V2__test_accounts.sql", "7660044e",
+                        "V3__topic_tags_and_dead_letters.sql", "49af0c89"));
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.Claim;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.Delivery;
+import dev.polyqueue.engine.message.JointWrite;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageStore;
 import dev.polyqueue.engine.message.Peeked;
@@ -146,8 +147,11 @@ final class FaultyMessageStore implements MessageStore {
 
     @Override
     public CompletableFuture<List<SentMessage>> send(
-            List<Queue> queues, List<RoutedMessage> messages, Consumer<List<SentMessage>> committed) {
-        return store.send(queues, messages, committed);
+            List<Queue> queues,
+            List<RoutedMessage> messages,
+            @Nullable JointWrite<?> joint,
+            Consumer<List<SentMessage>> committed) {
+        return store.send(queues, messages, joint, committed);
     }
 
     @Override

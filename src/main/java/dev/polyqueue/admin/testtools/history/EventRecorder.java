@@ -206,17 +206,28 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
         List<EventType> types = switch (outcome) {
             case DELIVERED -> List.of(EventType.PUSHED);
             case FAILED -> List.of(EventType.PUSH_FAILED);
-            case DROPPED -> List.of(EventType.PUSH_FAILED, EventType.PUSH_ABANDONED);
+            case DEAD_LETTERED, DROPPED -> List.of(EventType.PUSH_FAILED, EventType.PUSH_ABANDONED);
         };
         String account = push.topic().account();
         long now = clocks.now(account);
         InTopic source = InTopic.of(push.topic(), List.of(push.subscription()));
         LoggedMessage message = logged(push.publication());
-        String detail = reason == null ? "" : reason;
+        String why = reason == null ? "" : reason;
+        String fate = outcome == Push.Outcome.DEAD_LETTERED
+                ? "moved to the dead-letter queue "
+                        + push.subscription().definition().deadLetterQueue()
+                : why;
         history.add(
                 account,
                 types.stream()
-                        .map(type -> new LoggedEvent(type, now, source, message, 0, push.failures() + 1, detail))
+                        .map(type -> new LoggedEvent(
+                                type,
+                                now,
+                                source,
+                                message,
+                                0,
+                                push.failures() + 1,
+                                type == EventType.PUSH_ABANDONED ? fate : why))
                         .toList());
     }
 

@@ -28,7 +28,7 @@ public enum EventType {
     PUSHED("pushed"),
     /** One attempt to push has failed. */
     PUSH_FAILED("pushFailed"),
-    /** Follows the failure after which there is no further attempt. */
+    /** Follows the failure after which there is no further attempt. The message may be in a dead-letter queue now. */
     PUSH_ABANDONED("pushAbandoned");
 
     private final String label;

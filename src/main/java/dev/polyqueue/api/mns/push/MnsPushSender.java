@@ -2,13 +2,14 @@ package dev.polyqueue.api.mns.push;
 
 import dev.polyqueue.api.mns.Ids;
 import dev.polyqueue.api.mns.Limits;
+import dev.polyqueue.api.mns.message.MessageContent;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.topic.Publication;
 import dev.polyqueue.engine.topic.Push;
 import dev.polyqueue.engine.topic.PushSender;
 import dev.polyqueue.engine.topic.Subscription;
-import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +29,6 @@ import org.springframework.util.StringUtils;
 class MnsPushSender implements PushSender {
 
     private static final Logger log = LoggerFactory.getLogger(MnsPushSender.class);
-    private static final IOException NO_QUEUE = new IOException("the queue does not exist, or sending to it failed");
     private static final int MAX_KEPT_RETRIES = 100;
 
     /** A retry in some second. */
@@ -59,19 +59,35 @@ class MnsPushSender implements PushSender {
         return Dialect.MNS;
     }
 
+    /** A FIFO queue needs a message group (contract of the management API, section 7). */
+    @Override
+    public Optional<String> refusal(Push push, Queue queue) {
+        return queue.isFifo() && messageGroup(push) == null
+                ? Optional.of("the message has no MessageGroupId, which the FIFO queue "
+                        + queue.key().name() + " needs")
+                : Optional.empty();
+    }
+
     /** Uses the queue's delay and the default priority (contract section 4.4). */
     @Override
     public NewMessage write(Push push, Queue queue) {
         NotifyContentFormat format =
                 NotifyContentFormat.valueOf(push.subscription().format());
+        Publication.Draft published = push.publication().draft();
         return new NewMessage(
-                Notification.of(push).body(format),
-                push.publication().draft().attributes(),
+                format == NotifyContentFormat.SIMPLIFIED
+                        ? published.body()
+                        : Notification.of(push).body(format),
+                published.attributes(),
                 queue.settings().delay().toMillis(),
                 Limits.DEFAULT_PRIORITY,
                 null,
-                null,
+                queue.isFifo() ? messageGroup(push) : null,
                 null);
+    }
+
+    private static @Nullable String messageGroup(Push push) {
+        return MessageContent.messageGroupId(push.publication().draft().attributes());
     }
 
     /** Posts messages to HTTP endpoints. Those for mail, SMS and push endpoints are only logged (contract section 4.5). */
@@ -116,9 +132,11 @@ class MnsPushSender implements PushSender {
     }
 
     @Override
-    public void ended(Push push, Push.Outcome outcome) {
-        if (push.subscription().endpoint().queue() != null) {
-            logResult(push, outcome == Push.Outcome.DELIVERED ? null : NO_QUEUE);
+    public void ended(Push push, Push.Outcome outcome, @Nullable String reason) {
+        if (reason != null) {
+            pushLog.failed(push, reason);
+        } else if (push.subscription().endpoint().queue() != null) {
+            pushLog.succeeded(push);
         }
         if (outcome == Push.Outcome.DROPPED) {
             pushLog.dropped(push);

@@ -10,6 +10,7 @@ import dev.polyqueue.engine.message.Browse.Browsed;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.Claim;
 import dev.polyqueue.engine.message.DeadLetterTarget;
+import dev.polyqueue.engine.message.JointWrite;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageObserver;
@@ -73,8 +74,11 @@ class DatabaseMessageStore implements MessageStore {
 
     @Override
     public CompletableFuture<List<SentMessage>> send(
-            List<Queue> queues, List<RoutedMessage> messages, Consumer<List<SentMessage>> committed) {
-        return writer.send(new SendJob(queues, messages, committed));
+            List<Queue> queues,
+            List<RoutedMessage> messages,
+            @Nullable JointWrite<?> joint,
+            Consumer<List<SentMessage>> committed) {
+        return writer.send(new SendJob(queues, messages, joint, committed));
     }
 
     /** Before a claim on a dead-letter group, moves the messages there that have reached the maximum receive count. */

@@ -2,25 +2,29 @@ package dev.polyqueue.engine.message.batch;
 
 import dev.polyqueue.engine.database.Batch;
 import dev.polyqueue.engine.database.CommitOrder;
-import dev.polyqueue.engine.database.Job;
 import dev.polyqueue.engine.database.LockTimeout;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
+import dev.polyqueue.engine.message.JointWrite;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.RoutedMessage;
+import dev.polyqueue.engine.message.SentMessage;
+import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.Settlement;
 import dev.polyqueue.engine.message.fifo.FifoMessages;
 import dev.polyqueue.engine.message.standard.StandardMessages;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.Clocks.Times;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
@@ -28,6 +32,9 @@ import org.springframework.transaction.annotation.Transactional;
 /** The transaction in which messages are sent, settled and claimed. */
 @Service
 class MessageBatchService {
+
+    /** The driver copies the parameters of a statement. Only a send to very many queues is larger than this. */
+    private static final long MAX_STATEMENT_BYTES = 4 << 20;
 
     private final StandardMessages standard;
     private final FifoMessages fifo;
@@ -52,8 +59,9 @@ class MessageBatchService {
     }
 
     /**
-     * Runs the jobs and sets their results. Sends share their statements, and so do changes of visibility and deletions, in this order. Claims come last,
-     * so they find what the others have made visible, and the transaction waits for no lock while it holds theirs.
+     * Runs the jobs and sets their results. Joint writes come first. Sends share their statements, and so do changes of visibility and deletions,
+     * in this order. Claims come last, so they find what the others have made visible,
+     * and the transaction waits for no lock while it holds theirs.
      */
     @Transactional
     void execute(Batch<MessageJob<?>> batch) {
@@ -66,8 +74,7 @@ class MessageBatchService {
                 .flatMap(List::stream)
                 .forEach(MessageJob::report));
 
-        writeStandard(only(sends, job -> !job.isFifo()), only(settles, job -> !job.isFifo()));
-        writeFifo(only(sends, SendJob::isFifo), only(settles, SettleJob::isFifo));
+        write(sends, settles);
         batch.jobs(CallbackJob.class).forEach(CallbackJob::run);
         long claimedBytes = 0;
         for (ClaimJob job : claims) {
@@ -75,27 +82,81 @@ class MessageBatchService {
         }
     }
 
-    private void writeStandard(List<SendJob> sends, List<SettleJob> settles) {
-        Times times = clocks.times();
-        if (!sends.isEmpty()) {
-            distribute(standard.send(queues(sends), messages(sends), times), sends, job -> job.messages.size());
-        }
-        if (!settles.isEmpty()) {
-            distribute(standard.settle(settlements(settles, times)), settles, SettleJob::rows);
+    private void write(List<SendJob> sends, List<SettleJob> settles) {
+        List<SendJob> accepted = writeJointly(sends);
+        Collection<Queue> queues = queues(accepted);
+        List<RoutedMessage> messages = messages(accepted);
+        Iterator<SentMessage> toStandard = writeStandard(
+                        only(queues, queue -> !queue.isFifo()),
+                        only(messages, message -> !message.queue().isFifo()),
+                        only(settles, job -> !job.isFifo()))
+                .iterator();
+        Iterator<SentMessage> toFifo = writeFifo(
+                        only(queues, Queue::isFifo),
+                        only(messages, message -> message.queue().isFifo()),
+                        only(settles, SettleJob::isFifo))
+                .iterator();
+        for (SendJob job : sends) {
+            List<SentMessage> sent = new ArrayList<>(job.messages.size());
+            if (!job.refused) {
+                job.messages.forEach(message -> sent.add((message.queue().isFifo() ? toFifo : toStandard).next()));
+            }
+            job.setResult(sent);
         }
     }
 
-    private void writeFifo(List<SendJob> sends, List<SettleJob> settles) {
-        List<RoutedMessage> messages = messages(sends);
+    /** Runs the joint writes, and returns the sends whose messages are to be stored. */
+    private static List<SendJob> writeJointly(List<SendJob> sends) {
+        List<JointWrite<?>> writes = new ArrayList<>();
+        for (SendJob job : sends) {
+            if (job.joint != null) {
+                writes.add(job.joint);
+            }
+        }
+        if (writes.isEmpty()) {
+            return sends;
+        }
+        Set<JointWrite<?>> refused = JointWrite.writeAll(writes);
+        sends.forEach(job -> job.refused = refused.contains(job.joint));
+        return only(sends, job -> !job.refused);
+    }
+
+    private List<SentMessage> writeStandard(List<Queue> queues, List<RoutedMessage> messages, List<SettleJob> settles) {
+        Times times = clocks.times();
+        List<SentMessage> sent =
+                queues.isEmpty() ? List.of() : inParts(messages, part -> standard.send(queues, part, times));
+        if (!settles.isEmpty()) {
+            distribute(standard.settle(settlements(settles, times)), settles);
+        }
+        return sent;
+    }
+
+    private List<SentMessage> writeFifo(List<Queue> queues, List<RoutedMessage> messages, List<SettleJob> settles) {
         fifo.lock(
                 messages, settles.stream().flatMap(job -> job.receipts.stream()).toList());
         Times times = clocks.times();
-        if (!sends.isEmpty()) {
-            distribute(fifo.send(queues(sends), messages, times), sends, job -> job.messages.size());
-        }
+        List<SentMessage> sent =
+                queues.isEmpty() ? List.of() : inParts(messages, part -> fifo.send(queues, part, times));
         if (!settles.isEmpty()) {
-            distribute(fifo.settle(settlements(settles, times)), settles, SettleJob::rows);
+            distribute(fifo.settle(settlements(settles, times)), settles);
         }
+        return sent;
+    }
+
+    /** Sends at least once, because a send without messages still checks its queues. */
+    private static List<SentMessage> inParts(
+            List<RoutedMessage> messages, Function<List<RoutedMessage>, List<SentMessage>> send) {
+        List<SentMessage> sent = new ArrayList<>(messages.size());
+        int from = 0;
+        do {
+            int to = from;
+            for (long bytes = 0; to < messages.size() && bytes < MAX_STATEMENT_BYTES; to++) {
+                bytes += messages.get(to).message().bytes();
+            }
+            sent.addAll(send.apply(messages.subList(from, to)));
+            from = to;
+        } while (from < messages.size());
+        return sent;
     }
 
     /**
@@ -120,8 +181,8 @@ class MessageBatchService {
         return result.bytes();
     }
 
-    private static <J> List<J> only(List<J> jobs, Predicate<J> condition) {
-        return jobs.stream().filter(condition).toList();
+    private static <J> List<J> only(Collection<J> all, Predicate<J> condition) {
+        return all.stream().filter(condition).toList();
     }
 
     /** Each version of each queue once. */
@@ -140,10 +201,10 @@ class MessageBatchService {
     }
 
     /** Gives each job its part of the results. */
-    private static <R, J extends Job<List<R>>> void distribute(List<R> results, List<J> jobs, ToIntFunction<J> size) {
+    private static void distribute(List<Settled> results, List<SettleJob> jobs) {
         int from = 0;
-        for (J job : jobs) {
-            int to = from + size.applyAsInt(job);
+        for (SettleJob job : jobs) {
+            int to = from + job.rows();
             job.setResult(results.subList(from, to));
             from = to;
         }

@@ -55,7 +55,7 @@ public class MessageWriter implements MeterBinder, AutoCloseable {
     }
 
     CompletableFuture<List<SentMessage>> send(SendJob job) {
-        return memory.whileReserved(job.bytes(), () -> submit(job));
+        return memory.whileReserved(job.memory(), () -> submit(job));
     }
 
     void claim(Claim claim) {

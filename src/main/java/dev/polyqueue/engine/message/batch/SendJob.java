@@ -1,38 +1,58 @@
 package dev.polyqueue.engine.message.batch;
 
+import dev.polyqueue.engine.message.JointWrite;
 import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.queue.Queue;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Stores messages, all or none. See {@link MessageStore#send}. */
 final class SendJob extends MessageJob<List<SentMessage>> {
 
     final List<Queue> queues;
     final List<RoutedMessage> messages;
+    final @Nullable JointWrite<?> joint;
     private final Consumer<List<SentMessage>> committed;
     private final int rows;
     private final long bytes;
+    private final long memory;
 
-    SendJob(List<Queue> queues, List<RoutedMessage> messages, Consumer<List<SentMessage>> committed) {
+    /** Whether its joint write was refused in the current attempt. */
+    boolean refused;
+
+    SendJob(
+            List<Queue> queues,
+            List<RoutedMessage> messages,
+            @Nullable JointWrite<?> joint,
+            Consumer<List<SentMessage>> committed) {
         super(queues.get(0).id());
         this.queues = queues;
         this.messages = messages;
+        this.joint = joint;
         this.committed = committed;
-        int deliveries = 0;
-        long size = 0;
+        int deliveries = joint == null ? 0 : joint.rows();
+        long written = joint == null ? 0 : joint.bytes();
+        long held = written;
+        Set<byte[]> bodies = Collections.newSetFromMap(new IdentityHashMap<>(messages.size()));
         for (RoutedMessage routed : messages) {
             deliveries += routed.recipients().size();
-            size += routed.message().body().length
-                    + routed.message().attributes().valueBytes();
+            long size = routed.message().bytes();
+            written += size;
+            held += bodies.add(routed.message().body()) ? size : 0;
         }
         this.rows = Math.max(1, deliveries);
-        this.bytes = size;
+        this.bytes = written;
+        this.memory = held;
     }
 
-    boolean isFifo() {
-        return queues.get(0).isFifo();
+    /** The bytes that it holds. A message for several queues counts once if they get the same body. */
+    long memory() {
+        return memory;
     }
 
     @Override
@@ -47,6 +67,11 @@ final class SendJob extends MessageJob<List<SentMessage>> {
 
     @Override
     void report() {
-        committed.accept(result());
+        if (!refused) {
+            if (joint != null) {
+                joint.committed().run();
+            }
+            committed.accept(result());
+        }
     }
 }

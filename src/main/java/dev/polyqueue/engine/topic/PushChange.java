@@ -1,0 +1,65 @@
+package dev.polyqueue.engine.topic;
+
+import java.util.List;
+
+/** A change to the stored pushes of a topic. */
+sealed interface PushChange {
+
+    long topicId();
+
+    /** About how many rows it changes. */
+    default int rows() {
+        return 1;
+    }
+
+    /** About how many bytes it writes. */
+    default long bytes() {
+        return 0;
+    }
+
+    /** Stores pushes, of which there may be none, with their messages. */
+    record Add(long topicId, List<Publication> publications, List<NewPush> pushes) implements PushChange {
+
+        @Override
+        public int rows() {
+            return publications.size() + pushes.size();
+        }
+
+        @Override
+        public long bytes() {
+            return publications.stream()
+                    .mapToLong(publication -> publication.draft().body().length)
+                    .sum();
+        }
+    }
+
+    /**
+     * A push to be stored.
+     *
+     * @param lease ends when the push is due
+     * @param failures number of failed attempts so far
+     */
+    record NewPush(Lease lease, int failures) {}
+
+    /** Removes a push, and its message if this was the last push. Refused if the push has been leased again or is gone. */
+    record End(Lease lease) implements PushChange {
+
+        @Override
+        public long topicId() {
+            return lease.topicId();
+        }
+    }
+
+    /**
+     * Makes a push due again later. Refused like {@link End}.
+     *
+     * @param dueAt epoch milliseconds
+     */
+    record Postpone(Lease lease, int failures, long dueAt) implements PushChange {
+
+        @Override
+        public long topicId() {
+            return lease.topicId();
+        }
+    }
+}
