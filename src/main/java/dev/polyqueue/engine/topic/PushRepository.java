@@ -124,19 +124,6 @@ class PushRepository {
             RETURNING topic_id, publication_id, subscription_id, due_at
             """;
 
-    private static final String EXPIRED = """
-            SELECT topic_id, id FROM publication WHERE expires_at <= :now
-            ORDER BY expires_at LIMIT :limit FOR UPDATE SKIP LOCKED
-            """;
-
-    // Leaves those to the dispatcher that must go to a dead-letter queue.
-    private static final String DROP = """
-            DELETE FROM push
-            USING unnest(:topicId::int8[], :publicationId::int8[]) AS expired(topic_id, publication_id)
-            WHERE push.topic_id = expired.topic_id AND push.publication_id = expired.publication_id AND NOT EXISTS (
-              SELECT 1 FROM subscription WHERE subscription.id = push.subscription_id AND dead_letter_queue IS NOT NULL)
-            """;
-
     private record PublicationKey(long topicId, long publicationId) {}
 
     private final JdbcClient jdbc;
@@ -215,19 +202,6 @@ class PushRepository {
                 .query((row, n) -> leaseOf(row))
                 .list();
         return forgetPublications(discarded).size();
-    }
-
-    int deleteExpired(long now) {
-        List<PublicationKey> expired = jdbc.sql(EXPIRED)
-                .param("now", now)
-                .param("limit", MAX_PER_STEP)
-                .query((row, n) -> new PublicationKey(row.getLong(1), row.getLong(2)))
-                .list();
-        if (expired.isEmpty()) {
-            return 0;
-        }
-        withPublications(DROP, expired).update();
-        return withPublications(FORGET, expired).update();
     }
 
     List<WaitingPushes> waiting(long topicId, List<Long> subscriptionIds) {

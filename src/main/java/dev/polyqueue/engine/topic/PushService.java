@@ -2,7 +2,6 @@ package dev.polyqueue.engine.topic;
 
 import dev.polyqueue.engine.database.BatchExecutor;
 import dev.polyqueue.engine.database.DatabaseTimeouts;
-import dev.polyqueue.engine.database.Pacing;
 import dev.polyqueue.engine.database.TransactionExecutor;
 import dev.polyqueue.engine.message.JointWrite;
 import dev.polyqueue.engine.message.MemoryBudget;
@@ -10,7 +9,6 @@ import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.SendRequest;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.PushChange.Add;
 import dev.polyqueue.engine.topic.PushChange.End;
 import dev.polyqueue.engine.topic.PushChange.Postpone;
@@ -19,7 +17,6 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Service;
 
 /**
@@ -36,7 +33,6 @@ class PushService implements MeterBinder, AutoCloseable {
     private final BatchExecutor<PushJob> batches;
     private final TransactionExecutor shortTransactions;
     private final MemoryBudget memory;
-    private final Clocks clocks;
 
     PushService(
             PushRepository repository,
@@ -44,7 +40,6 @@ class PushService implements MeterBinder, AutoCloseable {
             MessageService messages,
             TransactionExecutor shortTransactions,
             MemoryBudget memory,
-            Clocks clocks,
             DatabaseTimeouts timeouts) {
         this.repository = repository;
         this.service = service;
@@ -52,7 +47,6 @@ class PushService implements MeterBinder, AutoCloseable {
         this.batches = new BatchExecutor<>("push", 1, timeouts, service::execute);
         this.shortTransactions = shortTransactions;
         this.memory = memory;
-        this.clocks = clocks;
     }
 
     /**
@@ -105,16 +99,6 @@ class PushService implements MeterBinder, AutoCloseable {
         return shortTransactions.submit(() -> repository.discard(topicId, subscriptionId));
     }
 
-    /**
-     * Removes expired messages with their pushes, a bounded number per call; completes with how many messages. Pushes for
-     * subscriptions with a dead-letter queue stay, because their next attempt moves them there.
-     *
-     * @param now the time that the clocks of all accounts have reached, in epoch milliseconds
-     */
-    public CompletableFuture<Integer> removeExpired(long now) {
-        return shortTransactions.submit(() -> repository.deleteExpired(now));
-    }
-
     /** What the subscriptions of a topic still have to get. Those that have got everything are missing. */
     public CompletableFuture<List<WaitingPushes>> waiting(long topicId, List<Long> subscriptionIds) {
         return shortTransactions.submit(() -> repository.waiting(topicId, subscriptionIds));
@@ -123,11 +107,6 @@ class PushService implements MeterBinder, AutoCloseable {
     /** How many messages of each topic are still to be pushed; a topic without any may be missing. */
     CompletableFuture<Map<Long, Long>> count(List<Long> topicIds) {
         return shortTransactions.submit(() -> repository.count(topicIds));
-    }
-
-    @Scheduled(fixedDelay = 10_000, initialDelay = 10_000)
-    void removeAllExpired() {
-        Pacing.inBackground(() -> removeExpired(clocks.times().earliest()).join());
     }
 
     private JointWrite<PushChange> jointly(PushChange change, Runnable committed) {

@@ -241,9 +241,7 @@ class PushIT {
         engine.publish(topic, "x", null);
         await().until(() -> PUSH_SENDER.outcomes("expires").size() == 1);
 
-        Duration pause = Duration.ofDays(2);
-        TopicFixture.get(server.bean(PushService.class).removeExpired(engine.clock.now() + pause.toMillis()));
-        engine.clock.advance(pause);
+        engine.clock.advance(Duration.ofDays(2));
 
         await().untilAsserted(() ->
                 assertThat(PUSH_SENDER.outcomes("expires")).containsExactly(Outcome.FAILED, Outcome.DEAD_LETTERED));
@@ -514,10 +512,9 @@ class PushIT {
         engine.publish(topic, "x", null);
         await().until(() -> PUSH_SENDER.outcomes("unseen").size() == 1);
 
-        long later = engine.clock.now() + Duration.ofDays(2).toMillis();
-        PushService store = server.bean(PushService.class);
+        engine.clock.advance(Duration.ofDays(2));
 
-        assertThat(TopicFixture.get(store.removeExpired(later))).isPositive();
+        await().untilAsserted(() -> assertThat(PUSH_SENDER.outcomes("unseen")).endsWith(Outcome.DROPPED));
         assertThat(engine.stored(topic)).isEmpty();
         assertThat(engine.storedMessages(topic)).isZero();
     }

@@ -121,7 +121,7 @@ class SchemaIT {
                 .containsExactlyInAnyOrderEntriesOf(Map.of(
                         "V1__baseline.sql", "41b9f70e",
                         "V2__test_accounts.sql", "7660044e",
-                        "V3__topic_tags_and_dead_letters.sql", "49af0c89"));
+                        "V3__topic_tags_and_dead_letters.sql", "285702f9"));
     }
 
     @Test
