@@ -92,8 +92,8 @@ export class TopicsScreen extends Component {
   }
 }
 
-const ATTRIBUTES = ['name', 'Endpoint', 'FilterTag', 'NotifyContentFormat', 'NotifyStrategy'];
-const CHANGEABLE = ['FilterTag', 'NotifyStrategy'];
+const ATTRIBUTES = ['name', 'Endpoint', 'FilterTag', 'NotifyContentFormat', 'NotifyStrategy', 'DlqPolicy'];
+const CHANGEABLE = ['FilterTag', 'NotifyStrategy', 'DlqPolicy'];
 
 /**
  * @typedef {{ topic?: ResponseTo<'GET', '/topics/name'>, missing?: string, edited?: Partial<Schemas['SubscriptionView']>,
@@ -196,7 +196,7 @@ export class TopicScreen extends Component {
       div({ class: 'heading' },
         div(
           h1(a({ href: address({ screen: 'topics' }), class: 'quiet' }, 'Topics'), span({ class: 'quiet' }, '/'), name, span({ class: 'tag' }, 'MNS')),
-          small(`${account} · ${region}`)),
+          small([account, region, ...Object.entries(topic.tags).map(tag => tag.join('='))].join(' · '))),
         !server.readOnly && div({ class: 'actions' }, button({ type: 'button', class: 'quiet', onClick: this.remove }, 'Delete topic'))),
       section({ class: 'wide-settings settings' }, div(
         div({ class: 'title' },
@@ -207,9 +207,12 @@ export class TopicScreen extends Component {
   }
 
   /** @param {Partial<Schemas['SubscriptionView']>} subscription */
-  form({ name, attributes }, properties) {
+  form({ name, attributes, deadLetterQueue }, properties) {
+    const { account, region } = this.props.topic;
+    const values = deadLetterQueue ? { ...attributes, DlqPolicy: { Enabled: true, DeadLetterTargetQueue: deadLetterQueue } } : attributes;
     return h(AttributesForm, {
-      format: properties, names: name ? CHANGEABLE : ATTRIBUTES, values: attributes, suggestions: { Endpoint: this.state.endpoints },
+      format: properties, names: name ? CHANGEABLE : ATTRIBUTES, values, suggestions: { Endpoint: this.state.endpoints },
+      siblings: { api: 'MNS', account, region },
       action: name ? 'Save' : 'Create', submit: this.save, cancel: this.close,
     });
   }
@@ -223,12 +226,14 @@ export class TopicScreen extends Component {
   }
 
   row(subscription) {
-    const { name, attributes: { Endpoint, FilterTag, NotifyContentFormat }, queue, waiting, failure } = subscription;
+    const { name, attributes: { Endpoint, FilterTag, NotifyContentFormat }, queue, deadLetterQueue, waiting, failure } = subscription;
     const { account, region } = this.state.topic;
+    const link = key => a({ href: address({ queue: { api: 'MNS', account, region, key } }) }, key);
     return tr({ key: name },
       td({ class: 'name' }, name),
-      td(queue ? a({ href: address({ queue: { api: 'MNS', account, region, key: queue } }) }, queue) : code(Endpoint),
+      td(queue ? link(queue) : code(Endpoint),
         ' ', small(NotifyContentFormat),
+        deadLetterQueue && div(small('Dead letters go to ', link(deadLetterQueue))),
         failure && this.problem(subscription)),
       td({ class: 'wide' }, FilterTag ? code(FilterTag) : small('All messages')),
       td({ class: `number ${waiting ? '' : 'zero'}` }, count(waiting), waiting === 10_000 && '+'),

@@ -44,7 +44,10 @@ class SchemaTest {
             Map.entry("/$defs/ociConsumerGroup/properties", "oci: {queues: [{consumerGroups: [{...}]}]}"),
             Map.entry("/$defs/mnsQueue/properties", "mns: {queues: [{...}]}"),
             Map.entry("/$defs/mnsTopic/properties", "mns: {topics: [{...}]}"),
-            Map.entry("/$defs/mnsSubscription/properties", "mns: {topics: [{subscriptions: [{...}]}]}"));
+            Map.entry("/$defs/mnsSubscription/properties", "mns: {topics: [{subscriptions: [{...}]}]}"),
+            Map.entry(
+                    "/$defs/mnsSubscription/properties/DlqPolicy/properties",
+                    "mns: {topics: [{subscriptions: [{DlqPolicy: {...}}]}]}"));
 
     @TempDir
     private Path folder;

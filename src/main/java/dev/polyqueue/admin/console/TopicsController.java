@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -136,6 +137,7 @@ class TopicsController {
             Instant now,
             Instant created,
             int maximumMessageSize,
+            Map<String, String> tags,
             List<SubscriptionView> subscriptions) {}
 
     /**
@@ -143,6 +145,7 @@ class TopicsController {
      *
      * @param attributes by their names in the API
      * @param queue the subscribed queue; absent if it is an endpoint outside
+     * @param deadLetterQueue the queue that gets a message when its retries are used up; absent if there is none
      * @param waiting how many messages it has not got yet, at most 10,000
      * @param failures the largest number of failed attempts of one of them
      * @param nextAttempt when one is sent again; absent if there is none
@@ -154,6 +157,7 @@ class TopicsController {
             String name,
             Map<String, String> attributes,
             @Nullable String queue,
+            @Nullable String deadLetterQueue,
             int waiting,
             int failures,
             @Nullable Instant nextAttempt,
@@ -174,6 +178,7 @@ class TopicsController {
                     Instant.ofEpochMilli(clocks.now(topic.key().account())),
                     Instant.ofEpochMilli(topic.createdAt()),
                     topic.definition().maximumMessageSize(),
+                    new TreeMap<>(topic.definition().tags()),
                     topic.subscriptions().stream()
                             .map(subscription -> view(subscription, waiting.get(subscription.id())))
                             .toList());
@@ -186,6 +191,7 @@ class TopicsController {
                 subscription.name(),
                 actions.attributes(subscription),
                 subscription.endpoint().queue(),
+                subscription.definition().deadLetterQueue(),
                 waiting == null ? 0 : waiting.messages(),
                 waiting == null ? 0 : waiting.failures(),
                 waiting == null ? null : Instant.ofEpochMilli(waiting.dueAt()),
@@ -246,7 +252,7 @@ class TopicsController {
     }
 
     /**
-     * Changes the tag or the retries of a subscription.
+     * Changes the tag, the retries or the dead-letter queue of a subscription.
      *
      * @param attributes as in a file of queues. Those that are missing stay as they are
      */

@@ -17,6 +17,7 @@ import dev.polyqueue.api.mns.queue.QueueAttributes;
 import dev.polyqueue.api.mns.subscription.MnsSubscriptionService;
 import dev.polyqueue.api.mns.subscription.SubscribeRequest;
 import dev.polyqueue.api.mns.subscription.SubscriptionAttributes;
+import dev.polyqueue.api.mns.subscription.SubscriptionDlqPolicy;
 import dev.polyqueue.api.mns.topic.MnsTopicService;
 import dev.polyqueue.api.mns.topic.TopicAttributes;
 import dev.polyqueue.api.mns.xml.RequestReader;
@@ -39,6 +40,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Describes the API to the test tools and the console. */
@@ -119,18 +121,38 @@ class MnsDescription extends ApiDescription implements TopicActions {
     public void subscribe(Topic topic, Map<String, ?> attributes) {
         answer(() -> {
             String name = Names.checkSubscription(String.valueOf(attributes.get(NAME)));
+            Map<String, ?> others = new HashMap<>(attributes);
+            String deadLetterQueue = deadLetterQueueOfSubscription(others.remove(SubscriptionDlqPolicy.KEY));
             return subscriptions.subscribe(
-                    topic.key(), read(attributes, SubscribeRequest.class).toDraft(name));
+                    topic.key(),
+                    read(others, SubscribeRequest.class).toDraft(name).withDeadLetterQueue(deadLetterQueue));
         });
     }
 
     @Override
     public void change(Topic topic, Subscription subscription, Map<String, ?> attributes) {
         answer(() -> {
-            subscriptions.setAttributes(
-                    topic.key(), subscription.name(), read(attributes, SubscriptionAttributes.class));
+            Map<String, ?> others = new HashMap<>(attributes);
+            Object policy = others.remove(SubscriptionDlqPolicy.KEY);
+            SubscriptionAttributes changed = read(others, SubscriptionAttributes.class);
+            if (attributes.containsKey(SubscriptionDlqPolicy.KEY)) {
+                subscriptions.setAttributes(
+                        topic.key(), subscription.name(), changed, deadLetterQueueOfSubscription(policy));
+            } else {
+                subscriptions.setAttributes(topic.key(), subscription.name(), changed);
+            }
             return topic;
         });
+    }
+
+    private static @Nullable String deadLetterQueueOfSubscription(@Nullable Object policy) {
+        if (policy instanceof Map<?, ?> members) {
+            return SubscriptionDlqPolicy.read(members).queue();
+        }
+        if (policy != null) {
+            throw new InvalidRequest(SubscriptionDlqPolicy.KEY + " must be an object");
+        }
+        return null;
     }
 
     /** Reads attributes as the request that a client would send. */

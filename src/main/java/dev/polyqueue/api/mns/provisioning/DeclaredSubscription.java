@@ -2,10 +2,13 @@ package dev.polyqueue.api.mns.provisioning;
 
 import dev.polyqueue.api.mns.Names;
 import dev.polyqueue.api.mns.error.MnsErrors;
+import dev.polyqueue.api.mns.error.MnsException;
+import dev.polyqueue.api.mns.subscription.MnsSubscriptionService;
 import dev.polyqueue.api.mns.subscription.SubscribeRequest;
-import dev.polyqueue.api.mns.subscription.SubscriptionAttributes;
+import dev.polyqueue.api.mns.subscription.SubscriptionDlqPolicy;
 import dev.polyqueue.api.mns.xml.RequestReader;
 import dev.polyqueue.api.mns.xml.XmlBinder;
+import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Subscription.Endpoint;
 import dev.polyqueue.engine.topic.Topic;
@@ -18,10 +21,12 @@ import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.DialectSection.Declared;
 import dev.polyqueue.provisioning.Report;
 import dev.polyqueue.provisioning.Report.Change;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,24 +36,25 @@ import org.jspecify.annotations.Nullable;
  *
  * @param formatLocation position of the format; that of the subscription if the file omits the format
  * @param draft the subscription, with defaults for omitted keys
- * @param attributes the attributes that can be changed later
  * @param byKey for each key in the file, how it changes a subscription
  */
 record DeclaredSubscription(
         Location location,
         Location endpointLocation,
         Location formatLocation,
+        Location policyLocation,
         TopicKey topic,
         Subscription.Draft draft,
-        SubscriptionAttributes attributes,
         Map<String, UnaryOperator<Subscription.Definition>> byKey)
         implements Declared {
 
     private static final String ENDPOINT = "Endpoint";
     private static final String FORMAT = "NotifyContentFormat";
+    private static final String POLICY = SubscriptionDlqPolicy.KEY;
     private static final String CREATE_AGAIN = "; delete the subscription and restart the server to create it again";
-    private static final List<String> KEYS = Stream.concat(
-                    Stream.of(SectionReader.NAME), XmlBinder.elementNames(SubscribeRequest.class).stream())
+    private static final List<String> KEYS = Stream.of(
+                    List.of(SectionReader.NAME), XmlBinder.elementNames(SubscribeRequest.class), List.of(POLICY))
+            .flatMap(List::stream)
             .toList();
     /** Lets the other keys be checked one at a time. */
     private static final Map<String, String> ANY_ENDPOINT = Map.of(ENDPOINT, "mail:directmail:x");
@@ -77,6 +83,10 @@ record DeclaredSubscription(
             only.toDraft("any"); // checks the endpoint
             return only.attributes()::applyTo;
         });
+        SubscriptionDlqPolicy policy = readPolicy(section, problems);
+        if (policy != null) {
+            byKey.put(POLICY, policy::applyTo);
+        }
         String name = reader.name(Names::checkSubscription);
         section.requiredText(ENDPOINT);
         return name == null || problems.count() > before
@@ -85,10 +95,42 @@ record DeclaredSubscription(
                         section.location(),
                         section.location(ENDPOINT),
                         section.location(FORMAT),
+                        section.location(POLICY),
                         topic,
-                        reader.read().toDraft(name),
-                        reader.read().attributes(),
+                        reader.read().toDraft(name).withDeadLetterQueue(policy == null ? null : policy.queue()),
                         byKey);
+    }
+
+    private static @Nullable SubscriptionDlqPolicy readPolicy(Section section, Problems problems) {
+        Value value = section.value(POLICY);
+        if (value == null) {
+            return null;
+        }
+        int before = problems.count();
+        Section policy = new Section(value, "the DlqPolicy of a subscription", SubscriptionDlqPolicy.MEMBERS, problems);
+        Map<String, String> members = new HashMap<>();
+        for (String key : SubscriptionDlqPolicy.MEMBERS) {
+            String text = policy.text(key);
+            if (text != null) {
+                members.put(key, text);
+            }
+        }
+        return problems.count() > before
+                ? null
+                : problems.check(
+                        section.location(POLICY), MnsException.class, () -> SubscriptionDlqPolicy.read(members));
+    }
+
+    /** @param exists tells whether a queue exists after the file is applied */
+    void checkDeadLetterQueue(Predicate<QueueKey> exists, Problems problems) {
+        String queue = draft.definition().deadLetterQueue();
+        if (queue != null) {
+            problems.check(
+                    policyLocation,
+                    MnsException.class,
+                    () -> MnsSubscriptionService.checkDeadLetterQueue(
+                            draft.endpoint(), queue, exists.test(topic.queue(queue))));
+        }
     }
 
     @Override
@@ -105,7 +147,7 @@ record DeclaredSubscription(
                 existing -> Change.of(
                         existing.definition(),
                         byKey,
-                        () -> topics.changeSubscription(topic, draft.name(), attributes::applyTo)
+                        () -> topics.changeSubscription(topic, draft.name(), before -> SectionReader.applyAll(byKey, before))
                                 .flatMap(this::in)),
                 MnsErrors::unavailable);
         if (!isSame(present.endpoint(), draft.endpoint())) {

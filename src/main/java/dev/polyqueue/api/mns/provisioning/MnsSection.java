@@ -101,6 +101,10 @@ public final class MnsSection implements DialectSection {
                     key -> engine.queues().find(key).map(Queue::definition),
                     key -> engine.topics().find(key).map(Topic::definition),
                     problems);
+            topics.values().stream()
+                    .flatMap(topic -> topic.subscriptions.stream())
+                    .forEach(subscription -> subscription.checkDeadLetterQueue(
+                            key -> queues.containsKey(key) || engine.queues().find(key).isPresent(), problems));
         }
 
         /**
@@ -205,9 +209,10 @@ public final class MnsSection implements DialectSection {
             List<DeclaredSubscription> subscriptions)
             implements Declared {
 
+        private static final String TAGS = "tags";
         private static final String SUBSCRIPTIONS = "subscriptions";
         private static final List<String> KEYS = Stream.of(
-                        SectionReader.OWN_KEYS, XmlBinder.elementNames(TopicAttributes.class), List.of(SUBSCRIPTIONS))
+                        SectionReader.OWN_KEYS, XmlBinder.elementNames(TopicAttributes.class), List.of(TAGS, SUBSCRIPTIONS))
                 .flatMap(List::stream)
                 .toList();
 
@@ -219,6 +224,10 @@ public final class MnsSection implements DialectSection {
                     new SectionReader<>(section, TopicAttributes.class, requests, problems);
             int before = problems.count();
             Map<String, UnaryOperator<TopicDefinition>> byKey = reader.readEach(Map.of(), only -> only::applyTo);
+            Map<String, String> tags = section.texts(TAGS);
+            if (tags != null) {
+                byKey.put(TAGS, definition -> definition.withTags(tags));
+            }
             List<Value> subscriptions = section.items(SUBSCRIPTIONS);
             String name = reader.name(Names::checkTopic);
             String account = reader.account(settings, accounts);
@@ -239,8 +248,11 @@ public final class MnsSection implements DialectSection {
             report.provision(
                     this,
                     () -> topics.find(key),
-                    () -> topics.create(key, attributes.definition()),
-                    present -> Change.of(present.definition(), byKey, () -> topics.change(key, attributes::applyTo)),
+                    () -> topics.create(key, SectionReader.applyAll(byKey, attributes.definition())),
+                    present -> Change.of(
+                            present.definition(),
+                            byKey,
+                            () -> topics.change(key, before -> SectionReader.applyAll(byKey, before))),
                     MnsErrors::unavailable);
             subscriptions.forEach(subscription -> subscription.apply(topics, report));
         }

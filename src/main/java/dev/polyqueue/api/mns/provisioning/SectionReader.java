@@ -40,6 +40,15 @@ record SectionReader<R>(Section section, Class<R> type, RequestReader requests, 
                 XmlBinder.elementNames(type), MnsException.class, key -> change.apply(read(List.of(key), required)));
     }
 
+    /** Changes a definition by all the keys that {@link #readEach} has found. */
+    static <D> D applyAll(Map<String, UnaryOperator<D>> byKey, D definition) {
+        D changed = definition;
+        for (UnaryOperator<D> change : byKey.values()) {
+            changed = change.apply(changed);
+        }
+        return changed;
+    }
+
     /** All keys in one request. */
     R read() {
         return read(XmlBinder.elementNames(type), Map.of());

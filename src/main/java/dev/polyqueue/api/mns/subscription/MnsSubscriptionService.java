@@ -133,6 +133,14 @@ public class MnsSubscriptionService {
             @Nullable String deadLetterQueue) {
         if (deadLetterQueue != null) {
             caller.checkMaySendTo(deadLetterQueue);
+        }
+        setAttributes(topic, name, attributes, deadLetterQueue);
+    }
+
+    /** The same on behalf of an operator, who may send to every queue. */
+    public void setAttributes(
+            TopicKey topic, String name, SubscriptionAttributes attributes, @Nullable String deadLetterQueue) {
+        if (deadLetterQueue != null) {
             Subscription subscription = get(topic).subscription(name).orElseThrow(MnsErrors::noSubscription);
             checkDeadLetterQueue(subscription.endpoint(), deadLetterQueue, exists(topic, deadLetterQueue));
         }
