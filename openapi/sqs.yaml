@@ -717,7 +717,7 @@ paths:
                 MessageAttributes: {$ref: '#/components/schemas/MessageAttributes'}
                 MessageSystemAttributes: {$ref: '#/components/schemas/MessageSystemAttributes'}
                 MessageGroupId:
-                  description: Required for FIFO queues. Stored and returned for others
+                  description: Required for FIFO queues. On standard queues, the tenant of a fair queue
                   $ref: '#/components/schemas/GroupOrDeduplicationId'
                 MessageDeduplicationId:
                   description: Required for FIFO queues without content-based deduplication. Not allowed for standard queues
@@ -830,7 +830,7 @@ paths:
                       MessageAttributes: {$ref: '#/components/schemas/MessageAttributes'}
                       MessageSystemAttributes: {$ref: '#/components/schemas/MessageSystemAttributes'}
                       MessageGroupId:
-                        description: Required for FIFO queues. Stored and returned for others
+                        description: Required for FIFO queues. On standard queues, the tenant of a fair queue
                         $ref: '#/components/schemas/GroupOrDeduplicationId'
                       MessageDeduplicationId:
                         description: >-

@@ -70,6 +70,12 @@ class PlansIT {
                     "MessageQueryRepository.COUNT_IN_FLIGHT",
                     List.of("delivery_pkey", "consumer_group_id = bucket = visible_at >")),
             Map.entry(
+                    "FairQueueRepository.COUNT_IN_FLIGHT",
+                    List.of("delivery_pkey", "consumer_group_id = bucket = visible_at >")),
+            Map.entry(
+                    "FairQueueRepository.LOCK_VISIBLE",
+                    List.of("delivery_message_group", "consumer_group_id bucket = visible_at / message_group_hash >=")),
+            Map.entry(
                     "DeliveryRepository.DELETE",
                     List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
             Map.entry(

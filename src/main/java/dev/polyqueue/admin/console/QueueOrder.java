@@ -48,7 +48,7 @@ enum QueueOrder {
      */
     Position position(Entry entry, @Nullable Depth depth, long now) {
         Queue queue = entry.queue();
-        Depth counted = depth == null ? new Depth(queue.id(), queue.key(), 0, 0, 0, 0, 0, -1) : depth;
+        Depth counted = depth == null ? new Depth(queue.id(), queue.key(), 0, 0, 0, 0, 0, 0, -1) : depth;
         List<Long> ranks = switch (this) {
             case NAME -> List.of();
             case WORST ->

@@ -209,7 +209,8 @@ class QueuesController {
         boolean isEmpty = sums[0] + sums[1] + sums[2] + sums[3] == 0;
         long oldest = roughly == null || isEmpty ? -1 : roughly.oldestSentAt();
         long blocked = roughly == null || isEmpty ? 0 : roughly.blockedMessageGroups();
-        return new Depth(queue.id(), queue.key(), sums[0], sums[1], sums[2], sums[3], blocked, oldest);
+        long noisy = roughly == null || isEmpty ? 0 : roughly.noisyMessageGroups();
+        return new Depth(queue.id(), queue.key(), sums[0], sums[1], sums[2], sums[3], blocked, noisy, oldest);
     }
 
     /**

@@ -196,10 +196,10 @@ class AccountRepository {
               SELECT * FROM unnest(:queueId::int8[], :source::int4[], :target::int4[]) AS copy(queue_id, source, target)),
             standard AS (
               INSERT INTO delivery (visible_at, id, sent_at, first_received_at, consumer_group_id, bucket, receive_count,
-                                    previous_receives, source, channel, attributes, body)
+                                    previous_receives, source, channel, message_group_hash, attributes, body)
               SELECT delivery.visible_at + :shift, delivery.id, delivery.sent_at + :shift,
                      delivery.first_received_at + :shift, copy.target, delivery.bucket, delivery.receive_count,
-                     delivery.previous_receives, delivery.source, delivery.channel,
+                     delivery.previous_receives, delivery.source, delivery.channel, delivery.message_group_hash,
                      coalesce(delivery.attributes, payload.attributes), coalesce(delivery.body, payload.body)
               FROM copy JOIN delivery ON delivery.consumer_group_id = copy.source
               LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = copy.queue_id AND payload.id = delivery.id

@@ -18,6 +18,10 @@ public record Channel(String name, int bucket) {
     public static final int NO_BUCKET = 0;
     /** The bucket of received messages without a channel or a priority. Claims read it before the new messages. */
     public static final int RECEIVED_BUCKET = -1;
+    /** Takes the place of {@link #NO_BUCKET} for messages with a message group, on standard queues without channels. */
+    public static final int GROUPED_BUCKET = -2;
+    /** Takes the place of {@link #RECEIVED_BUCKET} for those messages. */
+    public static final int GROUPED_RECEIVED_BUCKET = -3;
 
     /** The channel with the given name. */
     public static Channel named(String name) {

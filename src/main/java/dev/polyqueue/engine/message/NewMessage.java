@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param delayMillis how long it stays hidden; the queue's default is already applied
  * @param priority 1 (first) to 16, or 0 if the queue has no priorities
  * @param channel the channel to put it into, or null
- * @param messageGroup set on FIFO queues, else null
+ * @param messageGroup set on FIFO queues; on standard queues without priorities, the tenant of a fair queue, or null
  * @param deduplicationId set on FIFO queues, given by the sender or derived from the body; else null
  */
 public record NewMessage(
@@ -24,6 +24,11 @@ public record NewMessage(
 
     public static NewMessage standard(byte[] body, Attributes attributes, long delayMillis) {
         return new NewMessage(body, attributes, delayMillis, 0, null, null, null);
+    }
+
+    /** A message for a standard queue that keeps noisy message groups from delaying the others. */
+    public static NewMessage fair(byte[] body, Attributes attributes, long delayMillis, @Nullable String messageGroup) {
+        return new NewMessage(body, attributes, delayMillis, 0, null, messageGroup, null);
     }
 
     public static NewMessage fifo(
@@ -46,8 +51,11 @@ public record NewMessage(
         return body.length + attributes.valueBytes();
     }
 
-    /** The bucket to store it in: that of its channel, or its priority if it has no channel. */
+    /** The bucket to store it in: that of its channel, or of fair queues, or else its priority. */
     public int bucket() {
-        return channel == null ? priority : channel.bucket();
+        if (channel != null) {
+            return channel.bucket();
+        }
+        return priority == 0 && messageGroup != null ? Channel.GROUPED_BUCKET : priority;
     }
 }

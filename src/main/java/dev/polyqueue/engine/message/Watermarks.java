@@ -2,6 +2,7 @@ package dev.polyqueue.engine.message;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.polyqueue.engine.time.Clocks;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,7 @@ public class Watermarks {
     private static final int FULL_SCAN_PAUSE_FACTOR = 50;
     private static final int MAX_RANGES = 100_000;
 
-    private record Range(String account, int consumerGroupId, int bucket) {}
+    private record Range(String account, int consumerGroupId, int bucket, List<?> subset) {}
 
     private record Mark(long visibleAt, long id, long fullScanDue) {
 
@@ -43,8 +44,17 @@ public class Watermarks {
 
     /** Where a claim starts to read a bucket. */
     public Scan begin(ClaimRequest request, int bucket) {
+        return begin(request, bucket, List.of());
+    }
+
+    /**
+     * Where a claim starts to look for some of the rows of a bucket.
+     *
+     * @param subset says which; equal lists share a watermark
+     */
+    public Scan begin(ClaimRequest request, int bucket, List<?> subset) {
         Range range =
-                new Range(request.queue().account(), request.consumerGroup().id(), bucket);
+                new Range(request.queue().account(), request.consumerGroup().id(), bucket, subset);
         // Stored in the mark, because the claim may find enough messages before it reaches this range.
         Mark mark = marks.computeIfPresent(range, (any, known) -> known.notAfter(request.visibleSince()));
         return new Scan(range, mark == null || System.nanoTime() - mark.fullScanDue >= 0 ? null : mark);

@@ -72,13 +72,15 @@ public class MessageTransfer {
                 AND delivery.visible_at = wanted.visible_at AND delivery.id = wanted.id
               FOR UPDATE OF delivery SKIP LOCKED))
             RETURNING bucket, visible_at, id, receive_count, coalesce(first_received_at, 0), sent_at, source,
-                      channel, attributes, body
+                      channel, attributes, body, message_group_hash
             """;
 
     private static final String ORIGINS = """
             SELECT source FROM delivery WHERE consumer_group_id = :consumerGroupId AND source IS NOT NULL
             UNION SELECT source FROM fifo_delivery WHERE consumer_group_id = :consumerGroupId AND source IS NOT NULL
             """;
+
+    private record Removed(DeliveryRow row, long messageGroupHash) {}
 
     private final JdbcClient jdbc;
     private final DeliveryRepository standard;
@@ -150,17 +152,20 @@ public class MessageTransfer {
     private List<Moved> moveStandard(Queue source, List<MoveCandidate> messages, Destinations destinations, long now) {
         List<NewDelivery> rows = new ArrayList<>();
         List<Moved> moved = new ArrayList<>();
-        for (DeliveryRow row : remove(source, messages)) {
+        for (Removed removed : remove(source, messages)) {
+            DeliveryRow row = removed.row();
+            long hash = removed.messageGroupHash();
             Moved message = new Moved(
                     row.id(), ids.next(), destinations.find(row.source()).orElseThrow());
             moved.add(message);
             rows.add(new NewDelivery(
                     message.destination().primary().id(),
-                    Channel.NO_BUCKET,
+                    hash == NewDelivery.NO_MESSAGE_GROUP ? Channel.NO_BUCKET : Channel.GROUPED_BUCKET,
                     now,
                     message.newId(),
                     now,
                     row.channel(),
+                    hash,
                     row.attributes(),
                     row.body()));
         }
@@ -174,16 +179,17 @@ public class MessageTransfer {
      * Removes messages of a standard queue, except those that a consumer has received or is receiving. Returns them in
      * the order of their key.
      */
-    private List<DeliveryRow> remove(Queue source, List<MoveCandidate> messages) {
+    private List<Removed> remove(Queue source, List<MoveCandidate> messages) {
         int consumerGroupId = source.primary().id();
-        List<DeliveryRow> removed = jdbc.sql(REMOVE)
+        List<Removed> removed = jdbc.sql(REMOVE)
                 .param("consumerGroupId", ints(messages, message -> consumerGroupId))
                 .param("bucket", ints(messages, MoveCandidate::bucket))
                 .param("visibleAt", longs(messages, message -> message.key().visibleAt()))
                 .param("id", longs(messages, message -> message.key().id()))
-                .query(DeliveryRow::read)
+                .query((row, n) -> new Removed(DeliveryRow.read(row, n), row.getLong(11)))
                 .list();
-        removed.sort(Comparator.comparingLong(DeliveryRow::visibleAt).thenComparingLong(DeliveryRow::id));
+        removed.sort(Comparator.comparing(
+                Removed::row, Comparator.comparingLong(DeliveryRow::visibleAt).thenComparingLong(DeliveryRow::id)));
         return removed;
     }
 

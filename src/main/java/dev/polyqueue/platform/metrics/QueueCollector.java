@@ -55,7 +55,7 @@ final class QueueCollector implements MultiCollector {
     }
 
     private void addDepths(QueueSeries series, DepthCache.Snapshot counted) {
-        Depth others = new Depth(0, new QueueKey(Dialect.SQS, "", "", OTHERS), 0, 0, 0, 0, 0, -1);
+        Depth others = new Depth(0, new QueueKey(Dialect.SQS, "", "", OTHERS), 0, 0, 0, 0, 0, 0, -1);
         for (Depth depth : counted.depths()) {
             if (reported.hasOwnSeries(depth.queueId())) {
                 series.depth(labels(depth.key()), depth, counted.at());
@@ -96,6 +96,7 @@ final class QueueCollector implements MultiCollector {
                 a.delayed() + b.delayed(),
                 a.deadLetters() + b.deadLetters(),
                 a.blockedMessageGroups() + b.blockedMessageGroups(),
+                a.noisyMessageGroups() + b.noisyMessageGroups(),
                 a.oldestSentAt() < 0 || b.oldestSentAt() < 0
                         ? Math.max(a.oldestSentAt(), b.oldestSentAt())
                         : Math.min(a.oldestSentAt(), b.oldestSentAt()));

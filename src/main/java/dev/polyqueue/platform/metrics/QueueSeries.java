@@ -14,13 +14,14 @@ final class QueueSeries {
 
     private static final String MESSAGES = "polyqueue_queue_messages";
     private static final String AGE = "polyqueue_queue_oldest_message_age_seconds";
+    private static final String NOISY = "polyqueue_queue_noisy_message_groups";
     private static final String QUEUES = "polyqueue_queues";
     private static final String MOVED = "polyqueue_move_task_moved_messages";
     private static final String TO_MOVE = "polyqueue_move_task_messages";
 
     /** The names of all metrics, without the suffix that Prometheus adds to counters. */
     static final List<String> NAMES = Stream.concat(
-                    Stream.of(MESSAGES, AGE, QUEUES, MOVED, TO_MOVE),
+                    Stream.of(MESSAGES, AGE, NOISY, QUEUES, MOVED, TO_MOVE),
                     Stream.of(Event.values()).map(QueueSeries::name))
             .toList();
 
@@ -29,6 +30,8 @@ final class QueueSeries {
     private final GaugeSnapshot.Builder messages = gauge(MESSAGES, "messages in the queue, by state");
     private final GaugeSnapshot.Builder ages =
             gauge(AGE, "time since the oldest message in the queue was sent, 0 if the queue is empty");
+    private final GaugeSnapshot.Builder noisy =
+            gauge(NOISY, "message groups of a fair queue whose messages come after those of the others");
     private final GaugeSnapshot.Builder queues = gauge(QUEUES, "number of queues");
     private final GaugeSnapshot.Builder moved =
             gauge(MOVED, "messages that the running move tasks have moved out of the queue so far");
@@ -57,6 +60,7 @@ final class QueueSeries {
         add(messages, queue.add("state", "dead_letter"), depth.deadLetters());
         double age = depth.oldestSentAt() < 0 ? 0 : Math.max(0, now - depth.oldestSentAt()) / MILLIS;
         add(ages, queue, age);
+        add(noisy, queue, depth.noisyMessageGroups());
     }
 
     void queues(Labels dialect, long count) {
@@ -81,7 +85,7 @@ final class QueueSeries {
 
     MetricSnapshots snapshots() {
         MetricSnapshots.Builder all = MetricSnapshots.builder();
-        Stream.of(messages, ages, queues, moved, toMove).forEach(gauge -> all.metricSnapshot(gauge.build()));
+        Stream.of(messages, ages, noisy, queues, moved, toMove).forEach(gauge -> all.metricSnapshot(gauge.build()));
         events.forEach(counter -> all.metricSnapshot(counter.build()));
         return all.build();
     }

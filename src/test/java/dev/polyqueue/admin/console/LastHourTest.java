@@ -21,7 +21,7 @@ class LastHourTest {
     private long now;
     private final LastHour lastHour = new LastHour(
             () -> Optional.of(List.of(
-                    new Depth(QUEUE, new QueueKey(Dialect.SQS, "1", "here", "orders"), waiting, 0, 0, 0, 0, -1))),
+                    new Depth(QUEUE, new QueueKey(Dialect.SQS, "1", "here", "orders"), waiting, 0, 0, 0, 0, 0, -1))),
             (event, queue) -> event == Event.SENT ? sent : 0,
             () -> now);
 

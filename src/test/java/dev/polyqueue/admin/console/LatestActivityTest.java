@@ -24,7 +24,7 @@ class LatestActivityTest {
             () -> {
                 counts++;
                 return Optional.of(List.of(
-                        new Depth(QUEUE, new QueueKey(Dialect.SQS, "1", "here", "orders"), sent, 0, 0, 0, 0, -1)));
+                        new Depth(QUEUE, new QueueKey(Dialect.SQS, "1", "here", "orders"), sent, 0, 0, 0, 0, 0, -1)));
             },
             () -> Set.of(QUEUE),
             (event, queue) -> event == Event.SENT ? sent : 0,

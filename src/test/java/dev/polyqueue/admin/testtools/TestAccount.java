@@ -67,7 +67,7 @@ public final class TestAccount {
     }
 
     /** An account that exists only once, on the test's own server. */
-    static TestAccount on(TestServer server, String number) {
+    public static TestAccount on(TestServer server, String number) {
         return new TestAccount(server.url(), number);
     }
 

@@ -86,6 +86,6 @@ class ReportedQueuesTest {
     }
 
     private static Depth queue(long id, String name, long visible) {
-        return new Depth(id, new QueueKey(Dialect.SQS, "1", "r", name), visible, 0, 0, 0, 0, -1);
+        return new Depth(id, new QueueKey(Dialect.SQS, "1", "r", name), visible, 0, 0, 0, 0, 0, -1);
     }
 }

@@ -33,7 +33,7 @@ public record MessagePosition(int bucket, long visibleAt, long id, long sequence
     /** Where a message is that was just sent. */
     public static MessagePosition of(NewMessage message, SentMessage sent) {
         String group = message.messageGroup();
-        return group == null
+        return group == null || sent.sequence() == 0
                 ? standard(message.bucket(), sent.visibleAt(), sent.id())
                 : new MessagePosition(0, sent.visibleAt(), sent.id(), sent.sequence(), group);
     }

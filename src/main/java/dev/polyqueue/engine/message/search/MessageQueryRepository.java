@@ -41,9 +41,11 @@ class MessageQueryRepository {
                  AND ready_at > waiting.after AND ready_at <= waiting.until AND ready_at < 9000000000000000000
                ORDER BY ready_at LIMIT 1)
               UNION ALL
-              (SELECT visible_at FROM delivery
-               WHERE waiting.bucketing = 'NONE' AND consumer_group_id = waiting.consumer_group_id AND bucket = -1
-                 AND visible_at > waiting.after AND visible_at <= waiting.until ORDER BY visible_at LIMIT 1)
+              (SELECT earliest.visible_at FROM (VALUES (-3), (-2), (-1)) AS part(bucket) CROSS JOIN LATERAL (
+                 SELECT visible_at FROM delivery
+                 WHERE consumer_group_id = waiting.consumer_group_id AND bucket = part.bucket
+                   AND visible_at > waiting.after AND visible_at <= waiting.until ORDER BY visible_at LIMIT 1) AS earliest
+               WHERE waiting.bucketing = 'NONE')
               UNION ALL
               (SELECT visible_at FROM delivery
                WHERE waiting.bucketing IN ('NONE', 'CHANNEL') AND consumer_group_id = waiting.consumer_group_id AND bucket = waiting.bucket
@@ -172,7 +174,7 @@ class MessageQueryRepository {
 
     private static final String COUNT_IN_FLIGHT = """
             SELECT count(*) FROM delivery
-            WHERE consumer_group_id = :consumerGroupId AND bucket = -1 AND visible_at > :now AND sent_at > :sentAfter
+            WHERE consumer_group_id = :consumerGroupId AND bucket IN (-3, -1) AND visible_at > :now AND sent_at > :sentAfter
             """;
 
     private static final String COUNT_CHANNEL = """

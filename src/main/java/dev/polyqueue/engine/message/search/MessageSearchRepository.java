@@ -308,7 +308,8 @@ class MessageSearchRepository {
 
     /** When the last message that can match became visible. Those that were never received did after their delay. */
     private static long lastVisible(Queue queue, int bucket, SearchCriteria criteria) {
-        boolean neverReceived = queue.settings().bucketing() == Bucketing.NONE && bucket == Channel.NO_BUCKET;
+        boolean neverReceived = queue.settings().bucketing() == Bucketing.NONE
+                && (bucket == Channel.NO_BUCKET || bucket == Channel.GROUPED_BUCKET);
         return neverReceived && criteria.sentUntil() < Long.MAX_VALUE - MAX_DELAY_MILLIS
                 ? criteria.sentUntil() + MAX_DELAY_MILLIS
                 : Long.MAX_VALUE;

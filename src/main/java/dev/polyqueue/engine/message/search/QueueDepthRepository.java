@@ -2,6 +2,7 @@ package dev.polyqueue.engine.message.search;
 
 import dev.polyqueue.engine.database.AccountTimes;
 import dev.polyqueue.engine.database.DatabaseTimeouts;
+import dev.polyqueue.engine.message.standard.InFlightCounts;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.time.Clocks;
@@ -20,7 +21,7 @@ class QueueDepthRepository implements QueueDepths {
 
     /**
      * One row per queue: the counts of its consumer groups, the count of their dead-letter groups, the id of the oldest message,
-     * and the count of blocked message groups.
+     * and the counts of blocked and of noisy message groups.
      * For standard queues the index alone is enough. But an id has the real time of sending, so the rows are read if
      * the account has another clock.
      */
@@ -35,7 +36,13 @@ class QueueDepthRepository implements QueueDepths {
                    sum(counts.blocked),
                    min(CASE WHEN own.time IS NOT NULL THEN :now - own.time + least(
                      (SELECT min(sent_at) FROM delivery WHERE consumer_group_id = consumer_group.consumer_group_id),
-                     (SELECT min(sent_at) FROM fifo_delivery WHERE consumer_group_id = consumer_group.consumer_group_id)) END)
+                     (SELECT min(sent_at) FROM fifo_delivery WHERE consumer_group_id = consumer_group.consumer_group_id)) END),
+                   sum(CASE WHEN queue.dialect = 'SQS' AND counts.in_flight >= :noisyMessages THEN (
+                     SELECT count(*) FROM (
+                       SELECT FROM delivery
+                       WHERE consumer_group_id = consumer_group.consumer_group_id AND bucket = -3 AND visible_at > clock.now
+                       GROUP BY message_group_hash
+                       HAVING count(*) >= :noisyMessages AND count(*) * :noisyOneIn > counts.in_flight) AS noisy) END)
             FROM queue
             LEFT JOIN unnest(:accounts::text[], :times::int8[]) AS own(account, time) ON own.account = queue.account
             CROSS JOIN LATERAL (SELECT coalesce(own.time, :now) AS now) AS clock
@@ -72,6 +79,8 @@ class QueueDepthRepository implements QueueDepths {
     public List<Depth> depths() {
         return jdbc.sql(DEPTHS)
                 .params(AccountTimes.parameters(clocks.times()))
+                .param("noisyMessages", InFlightCounts.NOISY_MESSAGES)
+                .param("noisyOneIn", InFlightCounts.NOISY_ONE_IN)
                 .query((row, n) -> depth(row))
                 .list();
     }
@@ -97,6 +106,7 @@ class QueueDepthRepository implements QueueDepths {
                 row.getLong(8),
                 row.getLong(9),
                 row.getLong(11),
+                row.getLong(13),
                 oldestSentAt);
     }
 }

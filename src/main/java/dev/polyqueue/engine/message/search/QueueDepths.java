@@ -20,6 +20,7 @@ public interface QueueDepths {
      * @param delayed messages that were never received and are still hidden
      * @param deadLetters messages in the dead-letter groups of its consumer groups
      * @param blockedMessageGroups message groups of a FIFO queue whose first message is hidden
+     * @param noisyMessageGroups message groups of a standard queue whose messages come after those of the others
      * @param oldestSentAt when the oldest message was sent, epoch milliseconds of the real clock of the node that
      *     accepted it; -1 if there is none. If the account has another clock, it lies as far back in real time as the
      *     message is old by that clock
@@ -32,6 +33,7 @@ public interface QueueDepths {
             long delayed,
             long deadLetters,
             long blockedMessageGroups,
+            long noisyMessageGroups,
             long oldestSentAt) {
 
         /** The total number of messages. */

@@ -33,9 +33,11 @@ public class DeliveryRepository {
     // Also counts the queues that are as the sender knows them, so that messages reach all current consumer groups.
     private static final String INSERT = """
             WITH inserted AS (
-              INSERT INTO delivery (consumer_group_id, bucket, visible_at, id, sent_at, channel, attributes, body)
-              SELECT * FROM unnest(:consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[], :sentAt::int8[],
-                                   :channel::text[], :attributes::bytea[], :body::bytea[]))
+              INSERT INTO delivery (consumer_group_id, bucket, visible_at, id, sent_at, channel, message_group_hash, attributes, body)
+              SELECT consumer_group_id, bucket, visible_at, id, sent_at, channel, nullif(message_group_hash, 0), attributes, body
+              FROM unnest(:consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[], :sentAt::int8[],
+                          :channel::text[], :messageGroupHash::int8[], :attributes::bytea[], :body::bytea[])
+                   AS sent(consumer_group_id, bucket, visible_at, id, sent_at, channel, message_group_hash, attributes, body))
             SELECT count(*) FROM unnest(:queueId::int8[], :queueVersion::int8[]) AS known(id, version)
             JOIN queue ON queue.id = known.id AND queue.version = known.version
             """;
@@ -54,7 +56,8 @@ public class DeliveryRepository {
               SELECT bucket, visible_at, id, sent_at, receive_count - previous_receives AS receives,
                      coalesce(octet_length(body) + coalesce(octet_length(attributes), 0),
                               (SELECT octet_length(payload.body) + coalesce(octet_length(payload.attributes), 0)
-                               FROM payload WHERE payload.queue_id = :queueId AND payload.id = delivery.id)) AS bytes
+                               FROM payload WHERE payload.queue_id = :queueId AND payload.id = delivery.id)) AS bytes,
+                     message_group_hash
               FROM delivery
               WHERE consumer_group_id = :consumerGroupId AND bucket = start.bucket AND (visible_at, id) >= (start.visible_at, start.id)
                 AND visible_at <= :now AND (:anyChannel OR channel = :channel)
@@ -67,8 +70,8 @@ public class DeliveryRepository {
     private static final String CLAIM = """
             WITH claimed AS (
               UPDATE delivery
-              SET bucket = CASE WHEN :receivedApart THEN -1 ELSE delivery.bucket END, visible_at = :hiddenUntil,
-                  receive_count = receive_count + 1, first_received_at = coalesce(first_received_at, :now)
+              SET bucket = CASE WHEN NOT :receivedApart THEN delivery.bucket WHEN message_group_hash IS NULL THEN -1 ELSE -3 END,
+                  visible_at = :hiddenUntil, receive_count = receive_count + 1, first_received_at = coalesce(first_received_at, :now)
               FROM unnest(:consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[]) AS key(consumer_group_id, bucket, visible_at, id)
               WHERE delivery.consumer_group_id = key.consumer_group_id AND delivery.bucket = key.bucket
                 AND delivery.visible_at = key.visible_at AND delivery.id = key.id
@@ -134,9 +137,10 @@ public class DeliveryRepository {
                 AND delivery.visible_at = key.visible_at AND delivery.id = key.id
               RETURNING delivery.*)
             INSERT INTO delivery (consumer_group_id, bucket, visible_at, id, sent_at, receive_count, previous_receives,
-                                  first_received_at, source, channel, attributes, body)
+                                  first_received_at, source, channel, message_group_hash, attributes, body)
             SELECT :targetConsumerGroupId, removed.bucket, :now, removed.id, removed.sent_at, removed.receive_count,
-                   removed.receive_count, removed.first_received_at, :source, removed.channel, removed.attributes, removed.body
+                   removed.receive_count, removed.first_received_at, :source, removed.channel, removed.message_group_hash,
+                   removed.attributes, removed.body
             FROM removed
             """;
 
@@ -190,8 +194,20 @@ public class DeliveryRepository {
      *
      * @param receives how often it was received from the queue that it is in
      * @param bytes the size of its body and attributes
+     * @param messageGroupHash as in {@link NewDelivery}
      */
-    record Locked(DeliveryKey key, long sentAt, int receives, long bytes) {}
+    record Locked(DeliveryKey key, long sentAt, int receives, long bytes, long messageGroupHash) {
+
+        static Locked read(int consumerGroupId, ResultSet row) throws SQLException {
+            DeliveryKey key = new DeliveryKey(
+                    consumerGroupId, row.getInt(1), row.getLong(2), row.getLong(3), DeliveryKey.ANY_COUNT);
+            return new Locked(key, row.getLong(4), row.getInt(5), row.getLong(6), row.getLong(7));
+        }
+
+        boolean hasMessageGroup() {
+            return messageGroupHash != NewDelivery.NO_MESSAGE_GROUP;
+        }
+    }
 
     private final JdbcClient jdbc;
 
@@ -208,6 +224,7 @@ public class DeliveryRepository {
                 .param("id", longs(rows, NewDelivery::id))
                 .param("sentAt", longs(rows, NewDelivery::sentAt))
                 .param("channel", texts(rows, NewDelivery::channel))
+                .param("messageGroupHash", longs(rows, NewDelivery::messageGroupHash))
                 .param("attributes", bytes(rows, NewDelivery::attributes))
                 .param("body", bytes(rows, NewDelivery::body))
                 .param("queueId", longs(queues, Queue::id))
@@ -242,12 +259,7 @@ public class DeliveryRepository {
                 .param("channel", channel == null ? "" : channel.name())
                 .param("now", now)
                 .param("limit", limit)
-                .query((row, n) -> new Locked(
-                        new DeliveryKey(
-                                consumerGroupId, row.getInt(1), row.getLong(2), row.getLong(3), DeliveryKey.ANY_COUNT),
-                        row.getLong(4),
-                        row.getInt(5),
-                        row.getLong(6)))
+                .query((row, n) -> Locked.read(consumerGroupId, row))
                 .list();
     }
 

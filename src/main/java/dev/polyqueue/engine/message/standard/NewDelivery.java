@@ -1,10 +1,16 @@
 package dev.polyqueue.engine.message.standard;
 
+import dev.polyqueue.engine.message.Channel;
+import dev.polyqueue.engine.message.NewMessage;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.DigestUtils;
 
 /**
  * A row of {@code delivery} to be inserted.
  *
+ * @param messageGroupHash stands for the message group on a fair queue; {@link #NO_MESSAGE_GROUP} if there is none
  * @param attributes packed; null if there are none, or the message is in {@code payload}
  * @param body null if the message is in {@code payload}
  */
@@ -15,5 +21,19 @@ public record NewDelivery(
         long id,
         long sentAt,
         @Nullable String channel,
+        long messageGroupHash,
         byte @Nullable [] attributes,
-        byte @Nullable [] body) {}
+        byte @Nullable [] body) {
+
+    public static final long NO_MESSAGE_GROUP = 0;
+
+    /** From 1 to 2^62. Groups with the same hash would share their turn in a fair queue, and nothing else. */
+    static long messageGroupHash(NewMessage message) {
+        String group = message.messageGroup();
+        if (group == null || message.bucket() != Channel.GROUPED_BUCKET) {
+            return NO_MESSAGE_GROUP;
+        }
+        byte[] digest = DigestUtils.md5Digest(group.getBytes(StandardCharsets.UTF_8));
+        return (ByteBuffer.wrap(digest).getLong() >>> 2) + 1;
+    }
+}

@@ -12,13 +12,14 @@ import dev.polyqueue.engine.message.standard.DeliveryRepository.Locked;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,13 +28,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class StandardClaim {
 
-    /** In the order in which they are read. */
-    private static final List<Integer> PLAIN_BUCKETS = List.of(Channel.RECEIVED_BUCKET, Channel.NO_BUCKET);
+    /** In the order in which they are read. Those of fair queues come first, so that a claim notices if they are in use. */
+    private static final List<Integer> PLAIN_BUCKETS = List.of(
+            Channel.GROUPED_RECEIVED_BUCKET, Channel.GROUPED_BUCKET, Channel.RECEIVED_BUCKET, Channel.NO_BUCKET);
+
+    private static final List<Integer> UNGROUPED_BUCKETS = List.of(Channel.RECEIVED_BUCKET, Channel.NO_BUCKET);
 
     private static final List<Integer> PRIORITY_BUCKETS =
             IntStream.rangeClosed(0, 16).boxed().toList();
 
     private final DeliveryRepository deliveries;
+    private final FairQueues fairQueues;
     private final Watermarks watermarks;
     private final ClaimRequest request;
     private final Bucketing bucketing;
@@ -48,8 +53,15 @@ final class StandardClaim {
     /** Whether it has stopped although more messages may be visible. */
     private boolean stopped;
 
-    StandardClaim(DeliveryRepository deliveries, Watermarks watermarks, ClaimRequest request, long now, long maxBytes) {
+    StandardClaim(
+            DeliveryRepository deliveries,
+            FairQueues fairQueues,
+            Watermarks watermarks,
+            ClaimRequest request,
+            long now,
+            long maxBytes) {
         this.deliveries = deliveries;
+        this.fairQueues = fairQueues;
         this.watermarks = watermarks;
         this.request = request;
         this.bucketing = request.queue().settings().bucketing();
@@ -96,12 +108,27 @@ final class StandardClaim {
     private void serve(List<Integer> buckets, int receivers) {
         int wanted = Arrays.stream(request.limits(), shares.size(), shares.size() + receivers)
                 .sum();
-        List<Delivery> claimed = claim(choose(lock(buckets, wanted), wanted));
+        List<Delivery> claimed = claim(next(buckets, wanted));
         for (int from = 0; from < claimed.size(); ) {
             int to = Math.min(from + request.limits()[shares.size()], claimed.size());
             shares.add(List.copyOf(claimed.subList(from, to)));
             from = to;
         }
+    }
+
+    /** The deliveries to claim, in the order of the response. That is the order of sending, unless buckets or noisy groups decide. */
+    private List<DeliveryKey> next(List<Integer> buckets, int wanted) {
+        List<Locked> locked = lock(buckets, wanted);
+        if (locked.size() >= wanted && locked.get(0).hasMessageGroup()) {
+            List<Locked> oldest = Stream.concat(
+                            locked.stream().filter(Locked::hasMessageGroup), lock(UNGROUPED_BUCKETS, wanted).stream())
+                    .toList();
+            return choose(fairQueues.choose(request, now, oldest, wanted, this::isDeliverable), wanted);
+        }
+        List<DeliveryKey> keys = choose(locked, wanted);
+        return bucketing == Bucketing.NONE
+                ? keys.stream().sorted(Comparator.comparingLong(DeliveryKey::id)).toList()
+                : keys;
     }
 
     private List<Locked> lock(List<Integer> buckets, int wanted) {
@@ -113,7 +140,7 @@ final class StandardClaim {
         if (bucketing != Bucketing.CHANNEL) {
             recordWatermarks(scans, locked, wanted);
         }
-        boolean obstructed = locked.stream().anyMatch(row -> isExpired(row) || isExhausted(row));
+        boolean obstructed = !locked.stream().allMatch(this::isDeliverable);
         return obstructed && locked.size() == wanted
                 ? deliveries.lockVisible(request, scans, now, wanted + ClaimResult.MAX_REMOVALS)
                 : locked;
@@ -187,6 +214,10 @@ final class StandardClaim {
         }
     }
 
+    private boolean isDeliverable(Locked row) {
+        return !isExpired(row) && !isExhausted(row);
+    }
+
     private boolean isExpired(Locked row) {
         return row.sentAt() <= request.queue().expiredUntil(now);
     }
@@ -195,16 +226,15 @@ final class StandardClaim {
         return target != null && row.receives() >= target.maxReceiveCount();
     }
 
-    /** Returns the deliveries in the order of sending, unless the buckets have a meaning. */
+    /** Returns the deliveries in the order of the keys. */
     private List<Delivery> claim(List<DeliveryKey> keys) {
         if (keys.isEmpty()) {
             return List.of();
         }
         Map<Long, DeliveryRow> rows = new HashMap<>();
         deliveries.claim(request, keys, now).forEach(row -> rows.put(row.id(), row));
-        LongStream ids = keys.stream().mapToLong(DeliveryKey::id);
-        return (bucketing == Bucketing.NONE ? ids.sorted() : ids)
-                .mapToObj(id -> Objects.requireNonNull(rows.get(id)))
+        return keys.stream()
+                .map(key -> Objects.requireNonNull(rows.get(key.id())))
                 .map(row ->
                         request.delivery(row.message(), row.bucket(), row.receiveCount(), row.firstReceivedAt(), now))
                 .toList();

@@ -24,11 +24,13 @@ import org.springframework.stereotype.Component;
 public class StandardMessages {
 
     private final DeliveryRepository deliveries;
+    private final FairQueues fairQueues;
     private final Watermarks watermarks;
     private final UniqueIds ids;
 
-    StandardMessages(DeliveryRepository deliveries, Watermarks watermarks, UniqueIds ids) {
+    StandardMessages(DeliveryRepository deliveries, FairQueues fairQueues, Watermarks watermarks, UniqueIds ids) {
         this.deliveries = deliveries;
+        this.fairQueues = fairQueues;
         this.watermarks = watermarks;
         this.ids = ids;
     }
@@ -56,6 +58,7 @@ public class StandardMessages {
                         id,
                         now,
                         message.channel() == null ? null : message.channel().name(),
+                        NewDelivery.messageGroupHash(message),
                         shared ? null : attributes,
                         shared ? null : message.body()));
             }
@@ -75,13 +78,13 @@ public class StandardMessages {
 
     /** @param maxBytes how much of bodies and attributes to read at most */
     public ClaimResult claim(ClaimRequest request, long now, long maxBytes) {
-        return new StandardClaim(deliveries, watermarks, request, now, maxBytes).run();
+        return new StandardClaim(deliveries, fairQueues, watermarks, request, now, maxBytes).run();
     }
 
     /** Stores and deletes a message that belongs to no queue. */
     public void probe() {
         long id = ids.next();
-        deliveries.insert(List.of(), List.of(new NewDelivery(0, 0, 0, id, 0, null, null, new byte[0])));
+        deliveries.insert(List.of(), List.of(new NewDelivery(0, 0, 0, id, 0, null, 0, null, new byte[0])));
         deliveries.delete(List.of(new DeliveryKey(0, 0, 0, id, DeliveryKey.ANY_COUNT)));
     }
 }

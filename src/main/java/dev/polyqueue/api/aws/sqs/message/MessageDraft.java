@@ -129,7 +129,7 @@ record MessageDraft(
             if (messageGroupId != null) {
                 system.put(MESSAGE_GROUP_ID, messageGroupId);
             }
-            return NewMessage.standard(text.bytes(), attributes(user, system), delay);
+            return NewMessage.fair(text.bytes(), attributes(user, system), delay, messageGroupId);
         }
         String id = deduplicationId != null ? deduplicationId : Digests.sha256(text.bytes());
         system.put(MESSAGE_DEDUPLICATION_ID, id);

@@ -1,0 +1,115 @@
+package dev.polyqueue.engine.message.standard;
+
+import static dev.polyqueue.engine.database.SqlArrays.ints;
+import static dev.polyqueue.engine.database.SqlArrays.longs;
+
+import dev.polyqueue.engine.message.ClaimRequest;
+import dev.polyqueue.engine.message.Watermarks.Scan;
+import dev.polyqueue.engine.message.standard.DeliveryRepository.Locked;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/** The statements that a claim on a standard queue needs only if messages have a message group. */
+@Repository
+class FairQueueRepository {
+
+    /** How many deliveries of a minute are compared by age, beyond those that are wanted. Other nodes may have locked some. */
+    private static final int SPARE_CANDIDATES = 256;
+
+    private static final String COUNT_IN_FLIGHT = """
+            SELECT coalesce(message_group_hash, 0), count(*), sum(count(*)) OVER () FROM delivery
+            WHERE consumer_group_id = :consumerGroupId AND bucket IN (-3, -1) AND visible_at > :now AND sent_at > :sentAfter
+            GROUP BY message_group_hash ORDER BY count(*) DESC LIMIT 128
+            """;
+
+    // Steps through the minutes in which deliveries became visible until it has enough. In each, it reads only the
+    // wanted ranges of the index. Messages with a group are in queues with one consumer group, and so never in payload.
+    private static final String LOCK_VISIBLE = """
+            SELECT visible.*, next.first_visible_at
+            FROM unnest(:bucket::int4[], :startVisibleAt::int8[]) AS start(bucket, visible_at)
+            CROSS JOIN LATERAL (
+              WITH RECURSIVE walk AS (
+                (SELECT visible_at / 60000 AS minute FROM delivery
+                 WHERE consumer_group_id = :consumerGroupId AND bucket = start.bucket
+                   AND visible_at BETWEEN start.visible_at AND :now ORDER BY visible_at LIMIT 1)
+                UNION ALL
+                SELECT (SELECT visible_at / 60000 FROM delivery
+                        WHERE consumer_group_id = :consumerGroupId AND bucket = start.bucket
+                          AND visible_at BETWEEN (walk.minute + 1) * 60000 AND :now ORDER BY visible_at LIMIT 1)
+                FROM walk WHERE walk.minute IS NOT NULL)
+              SELECT minute FROM walk WHERE minute IS NOT NULL) AS used
+            CROSS JOIN LATERAL (
+              SELECT candidate.*,
+                     CASE WHEN count(*) OVER () < :candidates OR wanted.low = wanted.high AND cardinality(:low::int8[]) = 1
+                          THEN candidate.visible_at ELSE used.minute * 60000 END AS first_visible_at
+              FROM unnest(:low::int8[], :high::int8[]) AS wanted(low, high)
+              CROSS JOIN LATERAL (
+                SELECT visible_at, id FROM delivery
+                WHERE consumer_group_id + 0 = :consumerGroupId AND bucket = start.bucket AND visible_at / 60000 = used.minute
+                  AND message_group_hash BETWEEN wanted.low AND wanted.high AND visible_at BETWEEN start.visible_at AND :now
+                ORDER BY message_group_hash, visible_at, id LIMIT :candidates) AS candidate
+              ORDER BY candidate.visible_at, candidate.id) AS next
+            CROSS JOIN LATERAL (
+              SELECT bucket, visible_at, id, sent_at, receive_count - previous_receives AS receives,
+                     octet_length(body) + coalesce(octet_length(attributes), 0) AS bytes, message_group_hash
+              FROM delivery
+              WHERE consumer_group_id = :consumerGroupId AND bucket = start.bucket AND visible_at = next.visible_at AND id = next.id
+              FOR UPDATE SKIP LOCKED) AS visible
+            LIMIT :limit
+            """;
+
+    /** @param firstVisibleAt if it is the first of its bucket, no delivery of the wanted groups became visible earlier */
+    record Found(Locked row, long firstVisibleAt) {}
+
+    private final JdbcClient jdbc;
+
+    FairQueueRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    InFlightCounts countInFlight(ClaimRequest request, long now) {
+        Map<Long, Long> byGroup = new HashMap<>();
+        List<Long> totals = jdbc.sql(COUNT_IN_FLIGHT)
+                .param("consumerGroupId", request.consumerGroup().id())
+                .param("now", now)
+                .param("sentAfter", request.queue().expiredUntil(now))
+                .query((row, n) -> {
+                    byGroup.put(row.getLong(1), row.getLong(2));
+                    return row.getLong(3);
+                })
+                .list();
+        byGroup.remove(NewDelivery.NO_MESSAGE_GROUP);
+        return new InFlightCounts(totals.isEmpty() ? 0 : totals.get(0), byGroup);
+    }
+
+    /**
+     * Locks the oldest visible deliveries of some message groups that nobody else has locked, the first bucket first. If hundreds of
+     * several groups became visible within a minute, they may be any of that minute.
+     *
+     * @param start the time from which to read a bucket
+     */
+    List<Found> lockVisible(
+            ClaimRequest request,
+            List<Scan> scans,
+            ToLongFunction<Scan> start,
+            List<HashRange> groups,
+            long now,
+            int limit) {
+        int consumerGroupId = request.consumerGroup().id();
+        return jdbc.sql(LOCK_VISIBLE)
+                .param("consumerGroupId", consumerGroupId)
+                .param("bucket", ints(scans, Scan::bucket))
+                .param("startVisibleAt", longs(scans, start))
+                .param("low", longs(groups, HashRange::low))
+                .param("high", longs(groups, HashRange::high))
+                .param("now", now)
+                .param("candidates", limit + SPARE_CANDIDATES)
+                .param("limit", limit)
+                .query((row, n) -> new Found(Locked.read(consumerGroupId, row), row.getLong(8)))
+                .list();
+    }
+}

@@ -1,0 +1,70 @@
+package dev.polyqueue.engine.message.standard;
+
+import dev.polyqueue.engine.message.Channel;
+import dev.polyqueue.engine.message.ClaimRequest;
+import dev.polyqueue.engine.message.ClaimResult;
+import dev.polyqueue.engine.message.Watermarks;
+import dev.polyqueue.engine.message.Watermarks.Scan;
+import dev.polyqueue.engine.message.standard.DeliveryRepository.Locked;
+import dev.polyqueue.engine.message.standard.FairQueueRepository.Found;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import org.springframework.stereotype.Component;
+
+/** Gives {@link FairOrder} what it needs from the database. */
+@Component
+class FairQueues {
+
+    private static final List<Integer> BUCKETS = List.of(Channel.GROUPED_RECEIVED_BUCKET, Channel.GROUPED_BUCKET);
+
+    private final FairQueueRepository repository;
+    private final Watermarks watermarks;
+    private final InFlightCache inFlight = new InFlightCache(System::nanoTime);
+
+    FairQueues(FairQueueRepository repository, Watermarks watermarks) {
+        this.repository = repository;
+        this.watermarks = watermarks;
+    }
+
+    /**
+     * Returns locked deliveries in the order of {@link FairOrder#choose}.
+     *
+     * @param oldest begins with the oldest delivery that has a message group
+     */
+    List<Locked> choose(
+            ClaimRequest request, long now, List<Locked> oldest, int wanted, Predicate<Locked> isDeliverable) {
+        InFlightCounts counts =
+                inFlight.get(request.consumerGroup().id(), now, () -> repository.countInFlight(request, now));
+        DeliveryKey first = oldest.get(0).key();
+        return new FairOrder(counts, isDeliverable, groups -> {
+                    List<Locked> locked = lock(request, now, first, groups, wanted);
+                    return locked.size() == wanted && !locked.stream().allMatch(isDeliverable)
+                            ? lock(request, now, first, groups, wanted + ClaimResult.MAX_REMOVALS)
+                            : locked;
+                })
+                .choose(oldest, wanted);
+    }
+
+    /** @param first nothing before it can be locked */
+    private List<Locked> lock(ClaimRequest request, long now, DeliveryKey first, List<HashRange> groups, int limit) {
+        List<Scan> scans = BUCKETS.subList(BUCKETS.indexOf(first.bucket()), BUCKETS.size()).stream()
+                .map(bucket -> watermarks.begin(request, bucket, groups))
+                .toList();
+        ToLongFunction<Scan> start =
+                scan -> Math.max(scan.startVisibleAt(), scan.bucket() == first.bucket() ? first.visibleAt() : 0);
+        List<Found> found = repository.lockVisible(request, scans, start, groups, now, limit);
+        for (Scan scan : scans) {
+            Optional<Found> earliest = found.stream()
+                    .filter(each -> each.row().key().bucket() == scan.bucket())
+                    .findFirst();
+            if (earliest.isPresent()) {
+                scan.found(earliest.get().firstVisibleAt(), 0, now);
+            } else if (found.size() < limit || found.get(0).row().key().bucket() > scan.bucket()) {
+                scan.foundNothing(now);
+            }
+        }
+        return found.stream().map(Found::row).toList();
+    }
+}
