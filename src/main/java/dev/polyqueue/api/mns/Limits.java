@@ -1,5 +1,7 @@
 package dev.polyqueue.api.mns;
 
+import java.time.Duration;
+
 /** The limits that apply to several requests (contract section 6). Times are in seconds. */
 public final class Limits {
 
@@ -7,6 +9,11 @@ public final class Limits {
     public static final int MAX_DELAY = 604_800;
 
     public static final int MAX_VISIBILITY_TIMEOUT = 43_200;
+
+    public static final int MIN_RETENTION = 60;
+
+    /** The service's current maximum. Older clients of the API of 2015 ask for more. */
+    public static final int MAX_RETENTION = 604_800;
 
     /** The longest wait of a long poll. */
     public static final int MAX_WAIT = 30;
@@ -27,6 +34,9 @@ public final class Limits {
 
     /** The priority of messages that do not specify one, between 1, the highest, and 16. */
     public static final int DEFAULT_PRIORITY = 8;
+
+    /** How far the time of a signature may be from that of the server. */
+    public static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(15);
 
     private Limits() {}
 }

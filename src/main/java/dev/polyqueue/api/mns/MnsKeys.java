@@ -44,7 +44,9 @@ public final class MnsKeys implements KeyFormat<String> {
             "SetSubscriptionAttributes",
             "SetTopicAttributes",
             "Subscribe",
-            "Unsubscribe");
+            "TagResources",
+            "Unsubscribe",
+            "UntagResources");
 
     /** @throws dev.polyqueue.platform.settings.BadSetting if an entry is incomplete or a duplicate */
     static Map<String, Key<String>> of(List<KeySetting> settings) {

@@ -4,7 +4,7 @@
  * <p>Every operation is a method of a controller in {@code queue}, {@code message}, {@code topic}, {@code subscription} or
  * {@code account}, beside its records and its service. {@code web} connects them to Spring MVC and Spring Security,
  * {@code xml} binds documents to records, {@code error} defines all errors, and {@code push} delivers published messages.
- * This package has what they share.
+ * {@code management} is a second API for the same resources. This package has what they all share.
  */
 @NullMarked
 package dev.polyqueue.api.mns;

@@ -7,6 +7,7 @@ public enum ApiDocument {
     SQS("Amazon SQS", "sqs"),
     OCI_QUEUE("OCI Queue", "oci-queue"),
     MNS("Alibaba Cloud MNS", "mns"),
+    MNS_MANAGEMENT("Alibaba Cloud MNS: management", "mns-open"),
     CONSOLE("Console", "console"),
     TEST_TOOLS("Test tools", "test-tools"),
     SERVER("Server", "server");

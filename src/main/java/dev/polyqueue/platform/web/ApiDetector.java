@@ -21,6 +21,9 @@ public interface ApiDetector {
     /** Detectors with a higher number are not asked for {@link ServerPaths}. */
     int SERVER_PATHS = 300;
 
+    /** Before SQS, whose query protocol has the same form and the same names of actions. */
+    int MNS_MANAGEMENT = 350;
+
     /** Recognized by its signature, its version header or a complete MNS path. */
     int MNS = 400;
 

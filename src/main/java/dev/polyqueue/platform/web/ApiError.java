@@ -8,4 +8,9 @@ public interface ApiError {
 
     /** The text for humans. May quote the request, with its secrets. */
     String message();
+
+    /** Whether the caller is unknown or not allowed, although the status is neither 401 nor 403. */
+    default boolean isDenial() {
+        return false;
+    }
 }

@@ -22,6 +22,7 @@ public final class RequestObserver implements MeterBinder {
             .mapToObj(Duration::ofMillis)
             .toArray(Duration[]::new);
     private static final String[] OUTCOMES = {"success", "client_error", "server_error", "denied"};
+    private static final int DENIED = 3;
 
     private final Dialect api;
     private final String dialect;
@@ -52,9 +53,13 @@ public final class RequestObserver implements MeterBinder {
 
     /** Records a request whose answer has been handed to the web server. */
     void answered(ObservedRequest request) {
+        record(request, outcome(request.status));
+    }
+
+    private void record(ObservedRequest request, int outcome) {
         MeterRegistry meters = registry;
         if (meters != null) {
-            timer(meters, request.action, outcome(request.status)).record(request.nanos, TimeUnit.NANOSECONDS);
+            timer(meters, request.action, outcome).record(request.nanos, TimeUnit.NANOSECONDS);
         }
         Tracer traces = tracer;
         if (traces != null) {
@@ -63,8 +68,9 @@ public final class RequestObserver implements MeterBinder {
     }
 
     void failed(ObservedRequest request, Throwable failure) {
-        answered(request);
-        if (isDenied(request.status)) {
+        int outcome = failure instanceof ApiError error && error.isDenial() ? DENIED : outcome(request.status);
+        record(request, outcome);
+        if (outcome == DENIED) {
             refusals.refused(request.action, request.request.remoteHost(), String.valueOf(failure.getMessage()));
         }
     }
@@ -72,7 +78,7 @@ public final class RequestObserver implements MeterBinder {
     /** Returns an index in {@link #OUTCOMES}. */
     private static int outcome(int status) {
         if (isDenied(status)) {
-            return 3;
+            return DENIED;
         }
         return status < 400 ? 0 : status < 500 ? 1 : 2;
     }

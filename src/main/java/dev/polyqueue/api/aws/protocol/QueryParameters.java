@@ -2,6 +2,7 @@ package dev.polyqueue.api.aws.protocol;
 
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsException;
+import dev.polyqueue.platform.web.FormDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -47,9 +48,10 @@ public final class QueryParameters {
     public static QueryParameters of(@Nullable String query, byte[] form) {
         QueryParameters root = new QueryParameters();
         if (query != null) {
-            new FormDecoder(query.getBytes(StandardCharsets.ISO_8859_1)).decode(root::add);
+            new FormDecoder(query.getBytes(StandardCharsets.ISO_8859_1), AwsError.NOT_A_FORM::exception)
+                    .decode(root::add);
         }
-        new FormDecoder(form).decode(root::add);
+        new FormDecoder(form, AwsError.NOT_A_FORM::exception).decode(root::add);
         return root;
     }
 

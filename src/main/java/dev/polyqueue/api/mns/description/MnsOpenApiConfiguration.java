@@ -22,6 +22,7 @@ class MnsOpenApiConfiguration {
         XmlSchemas schemas = new XmlSchemas();
         return ApiDocument.MNS
                 .generatedFrom(MnsCaller.class.getPackageName())
+                .packagesToExclude(MnsCaller.class.getPackageName() + ".management")
                 .addOperationCustomizer(schemas)
                 .addOpenApiCustomizer(schemas)
                 .build();

@@ -9,6 +9,7 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.topic.Publication;
 import dev.polyqueue.engine.topic.Push;
 import dev.polyqueue.engine.topic.PushSender;
+import dev.polyqueue.engine.topic.PushSender.Failure;
 import dev.polyqueue.engine.topic.Subscription;
 import java.time.InstantSource;
 import java.util.Map;
@@ -22,7 +23,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
-import org.springframework.util.StringUtils;
 
 /** Delivers messages of MNS topics to their subscribers. */
 @Component
@@ -93,7 +93,7 @@ class MnsPushSender implements PushSender {
     /** Posts messages to HTTP endpoints. Those for mail, SMS and push endpoints are only logged (contract section 4.5). */
     @Override
     public CompletableFuture<Boolean> send(Push push) {
-        if (StringUtils.startsWithIgnoreCase(push.subscription().endpoint().address(), "http")) {
+        if (HttpAddress.of(push.subscription().endpoint().address()).isPresent()) {
             return client.post(() -> request(push))
                     .whenComplete((taken, failure) -> logResult(push, failure))
                     .thenApply(taken -> true);

@@ -4,6 +4,7 @@ import dev.polyqueue.api.mns.Creation;
 import dev.polyqueue.api.mns.Listing;
 import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.api.mns.error.MnsErrors;
+import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.Dialect;
@@ -106,11 +107,11 @@ public class MnsQueueService {
         return queues.find(key).isPresent();
     }
 
-    CompletableFuture<QueueMeta> getAttributes(Queue queue) {
+    public CompletableFuture<QueueMeta> getAttributes(Queue queue) {
         return meta(queue, null);
     }
 
-    void delete(QueueKey key) {
+    public void delete(QueueKey key) {
         queues.delete(key);
     }
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param delayMessages delayed and never received
  */
 @XmlRoot("Queue")
-record QueueMeta(
+public record QueueMeta(
         @Nullable String queueURL,
         String queueName,
         long createTime,

@@ -5,6 +5,7 @@ import dev.polyqueue.api.mns.Listing;
 import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.api.mns.Names;
 import dev.polyqueue.api.mns.error.MnsErrors;
+import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.push.PushPolicy;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
@@ -158,7 +159,7 @@ public class MnsSubscriptionService {
         }
     }
 
-    void unsubscribe(TopicKey topic, String name) {
+    public void unsubscribe(TopicKey topic, String name) {
         topics.unsubscribe(topic, name);
     }
 

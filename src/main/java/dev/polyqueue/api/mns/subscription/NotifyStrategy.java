@@ -3,7 +3,7 @@ package dev.polyqueue.api.mns.subscription;
 import dev.polyqueue.engine.topic.RetrySchedule;
 
 /** How failed deliveries are retried. */
-enum NotifyStrategy {
+public enum NotifyStrategy {
     BACKOFF_RETRY(RetrySchedule.BACKOFF),
     EXPONENTIAL_DECAY_RETRY(RetrySchedule.EXPONENTIAL_DECAY);
 

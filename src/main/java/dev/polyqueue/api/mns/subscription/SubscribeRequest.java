@@ -3,6 +3,7 @@ package dev.polyqueue.api.mns.subscription;
 import dev.polyqueue.api.mns.Limits;
 import dev.polyqueue.api.mns.Names;
 import dev.polyqueue.api.mns.error.MnsErrors;
+import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.push.HttpAddress;
 import dev.polyqueue.api.mns.push.NotifyContentFormat;
 import dev.polyqueue.api.mns.xml.XmlRoot;
@@ -63,15 +64,21 @@ public record SubscribeRequest(
      * @throws MnsException if MNS has no such kind of endpoint
      */
     public Subscription.Draft toDraft(String name) {
+        return toDraft(name, parseEndpoint(endpoint.strip()));
+    }
+
+    /** The subscription of an endpoint that the caller has parsed. */
+    public Subscription.Draft toDraft(String name, Subscription.Endpoint parsed) {
         return new Subscription.Draft(
                 name,
-                parse(endpoint.strip()),
+                parsed,
                 Objects.requireNonNullElse(notifyContentFormat, NotifyContentFormat.XML)
                         .name(),
                 attributes().applyTo(DEFAULTS));
     }
 
-    private static Subscription.Endpoint parse(String address) {
+    /** @throws MnsException if the API of 2015 has no such kind of endpoint */
+    public static Subscription.Endpoint parseEndpoint(String address) {
         Matcher queue = QUEUE.matcher(address);
         if (queue.matches()) {
             return new Subscription.Endpoint(address, Names.checkQueue(queue.group(1)));

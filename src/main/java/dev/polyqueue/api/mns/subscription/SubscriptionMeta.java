@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastModifyTime in seconds since 1970
  */
 @XmlRoot("Subscription")
-record SubscriptionMeta(
+public record SubscriptionMeta(
         @Nullable String subscriptionURL,
         String subscriptionName,
         String subscriber,
@@ -32,7 +32,7 @@ record SubscriptionMeta(
         long lastModifyTime)
         implements ListedSubscription {
 
-    static SubscriptionMeta of(@Nullable String url, TopicKey topic, Subscription subscription) {
+    public static SubscriptionMeta of(@Nullable String url, TopicKey topic, Subscription subscription) {
         return new SubscriptionMeta(
                 url,
                 subscription.name(),

@@ -6,6 +6,7 @@ import dev.polyqueue.api.mns.Ids;
 import dev.polyqueue.api.mns.Listing;
 import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.api.mns.error.MnsErrors;
+import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.message.MessageContent;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.queue.Dialect;
@@ -64,7 +65,7 @@ public class MnsTopicService {
         });
     }
 
-    void setAttributes(TopicKey key, TopicAttributes attributes) {
+    public void setAttributes(TopicKey key, TopicAttributes attributes) {
         if (topics.change(key, attributes::applyTo).isEmpty()) {
             throw MnsErrors.noTopic();
         }
@@ -76,7 +77,7 @@ public class MnsTopicService {
                 .thenApply(counts -> TopicMeta.of(null, topic, counts.getOrDefault(topic.id(), 0L)));
     }
 
-    void delete(TopicKey key) {
+    public void delete(TopicKey key) {
         topics.delete(key);
     }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param messageCount messages that some subscriptions have not received yet
  */
 @XmlRoot("Topic")
-record TopicMeta(
+public record TopicMeta(
         @Nullable String topicURL,
         String topicName,
         long createTime,
@@ -27,7 +27,7 @@ record TopicMeta(
         boolean loggingEnabled)
         implements ListedTopic {
 
-    static TopicMeta of(@Nullable String url, Topic topic, long messageCount) {
+    public static TopicMeta of(@Nullable String url, Topic topic, long messageCount) {
         return new TopicMeta(
                 url,
                 topic.key().name(),

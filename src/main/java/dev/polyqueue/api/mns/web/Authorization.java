@@ -1,8 +1,9 @@
 package dev.polyqueue.api.mns.web;
 
+import dev.polyqueue.api.mns.Digest;
 import dev.polyqueue.api.mns.error.MnsErrors;
+import dev.polyqueue.api.mns.error.MnsException;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
@@ -12,8 +13,6 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.springframework.web.util.UriUtils;
 
 /** The parsed {@code Authorization} header, and how its signature is computed (contract sections 1.5 and 1.6). */
@@ -67,7 +66,7 @@ sealed interface Authorization {
         @Override
         public String sign(SignedRequest request, String secret) {
             byte[] key = secret.getBytes(StandardCharsets.UTF_8);
-            return Base64.getEncoder().encodeToString(hmac("HmacSHA1", key, stringToSign(request)));
+            return Base64.getEncoder().encodeToString(Digest.hmac("HmacSHA1", key, stringToSign(request)));
         }
     }
 
@@ -125,19 +124,9 @@ sealed interface Authorization {
         public String sign(SignedRequest request, String secret) {
             byte[] key = (version + secret).getBytes(StandardCharsets.UTF_8);
             for (String part : new String[] {date, region, SERVICE, terminator(), stringToSign(request)}) {
-                key = hmac("HmacSHA256", key, part);
+                key = Digest.hmac("HmacSHA256", key, part);
             }
             return HexFormat.of().formatHex(key);
-        }
-    }
-
-    private static byte[] hmac(String algorithm, byte[] key, String text) {
-        try {
-            Mac mac = Mac.getInstance(algorithm);
-            mac.init(new SecretKeySpec(key, algorithm));
-            return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
-        } catch (GeneralSecurityException missingAlgorithm) {
-            throw new IllegalStateException(missingAlgorithm);
         }
     }
 }

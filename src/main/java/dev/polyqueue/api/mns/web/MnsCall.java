@@ -1,7 +1,6 @@
 package dev.polyqueue.api.mns.web;
 
 import dev.polyqueue.api.mns.Ids;
-import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.error.MnsException;
@@ -10,27 +9,21 @@ import dev.polyqueue.api.mns.xml.XmlBinder;
 import dev.polyqueue.api.mns.xml.XmlElement;
 import dev.polyqueue.api.mns.xml.XmlReader;
 import dev.polyqueue.api.mns.xml.XmlWriter;
-import dev.polyqueue.engine.account.Account;
-import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.platform.web.ApiCall;
 import dev.polyqueue.platform.web.ApiRequest;
 import dev.polyqueue.platform.web.ApiResponse;
 import dev.polyqueue.platform.web.CallerAddress;
-import dev.polyqueue.security.keys.Key;
-import dev.polyqueue.security.keys.Rights;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 
 /**
- * An MNS request. It is checked in the order of contract section 1.12: route and version here, then the credentials by
+ * A request to the API of 2015. It is checked in the order of contract section 1.12: route and version here, then the credentials by
  * {@link MnsAuthenticator}, then the arguments of the controller method from left to right.
  */
-final class MnsCall extends ApiCall {
+final class MnsCall extends AlibabaCall {
 
     static final String VERSION_HEADER = "x-mns-version";
     private static final String VERSION = "2015-06-06";
@@ -38,22 +31,16 @@ final class MnsCall extends ApiCall {
     /** Enough for a batch of 64 KB with every character written as a character reference, plus its markup. */
     private static final int MAX_BODY_BYTES = 1 << 20;
 
-    private static final Pattern CLOUD_HOST =
-            Pattern.compile("[^:]*://([0-9]{1,20})\\.mns\\.([a-z0-9-]{1,60}?)(-internal(-vpc)?)?([.:/].*)?");
-
     /** The start of an {@code Authorization} header of either version. */
-    private static final Pattern ACCOUNT_KEY = Pattern.compile("\\S+\\s+(?:Credential=)?([0-9]{12})[:/]");
+    private static final Pattern KEY_ID = Pattern.compile("\\S+\\s+(?:Credential=)?([^:/]+)[:/]");
 
-    private final MnsSettings settings;
     private final String requestId = Ids.newRequestId();
     private MnsPath path = new MnsPath("", "/");
     private Query query = new Query(Map.of());
     private @Nullable XmlElement document;
-    private @Nullable MnsCaller caller;
 
     MnsCall(ApiRequest request, MnsSettings settings) {
-        super(Dialect.MNS, request);
-        this.settings = settings;
+        super(request, settings);
     }
 
     @Override
@@ -122,58 +109,16 @@ final class MnsCall extends ApiCall {
         return document;
     }
 
-    /**
-     * The caller, once Spring Security has accepted the request.
-     *
-     * @throws MnsException if the host names another account than that of the key
-     */
-    MnsCaller caller() {
-        if (caller == null) {
-            Key<?> key = (Key<?>) principal();
-            String address = CallerAddress.of(request(), settings.forwardedHeaders());
-            caller = new MnsCaller(
-                    addressedAccount(address, key),
-                    key == null ? Rights.ALL : key.rights(),
-                    Objects.requireNonNullElse(settings.publicBaseUrl(), address + path.prefix()),
-                    this);
-        }
-        return caller;
-    }
-
-    /**
-     * Takes account and region from a host name like those of Alibaba Cloud, and otherwise from the key and the settings
-     * (contract section 1.2).
-     *
-     * @param key null if the API is open
-     */
-    private Account addressedAccount(String address, @Nullable Key<?> key) {
-        String own = key == null ? null : key.account();
-        Matcher host = CLOUD_HOST.matcher(address);
-        if (!host.matches()) {
-            String named = key == null ? accountInAccessKey() : own;
-            return new Account(Dialect.MNS, named == null ? settings.account() : named, settings.region());
-        }
-        if (own != null && !own.equals(host.group(1))) {
-            throw MnsErrors.accessDenied("use the account " + host.group(1));
-        }
-        return new Account(Dialect.MNS, host.group(1), host.group(2));
-    }
-
-    /** An access key of 12 digits selects an account, as in SQS. Only an open API may believe it. */
-    private @Nullable String accountInAccessKey() {
-        String header = request().header(HttpHeaders.AUTHORIZATION);
-        Matcher accessKey = ACCOUNT_KEY.matcher(header == null ? "" : header.strip());
-        return accessKey.lookingAt() ? accessKey.group(1) : null;
-    }
-
-    /** Does not create the caller, which would keep all rights if this was asked before the request is authenticated. */
     @Override
-    public String account() {
-        if (caller != null) {
-            return caller.account().id();
-        }
-        String address = CallerAddress.of(request(), settings.forwardedHeaders());
-        return addressedAccount(address, (Key<?>) principal()).id();
+    protected @Nullable String claimedKeyId() {
+        String header = request().header(HttpHeaders.AUTHORIZATION);
+        Matcher keyId = KEY_ID.matcher(header == null ? "" : header.strip());
+        return keyId.lookingAt() ? keyId.group(1) : null;
+    }
+
+    @Override
+    protected String pathPrefix() {
+        return path.prefix();
     }
 
     @Override
@@ -186,16 +131,9 @@ final class MnsCall extends ApiCall {
         return pathVariables().get("topicName");
     }
 
-    String requestId() {
+    @Override
+    protected String requestId() {
         return requestId;
-    }
-
-    /** Scheme, host and port of this server as the client sees them. */
-    String hostId() {
-        String url = Objects.requireNonNullElseGet(
-                settings.publicBaseUrl(), () -> CallerAddress.of(request(), settings.forwardedHeaders()));
-        int end = url.indexOf('/', url.indexOf("://") + "://".length());
-        return end < 0 ? url : url.substring(0, end);
     }
 
     @Override

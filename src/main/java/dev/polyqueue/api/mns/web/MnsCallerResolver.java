@@ -1,20 +1,30 @@
 package dev.polyqueue.api.mns.web;
 
 import dev.polyqueue.api.mns.MnsCaller;
+import dev.polyqueue.platform.web.ApiArgumentResolver;
+import dev.polyqueue.platform.web.ApiCall;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
 import org.springframework.stereotype.Component;
+import org.springframework.web.bind.support.WebDataBinderFactory;
+import org.springframework.web.context.request.NativeWebRequest;
+import org.springframework.web.method.support.ModelAndViewContainer;
 
-/** Resolves arguments of the type {@link MnsCaller}. */
+/** Resolves arguments of the type {@link MnsCaller}, in both APIs of MNS. */
 @Component
-class MnsCallerResolver extends MnsArgumentResolver {
+class MnsCallerResolver implements ApiArgumentResolver {
 
     @Override
-    boolean supports(MethodParameter parameter) {
+    public boolean supportsParameter(MethodParameter parameter) {
         return parameter.getParameterType() == MnsCaller.class;
     }
 
     @Override
-    MnsCaller resolve(MethodParameter parameter, MnsCall call) {
-        return call.caller();
+    public MnsCaller resolveArgument(
+            MethodParameter parameter,
+            @Nullable ModelAndViewContainer container,
+            NativeWebRequest request,
+            @Nullable WebDataBinderFactory binders) {
+        return ((AlibabaCall) ApiCall.of(request)).caller();
     }
 }

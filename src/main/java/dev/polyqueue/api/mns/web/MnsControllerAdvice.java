@@ -1,6 +1,7 @@
 package dev.polyqueue.api.mns.web;
 
 import dev.polyqueue.api.mns.MnsCaller;
+import dev.polyqueue.api.mns.error.ManagementException;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.xml.Numbers;
@@ -24,7 +25,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.method.annotation.HandlerMethodValidationException;
 
-/** Answers every failure of an MNS request with an error document (contract section 1.10). */
+/** Answers every failure of a request to either API of MNS with an error document (contract section 1.10). */
 @RestControllerAdvice(basePackageClasses = MnsCaller.class)
 class MnsControllerAdvice {
 
@@ -42,19 +43,26 @@ class MnsControllerAdvice {
     }
 
     @ExceptionHandler
-    ResponseEntity<ErrorResponse> refused(MnsException error, MnsCall call) {
+    ResponseEntity<ErrorResponse> refused(MnsException error, AlibabaCall call) {
         return ResponseEntity.status(error.errorCode().status())
                 .body(new ErrorResponse(
-                        error.code(), error.getMessage(), call.requestId(), call.hostId(), error.stringToSign()));
+                        call.codeOf(error), error.getMessage(), call.requestId(), call.hostId(), error.stringToSign()));
     }
 
     @ExceptionHandler
-    ResponseEntity<ErrorResponse> missingParameter(MissingServletRequestParameterException missing, MnsCall call) {
+    ResponseEntity<ErrorResponse> refused(ManagementException error, AlibabaCall call) {
+        return ResponseEntity.status(error.status())
+                .body(new ErrorResponse(
+                        error.code(), error.message(), call.requestId(), call.hostId(), error.stringToSign()));
+    }
+
+    @ExceptionHandler
+    ResponseEntity<ErrorResponse> missingParameter(MissingServletRequestParameterException missing, AlibabaCall call) {
         return refused(MnsErrors.missingParameter(missing.getParameterName()), call);
     }
 
     @ExceptionHandler
-    ResponseEntity<ErrorResponse> invalidParameter(HandlerMethodValidationException invalid, MnsCall call) {
+    ResponseEntity<ErrorResponse> invalidParameter(HandlerMethodValidationException invalid, AlibabaCall call) {
         ParameterValidationResult first = invalid.getParameterValidationResults().stream()
                 .min(Comparator.comparingInt(
                         result -> result.getMethodParameter().getParameterIndex()))
@@ -72,12 +80,12 @@ class MnsControllerAdvice {
     }
 
     @ExceptionHandler
-    ResponseEntity<ErrorResponse> queueMissing(EngineException.QueueMissing missing, MnsCall call) {
+    ResponseEntity<ErrorResponse> queueMissing(EngineException.QueueMissing missing, AlibabaCall call) {
         return refused(MnsErrors.noQueue(), call);
     }
 
     @ExceptionHandler
-    ResponseEntity<ErrorResponse> overloaded(EngineException.Overloaded overloaded, MnsCall call) {
+    ResponseEntity<ErrorResponse> overloaded(EngineException.Overloaded overloaded, AlibabaCall call) {
         return refused(MnsErrors.throttled(), call);
     }
 
@@ -86,12 +94,12 @@ class MnsControllerAdvice {
         EngineException.QueueChanged.class,
         CancellationException.class
     })
-    ResponseEntity<ErrorResponse> unavailable(MnsCall call) {
+    ResponseEntity<ErrorResponse> unavailable(AlibabaCall call) {
         return refused(MnsErrors.unavailable(), call);
     }
 
     @ExceptionHandler
-    ResponseEntity<ErrorResponse> unexpected(Throwable failure, MnsCall call) {
+    ResponseEntity<ErrorResponse> unexpected(Throwable failure, AlibabaCall call) {
         log.error("Unexpected error while handling an MNS request", failure);
         return refused(MnsErrors.internal(), call);
     }

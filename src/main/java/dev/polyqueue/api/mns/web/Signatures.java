@@ -1,7 +1,9 @@
 package dev.polyqueue.api.mns.web;
 
 import dev.polyqueue.api.mns.Digest;
+import dev.polyqueue.api.mns.Limits;
 import dev.polyqueue.api.mns.error.MnsErrors;
+import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.security.keys.Key;
 import dev.polyqueue.security.keys.Keys;
 import java.nio.charset.StandardCharsets;
@@ -11,8 +13,6 @@ import java.time.InstantSource;
 
 /** Checks signatures in the order of contract section 1.7. */
 final class Signatures {
-
-    private static final Duration MAX_SKEW = Duration.ofMinutes(15);
 
     private final Keys<String> keys;
     private final InstantSource clock;
@@ -37,7 +37,7 @@ final class Signatures {
         }
         Authorization authorization = Authorization.parse(header);
         Duration skew = Duration.between(request.instant(), clock.instant());
-        if (clockSkewCheck && skew.abs().compareTo(MAX_SKEW) > 0) {
+        if (clockSkewCheck && skew.abs().compareTo(Limits.MAX_CLOCK_SKEW) > 0) {
             throw MnsErrors.timeExpired();
         }
         Key<String> key = keys.find(authorization.keyId());

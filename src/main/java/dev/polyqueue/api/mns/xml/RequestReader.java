@@ -46,6 +46,15 @@ public final class RequestReader {
         if (!document.name().equals(root)) {
             throw MnsErrors.malformedXml("The body must be a " + root + ", not a " + document.name());
         }
+        return bind(document, type);
+    }
+
+    /**
+     * Reads the children of an element, whatever its name.
+     *
+     * @throws MnsException if they violate a constraint of the record
+     */
+    public <T> T bind(XmlElement document, Class<T> type) {
         List<MnsException> errors = new ArrayList<>();
         T request = XmlBinder.bind(document, type, errors::add);
         return validate(request, errors);

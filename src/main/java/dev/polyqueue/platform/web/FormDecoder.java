@@ -1,24 +1,27 @@
-package dev.polyqueue.api.aws.protocol;
+package dev.polyqueue.platform.web;
 
-import dev.polyqueue.api.aws.error.AwsError;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
-/** Decodes a form or a query string: pairs, percent escapes, {@code +} as space, UTF-8 (SQS contract section 1.5). */
-final class FormDecoder {
+/** Decodes a form or a query string: pairs, percent escapes, {@code +} as space, UTF-8. */
+public final class FormDecoder {
 
     private final byte[] form;
     private final byte[] decoded;
+    private final Supplier<? extends RuntimeException> malformed;
 
-    FormDecoder(byte[] form) {
+    /** @param malformed creates what is thrown if the form is not properly encoded */
+    public FormDecoder(byte[] form, Supplier<? extends RuntimeException> malformed) {
+        this.malformed = malformed;
         this.form = form;
         this.decoded = new byte[form.length];
     }
 
     /** Passes each name and value to the consumer, in the order sent. Refuses invalid escapes and invalid UTF-8. */
-    void decode(BiConsumer<String, String> pair) {
+    public void decode(BiConsumer<String, String> pair) {
         int start = 0;
         while (start < form.length) {
             int end = indexOf('&', start, form.length);
@@ -62,7 +65,7 @@ final class FormDecoder {
         int high = percent + 2 < to ? Character.digit(form[percent + 1], 16) : -1;
         int low = percent + 2 < to ? Character.digit(form[percent + 2], 16) : -1;
         if (high < 0 || low < 0) {
-            throw AwsError.NOT_A_FORM.exception();
+            throw malformed.get();
         }
         return (byte) (high << 4 | low);
     }
@@ -75,7 +78,7 @@ final class FormDecoder {
                     .decode(ByteBuffer.wrap(decoded, 0, length))
                     .toString();
         } catch (CharacterCodingException notUtf8) {
-            throw AwsError.NOT_A_FORM.exception();
+            throw malformed.get();
         }
     }
 }

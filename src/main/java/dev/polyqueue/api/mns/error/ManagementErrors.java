@@ -1,0 +1,68 @@
+package dev.polyqueue.api.mns.error;
+
+/** The errors that the management API has besides those of {@link MnsErrors} (management contract section 4). */
+public final class ManagementErrors {
+
+    /** Stands for {@code QpsLimitExceeded}, because the clients of this API retry only codes with this word. */
+    public static final String THROTTLING = "Throttling";
+
+    private ManagementErrors() {}
+
+    /** The request is for another product of Alibaba Cloud. */
+    public static ManagementException invalidVersion(String version, String supported) {
+        return new ManagementException(
+                400,
+                "InvalidVersion",
+                "Of Alibaba Cloud's products, this server has only MNS. The version must be " + supported + ", not "
+                        + version);
+    }
+
+    public static ManagementException unsupportedMethod(String method) {
+        return new ManagementException(400, "UnsupportedHTTPMethod", "The method must be GET or POST, not " + method);
+    }
+
+    public static ManagementException unknownAction(String action) {
+        return new ManagementException(404, "InvalidAction.NotFound", "There is no action " + action);
+    }
+
+    /** A required parameter is absent or empty. */
+    public static ManagementException missing(String name) {
+        return new ManagementException(400, "Missing" + name, name + " is mandatory for this action.");
+    }
+
+    /** The address of a subscription does not fit its {@code PushType}. */
+    public static MnsException endpointOfOtherType(String pushType, String address) {
+        return new MnsException(ErrorCode.ENDPOINT_INVALID, "Not an Endpoint for the PushType " + pushType + ": " + address);
+    }
+
+    public static MnsException fifoTopic() {
+        return MnsErrors.invalidArgument(
+                "Polyqueue does not support FIFO topics. Send to a FIFO queue instead, or use the TopicType normal");
+    }
+
+    /** @param why a sentence without a colon or quotation marks, at which the journal of requests would cut it */
+    public static ManagementException incompleteSignature(String why) {
+        return new ManagementException(400, "IncompleteSignature", why);
+    }
+
+    public static ManagementException invalidTime() {
+        return new ManagementException(
+                400, "InvalidTimeStamp.Format", "The time of the request must be like 2026-12-25T10:53:16Z");
+    }
+
+    public static ManagementException timeExpired() {
+        return new ManagementException(
+                400, "InvalidTimeStamp.Expired", "Specified time stamp or date value is expired.");
+    }
+
+    public static ManagementException unknownAccessKey() {
+        return new ManagementException(
+                404, "InvalidAccessKeyId.NotFound", "Specified access key is not found.", true, null);
+    }
+
+    /** @param stringToSign the text that the signature should cover */
+    public static ManagementException wrongSignature(String stringToSign) {
+        return new ManagementException(
+                400, "SignatureDoesNotMatch", "Specified signature does not match our calculation.", true, stringToSign);
+    }
+}

@@ -1,0 +1,15 @@
+package dev.polyqueue.api.mns.management;
+
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a topic gets only when it is created.
+ *
+ * @param topicType {@code normal}. FIFO topics are refused
+ * @param tag up to 20
+ */
+record CreateTopicRequest(
+        @NotNull String topicName, @Nullable TopicType topicType, List<@Valid TagParameter> tag) {}

@@ -1,0 +1,43 @@
+package dev.polyqueue.api.mns.management;
+
+import dev.polyqueue.api.mns.MnsCaller;
+import dev.polyqueue.api.mns.Names;
+import dev.polyqueue.api.mns.error.MnsErrors;
+import dev.polyqueue.api.mns.error.MnsException;
+import dev.polyqueue.api.mns.queue.DlqPolicy;
+import org.jspecify.annotations.Nullable;
+
+/** A dead-letter policy in a request (contract section 6). Subscriptions have no count. */
+record DlqPolicyParameter(
+        @Nullable Boolean enabled,
+        @Nullable String deadLetterTargetQueue,
+        @Nullable Integer maxReceiveCount) {
+
+    static final DlqPolicyParameter OFF = new DlqPolicyParameter(false, null, null);
+
+    /**
+     * The name of the dead-letter queue; null if the policy is off.
+     *
+     * @throws MnsException if the policy is on and has no valid name
+     */
+    @Nullable
+    String target() {
+        if (!Boolean.TRUE.equals(enabled)) {
+            return null;
+        }
+        if (deadLetterTargetQueue == null) {
+            throw MnsErrors.invalidArgument("A DlqPolicy that is enabled needs a DeadLetterTargetQueue");
+        }
+        return Names.checkQueue(deadLetterTargetQueue);
+    }
+
+    /** @throws MnsException if the policy would be a way around the caller's rights to its target */
+    DlqPolicy forQueue(MnsCaller caller) {
+        String target = target();
+        if (target == null) {
+            return DlqPolicy.OFF;
+        }
+        caller.checkMaySendTo(target);
+        return new DlqPolicy(true, target, maxReceiveCount);
+    }
+}

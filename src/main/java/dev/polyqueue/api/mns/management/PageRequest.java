@@ -1,0 +1,57 @@
+package dev.polyqueue.api.mns.management;
+
+import dev.polyqueue.api.mns.Limits;
+import dev.polyqueue.api.mns.MnsCaller;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The page of a list that a request asks for.
+ *
+ * @param pageNum from 1, the default, to 100000000. Other numbers count as the nearest of these
+ * @param pageSize from 10 to 50, the default. Other numbers count as the nearest of these
+ */
+record PageRequest(@Nullable Integer pageNum, @Nullable Integer pageSize) {
+
+    private static final int MAX_NUMBER = 100_000_000;
+    private static final int MIN_SIZE = 10;
+    private static final int MAX_SIZE = 50;
+
+    /** Counts all entries, and keeps only those of this page. */
+    <T> Page<T> select(Stream<T> all) {
+        int number = pageNum == null ? 1 : Math.max(1, Math.min(pageNum, MAX_NUMBER));
+        int size = pageSize == null ? MAX_SIZE : Math.max(MIN_SIZE, Math.min(pageSize, MAX_SIZE));
+        List<T> data = new ArrayList<>();
+        AtomicLong count = new AtomicLong();
+        all.forEachOrdered(entry -> {
+            if (count.getAndIncrement() / size == number - 1) {
+                data.add(entry);
+            }
+        });
+        long total = count.get();
+        return new Page<>(data, number, size, data.size(), total, (total + size - 1) / size);
+    }
+
+    /**
+     * The queues or topics of a listing that the caller may use, read in portions.
+     *
+     * @param list returns up to a number of items that follow a name, sorted by name
+     */
+    static <T> Stream<T> all(
+            MnsCaller caller, BiFunction<@Nullable String, Integer, List<T>> list, Function<T, String> name) {
+        int portion = Limits.MAX_PAGE_SIZE;
+        return Stream.iterate(
+                        list.apply(null, portion),
+                        items -> !items.isEmpty(),
+                        items -> items.size() < portion
+                                ? List.of()
+                                : list.apply(name.apply(items.get(portion - 1)), portion))
+                .flatMap(List::stream)
+                .filter(item -> caller.rights().allowsQueue(name.apply(item)));
+    }
+}

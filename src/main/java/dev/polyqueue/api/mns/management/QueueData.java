@@ -1,0 +1,64 @@
+package dev.polyqueue.api.mns.management;
+
+import dev.polyqueue.api.mns.MnsCaller;
+import dev.polyqueue.api.mns.queue.QueueMeta;
+import dev.polyqueue.api.mns.queue.QueueType;
+import dev.polyqueue.engine.queue.Queue;
+import java.util.List;
+
+/**
+ * A queue with its attributes and message counts.
+ *
+ * @param queueType {@code normal} or {@code fifo}
+ * @param queueUrl the address of the queue in the API of 2015
+ * @param queueInternalUrl the same
+ * @param createTime in seconds since 1970
+ * @param lastModifyTime in seconds since 1970
+ * @param maximumMessageSize in bytes
+ * @param messageRetentionPeriod in seconds
+ * @param visibilityTimeout in seconds
+ * @param activeMessages can be received
+ * @param inactiveMessages received and hidden
+ * @param delayMessages delayed and never received
+ */
+record QueueData(
+        String queueName,
+        String queueType,
+        String queueUrl,
+        String queueInternalUrl,
+        long createTime,
+        long lastModifyTime,
+        long delaySeconds,
+        int maximumMessageSize,
+        long messageRetentionPeriod,
+        long visibilityTimeout,
+        long pollingWaitSeconds,
+        long activeMessages,
+        long inactiveMessages,
+        long delayMessages,
+        boolean loggingEnabled,
+        DlqPolicyData dlqPolicy,
+        List<TagData> tags) {
+
+    static QueueData of(MnsCaller caller, Queue queue, QueueMeta meta) {
+        String url = caller.queueUrl(meta.queueName());
+        return new QueueData(
+                meta.queueName(),
+                QueueType.of(queue).text(),
+                url,
+                url,
+                meta.createTime(),
+                meta.lastModifyTime(),
+                meta.delaySeconds(),
+                meta.maximumMessageSize(),
+                meta.messageRetentionPeriod(),
+                meta.visibilityTimeout(),
+                meta.pollingWaitSeconds(),
+                meta.activeMessages(),
+                meta.inactiveMessages(),
+                meta.delayMessages(),
+                meta.loggingEnabled(),
+                DlqPolicyData.of(queue),
+                TagData.of(queue.definition().tags()));
+    }
+}

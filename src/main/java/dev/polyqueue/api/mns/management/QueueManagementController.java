@@ -1,0 +1,64 @@
+package dev.polyqueue.api.mns.management;
+
+import dev.polyqueue.api.mns.MnsCaller;
+import dev.polyqueue.api.mns.management.web.Actions;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.platform.web.ApiController;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.validation.Valid;
+import java.util.concurrent.CompletableFuture;
+import org.springframework.web.bind.annotation.RequestMapping;
+
+/** The actions on queues (contract section 4). */
+@ApiController(Dialect.MNS)
+@Actions
+@Tag(name = "Queues", description = "Create, find, configure and delete queues")
+class QueueManagementController {
+
+    private final QueueManagementService queues;
+
+    QueueManagementController(QueueManagementService queues) {
+        this.queues = queues;
+    }
+
+    /**
+     * Create a queue. If it exists with the same type, policy and attributes (defaults for absent ones), it stays
+     * unchanged, with its tags.
+     *
+     * <p>If the server requires keys, a dead-letter policy needs the right to send to its target.
+     */
+    @RequestMapping("/CreateQueue")
+    Acknowledgement createQueue(
+            MnsCaller caller, @Valid CreateQueueRequest request, @Valid QueueSettingsRequest settings) {
+        queues.create(caller, request, settings);
+        return Acknowledgement.OK;
+    }
+
+    /** Configure a queue. Changes only the attributes in the request. */
+    @RequestMapping("/SetQueueAttributes")
+    Acknowledgement setQueueAttributes(
+            MnsCaller caller, @Valid QueueRequest request, @Valid QueueSettingsRequest settings) {
+        queues.setAttributes(caller, request.queueName(), settings);
+        return Acknowledgement.OK;
+    }
+
+    /** Get a queue. The three message counts are exact. */
+    @RequestMapping("/GetQueueAttributes")
+    CompletableFuture<QueueData> getQueueAttributes(MnsCaller caller, @Valid QueueRequest request) {
+        return queues.get(caller, request.queueName());
+    }
+
+    /** Delete a queue and its messages. Succeeds even if it does not exist. */
+    @RequestMapping("/DeleteQueue")
+    Acknowledgement deleteQueue(MnsCaller caller, @Valid QueueRequest request) {
+        queues.delete(caller, request.queueName());
+        return Acknowledgement.OK;
+    }
+
+    /** List queues. They are sorted by name. */
+    @RequestMapping("/ListQueue")
+    CompletableFuture<Page<QueueData>> listQueue(
+            MnsCaller caller, @Valid ListQueueRequest request, @Valid PageRequest page) {
+        return queues.list(caller, request, page);
+    }
+}

@@ -1,0 +1,78 @@
+package dev.polyqueue.api.mns.management;
+
+import dev.polyqueue.api.mns.MnsCaller;
+import dev.polyqueue.api.mns.error.MnsErrors;
+import dev.polyqueue.api.mns.queue.MnsQueueService;
+import dev.polyqueue.api.mns.queue.QueueType;
+import dev.polyqueue.engine.account.Account;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueListing;
+import dev.polyqueue.engine.queue.QueueService;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Service;
+
+/** Translates the actions on queues for {@link MnsQueueService}, which has their rules. */
+@Service
+class QueueManagementService {
+
+    private final MnsQueueService rules;
+    private final QueueService queues;
+
+    QueueManagementService(MnsQueueService rules, QueueService queues) {
+        this.rules = rules;
+        this.queues = queues;
+    }
+
+    void create(MnsCaller caller, CreateQueueRequest request, QueueSettingsRequest settings) {
+        String type = request.queueType();
+        rules.create(
+                caller.queueKey(request.queueName()),
+                type == null ? QueueType.NORMAL : QueueType.parse(type),
+                settings.attributes(),
+                Objects.requireNonNullElse(settings.dlqPolicy(), DlqPolicyParameter.OFF)
+                        .forQueue(caller),
+                TagParameter.toMap(request.tag()));
+    }
+
+    void setAttributes(MnsCaller caller, String name, QueueSettingsRequest settings) {
+        DlqPolicyParameter policy = settings.dlqPolicy();
+        rules.setAttributes(
+                caller.queueKey(name), settings.attributes(), policy == null ? null : policy.forQueue(caller));
+    }
+
+    CompletableFuture<QueueData> get(MnsCaller caller, String name) {
+        return data(caller, queues.find(caller.queueKey(name)).orElseThrow(MnsErrors::noQueue));
+    }
+
+    void delete(MnsCaller caller, String name) {
+        rules.delete(caller.queueKey(name));
+    }
+
+    CompletableFuture<Page<QueueData>> list(MnsCaller caller, ListQueueRequest request, PageRequest wanted) {
+        Account account = caller.account();
+        String prefix = Objects.requireNonNullElse(request.queueName(), "");
+        String typeName = request.queueType();
+        QueueType type = typeName == null ? null : QueueType.parse(typeName);
+        Stream<Queue> all = PageRequest.all(
+                caller,
+                (after, limit) -> queues.list(
+                        new QueueListing(Dialect.MNS, account.id(), account.region(), prefix, after, limit)),
+                queue -> queue.key().name());
+        Page<Queue> page = wanted.select(all.filter(queue -> type == null || QueueType.of(queue) == type)
+                .filter(queue ->
+                        TagParameter.matchAll(request.tag(), queue.definition().tags())));
+        List<CompletableFuture<QueueData>> entries =
+                page.pageData().stream().map(queue -> data(caller, queue)).toList();
+        return CompletableFuture.allOf(entries.toArray(CompletableFuture[]::new))
+                .thenApply(done -> page.withData(
+                        entries.stream().map(CompletableFuture::join).toList()));
+    }
+
+    private CompletableFuture<QueueData> data(MnsCaller caller, Queue queue) {
+        return rules.getAttributes(queue).thenApply(meta -> QueueData.of(caller, queue, meta));
+    }
+}

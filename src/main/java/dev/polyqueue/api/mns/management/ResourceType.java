@@ -1,0 +1,14 @@
+package dev.polyqueue.api.mns.management;
+
+import java.util.Locale;
+
+/** What can have tags. */
+enum ResourceType {
+    QUEUE,
+    TOPIC;
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

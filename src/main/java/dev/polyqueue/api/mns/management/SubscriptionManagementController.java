@@ -1,0 +1,69 @@
+package dev.polyqueue.api.mns.management;
+
+import dev.polyqueue.api.mns.MnsCaller;
+import dev.polyqueue.api.mns.management.web.Actions;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.platform.web.ApiController;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.validation.Valid;
+import org.springframework.web.bind.annotation.RequestMapping;
+
+/** The actions on subscriptions (contract section 4). */
+@ApiController(Dialect.MNS)
+@Actions
+@Tag(name = "Subscriptions", description = "Define who gets the published messages")
+class SubscriptionManagementController {
+
+    private final SubscriptionManagementService subscriptions;
+
+    SubscriptionManagementController(SubscriptionManagementService subscriptions) {
+        this.subscriptions = subscriptions;
+    }
+
+    /**
+     * Subscribe an endpoint to a topic. If the subscription exists with the same attributes, it stays unchanged.
+     *
+     * <p>If the server requires keys, a subscribed queue and a dead-letter queue need the right to send to them, and
+     * the host of an HTTP endpoint must be in {@code polyqueue.mns.push.hosts}.
+     */
+    @RequestMapping("/Subscribe")
+    String subscribe(
+            MnsCaller caller,
+            @Valid SubscriptionRequest request,
+            @Valid EndpointRequest endpoint,
+            @Valid SubscriptionSettingsRequest settings) {
+        subscriptions.subscribe(caller, request, endpoint, settings);
+        return Acknowledgement.OK_AS_TEXT;
+    }
+
+    /** Configure a subscription. Changes only the attributes in the request. */
+    @RequestMapping("/SetSubscriptionAttributes")
+    Acknowledgement setSubscriptionAttributes(
+            MnsCaller caller, @Valid SubscriptionRequest request, @Valid SubscriptionSettingsRequest settings) {
+        subscriptions.setAttributes(caller, request, settings);
+        return Acknowledgement.OK;
+    }
+
+    /** Get a subscription. */
+    @RequestMapping("/GetSubscriptionAttributes")
+    SubscriptionData getSubscriptionAttributes(MnsCaller caller, @Valid SubscriptionRequest request) {
+        return subscriptions.get(caller, request);
+    }
+
+    /**
+     * Delete a subscription. Also drops its undelivered messages. Succeeds even if the subscription or the topic does
+     * not exist.
+     */
+    @RequestMapping("/Unsubscribe")
+    Acknowledgement unsubscribe(MnsCaller caller, @Valid SubscriptionRequest request) {
+        subscriptions.unsubscribe(caller, request);
+        return Acknowledgement.OK;
+    }
+
+    /** List subscriptions. They are sorted by topic, and then by name. */
+    @RequestMapping("/ListSubscriptionByTopic")
+    Page<SubscriptionData> listSubscriptionByTopic(
+            MnsCaller caller, @Valid ListSubscriptionRequest request, @Valid PageRequest page) {
+        return subscriptions.list(caller, request, page);
+    }
+}

@@ -1,0 +1,66 @@
+package dev.polyqueue.api.mns.management;
+
+import dev.polyqueue.api.mns.MnsCaller;
+import dev.polyqueue.api.mns.error.MnsErrors;
+import dev.polyqueue.api.mns.subscription.MnsSubscriptionService;
+import dev.polyqueue.api.mns.subscription.SubscribeRequest;
+import dev.polyqueue.api.mns.subscription.SubscriptionAttributes;
+import dev.polyqueue.engine.topic.Subscription;
+import dev.polyqueue.engine.topic.Topic;
+import dev.polyqueue.engine.topic.Topic.TopicKey;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Service;
+
+/** Translates the actions on subscriptions for {@link MnsSubscriptionService}, which has their rules. */
+@Service
+class SubscriptionManagementService {
+
+    private final MnsSubscriptionService rules;
+    private final TopicManagementService topics;
+
+    SubscriptionManagementService(MnsSubscriptionService rules, TopicManagementService topics) {
+        this.rules = rules;
+        this.topics = topics;
+    }
+
+    void subscribe(
+            MnsCaller caller, SubscriptionRequest request, EndpointRequest to, SubscriptionSettingsRequest settings) {
+        TopicKey topic = request.topic(caller);
+        DlqPolicyParameter policy = Objects.requireNonNullElse(settings.dlqPolicy(), DlqPolicyParameter.OFF);
+        Subscription.Draft draft = new SubscribeRequest(
+                        to.endpoint(), settings.notifyStrategy(), to.notifyContentFormat(), to.messageTag())
+                .toDraft(request.subscriptionName(), to.pushType().endpoint(to.endpoint()));
+        rules.subscribe(caller, topic, draft.withDeadLetterQueue(policy.target()));
+    }
+
+    void setAttributes(MnsCaller caller, SubscriptionRequest request, SubscriptionSettingsRequest settings) {
+        TopicKey topic = request.topic(caller);
+        topics.find(caller, topic.name()); // a missing topic has its own error
+        SubscriptionAttributes attributes = new SubscriptionAttributes(settings.notifyStrategy(), null);
+        DlqPolicyParameter policy = settings.dlqPolicy();
+        if (policy == null) {
+            rules.setAttributes(topic, request.subscriptionName(), attributes);
+        } else {
+            rules.setAttributes(caller, topic, request.subscriptionName(), attributes, policy.target());
+        }
+    }
+
+    SubscriptionData get(MnsCaller caller, SubscriptionRequest request) {
+        Topic topic = topics.find(caller, request.topic(caller).name());
+        return SubscriptionData.of(
+                caller, topic, topic.subscription(request.subscriptionName()).orElseThrow(MnsErrors::noSubscription));
+    }
+
+    void unsubscribe(MnsCaller caller, SubscriptionRequest request) {
+        rules.unsubscribe(request.topic(caller), request.subscriptionName());
+    }
+
+    Page<SubscriptionData> list(MnsCaller caller, ListSubscriptionRequest request, PageRequest wanted) {
+        String name = request.topicName();
+        Stream<Topic> all = name == null ? topics.all(caller, "") : Stream.of(topics.find(caller, name));
+        return wanted.select(all.flatMap(topic -> topic.subscriptions().stream()
+                .filter(request::matches)
+                .map(subscription -> SubscriptionData.of(caller, topic, subscription))));
+    }
+}

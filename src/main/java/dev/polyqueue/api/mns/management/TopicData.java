@@ -1,0 +1,49 @@
+package dev.polyqueue.api.mns.management;
+
+import dev.polyqueue.api.mns.MnsCaller;
+import dev.polyqueue.api.mns.topic.TopicMeta;
+import dev.polyqueue.engine.topic.Topic;
+import java.util.List;
+
+/**
+ * A topic with its attributes.
+ *
+ * @param topicType always {@code normal}
+ * @param topicUrl the address of the topic in the API of 2015
+ * @param topicInnerUrl the same
+ * @param createTime in seconds since 1970
+ * @param lastModifyTime in seconds since 1970
+ * @param maxMessageSize in bytes
+ * @param messageRetentionPeriod in seconds, always one day
+ * @param messageCount messages that some subscriptions have not received yet
+ */
+record TopicData(
+        String topicName,
+        String topicType,
+        String topicUrl,
+        String topicInnerUrl,
+        long createTime,
+        long lastModifyTime,
+        int maxMessageSize,
+        long messageRetentionPeriod,
+        long messageCount,
+        boolean loggingEnabled,
+        List<TagData> tags) {
+
+    static TopicData of(MnsCaller caller, Topic topic, long messageCount) {
+        TopicMeta meta = TopicMeta.of(null, topic, messageCount);
+        String url = caller.topicUrl(meta.topicName());
+        return new TopicData(
+                meta.topicName(),
+                TopicType.NORMAL.toString(),
+                url,
+                url,
+                meta.createTime(),
+                meta.lastModifyTime(),
+                meta.maximumMessageSize(),
+                meta.messageRetentionPeriod(),
+                meta.messageCount(),
+                meta.loggingEnabled(),
+                TagData.of(topic.definition().tags()));
+    }
+}

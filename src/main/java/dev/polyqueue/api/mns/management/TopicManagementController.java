@@ -1,0 +1,62 @@
+package dev.polyqueue.api.mns.management;
+
+import dev.polyqueue.api.mns.MnsCaller;
+import dev.polyqueue.api.mns.management.web.Actions;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.platform.web.ApiController;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.validation.Valid;
+import java.util.concurrent.CompletableFuture;
+import org.springframework.web.bind.annotation.RequestMapping;
+
+/** The actions on topics (contract section 4). */
+@ApiController(Dialect.MNS)
+@Actions
+@Tag(name = "Topics", description = "Create, find, configure and delete topics")
+class TopicManagementController {
+
+    private final TopicManagementService topics;
+
+    TopicManagementController(TopicManagementService topics) {
+        this.topics = topics;
+    }
+
+    /**
+     * Create a topic. If it exists with the same attributes (defaults for absent ones), it stays unchanged, with its
+     * tags.
+     */
+    @RequestMapping("/CreateTopic")
+    Acknowledgement createTopic(
+            MnsCaller caller, @Valid CreateTopicRequest request, @Valid TopicSettingsRequest settings) {
+        topics.create(caller, request, settings);
+        return Acknowledgement.OK;
+    }
+
+    /** Configure a topic. Changes only the attributes in the request. */
+    @RequestMapping("/SetTopicAttributes")
+    Acknowledgement setTopicAttributes(
+            MnsCaller caller, @Valid TopicRequest request, @Valid TopicSettingsRequest settings) {
+        topics.setAttributes(caller, request.topicName(), settings);
+        return Acknowledgement.OK;
+    }
+
+    /** Get a topic. */
+    @RequestMapping("/GetTopicAttributes")
+    CompletableFuture<TopicData> getTopicAttributes(MnsCaller caller, @Valid TopicRequest request) {
+        return topics.get(caller, request.topicName());
+    }
+
+    /** Delete a topic and its subscriptions. Succeeds even if it does not exist. */
+    @RequestMapping("/DeleteTopic")
+    Acknowledgement deleteTopic(MnsCaller caller, @Valid TopicRequest request) {
+        topics.delete(caller, request.topicName());
+        return Acknowledgement.OK;
+    }
+
+    /** List topics. They are sorted by name. */
+    @RequestMapping("/ListTopic")
+    CompletableFuture<Page<TopicData>> listTopic(
+            MnsCaller caller, @Valid ListTopicRequest request, @Valid PageRequest page) {
+        return topics.list(caller, request, page);
+    }
+}

@@ -1,0 +1,82 @@
+package dev.polyqueue.api.mns.management;
+
+import dev.polyqueue.api.mns.MnsCaller;
+import dev.polyqueue.api.mns.error.ManagementErrors;
+import dev.polyqueue.api.mns.error.MnsErrors;
+import dev.polyqueue.api.mns.error.MnsException;
+import dev.polyqueue.api.mns.topic.MnsTopicService;
+import dev.polyqueue.engine.account.Account;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.topic.Topic;
+import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.engine.topic.TopicListing;
+import dev.polyqueue.engine.topic.TopicService;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Service;
+
+/** Translates the actions on topics for {@link MnsTopicService}, which has their rules. */
+@Service
+class TopicManagementService {
+
+    private final MnsTopicService rules;
+    private final TopicService topics;
+
+    TopicManagementService(MnsTopicService rules, TopicService topics) {
+        this.rules = rules;
+        this.topics = topics;
+    }
+
+    void create(MnsCaller caller, CreateTopicRequest request, TopicSettingsRequest settings) {
+        TopicKey key = caller.topicKey(request.topicName());
+        if (request.topicType() == TopicType.FIFO) {
+            throw ManagementErrors.fifoTopic();
+        }
+        rules.create(key, settings.attributes(), TagParameter.toMap(request.tag()));
+    }
+
+    void setAttributes(MnsCaller caller, String name, TopicSettingsRequest settings) {
+        rules.setAttributes(caller.topicKey(name), settings.attributes());
+    }
+
+    /** @throws MnsException if the caller may not use the topic, or it does not exist */
+    Topic find(MnsCaller caller, String name) {
+        return topics.find(caller.topicKey(name)).orElseThrow(MnsErrors::noTopic);
+    }
+
+    CompletableFuture<TopicData> get(MnsCaller caller, String name) {
+        return data(caller, List.of(find(caller, name))).thenApply(data -> data.get(0));
+    }
+
+    void delete(MnsCaller caller, String name) {
+        rules.delete(caller.topicKey(name));
+    }
+
+    CompletableFuture<Page<TopicData>> list(MnsCaller caller, ListTopicRequest request, PageRequest wanted) {
+        Stream<Topic> all = request.topicType() == TopicType.FIFO
+                ? Stream.empty()
+                : all(caller, Objects.requireNonNullElse(request.topicName(), ""));
+        Page<Topic> page = wanted.select(all.filter(
+                topic -> TagParameter.matchAll(request.tag(), topic.definition().tags())));
+        return data(caller, page.pageData()).thenApply(page::withData);
+    }
+
+    /** The topics that the caller may use, sorted by name. */
+    Stream<Topic> all(MnsCaller caller, String prefix) {
+        Account account = caller.account();
+        return PageRequest.all(
+                caller,
+                (after, limit) -> topics.list(
+                        new TopicListing(Dialect.MNS, account.id(), account.region(), prefix, after, limit)),
+                topic -> topic.key().name());
+    }
+
+    private CompletableFuture<List<TopicData>> data(MnsCaller caller, List<Topic> found) {
+        return topics.messageCounts(found)
+                .thenApply(counts -> found.stream()
+                        .map(topic -> TopicData.of(caller, topic, counts.getOrDefault(topic.id(), 0L)))
+                        .toList());
+    }
+}

@@ -1,0 +1,58 @@
+package dev.polyqueue.api.mns.management.web;
+
+import dev.polyqueue.api.mns.MnsSettings;
+import dev.polyqueue.platform.web.ApiCall;
+import dev.polyqueue.platform.web.ApiDetector;
+import dev.polyqueue.platform.web.ApiRequest;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.annotation.Order;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.stereotype.Component;
+import org.springframework.util.StringUtils;
+
+/**
+ * Claims the requests of Alibaba Cloud's management clients, whatever product they are for (contract section 2). They
+ * look like those of the query protocol of SQS, and even have the same names of actions.
+ */
+@Component
+@Order(ApiDetector.MNS_MANAGEMENT)
+class ManagementDetector implements ApiDetector {
+
+    private final MnsSettings settings;
+
+    ManagementDetector(MnsSettings settings) {
+        this.settings = settings;
+    }
+
+    @Override
+    public @Nullable ApiCall detect(ApiRequest request) {
+        return isMarkedByHeader(request) || isMarkedByParameter(request) ? new ManagementCall(request, settings) : null;
+    }
+
+    private static boolean isMarkedByHeader(ApiRequest request) {
+        return request.header(ManagementCall.VERSION_HEADER) != null
+                || StringUtils.startsWithIgnoreCase(request.header(HttpHeaders.AUTHORIZATION), "ACS3-");
+    }
+
+    /** Does not decode the parameters, because most forms are for SQS. */
+    private static boolean isMarkedByParameter(ApiRequest request) {
+        if (!request.path().endsWith("/")) {
+            return false;
+        }
+        String type = request.contentType();
+        boolean isForm =
+                type == null || StringUtils.startsWithIgnoreCase(type, MediaType.APPLICATION_FORM_URLENCODED_VALUE);
+        return isMarked(request.query()) || isForm && isMarked(new String(request.body(), StandardCharsets.ISO_8859_1));
+    }
+
+    /** AWS calls its key {@code AWSAccessKeyId}. */
+    private static boolean isMarked(@Nullable String form) {
+        return form != null && (has(form, "Version=" + ManagementCall.VERSION) || has(form, "AccessKeyId="));
+    }
+
+    private static boolean has(String form, String parameter) {
+        return form.startsWith(parameter) || form.contains("&" + parameter);
+    }
+}

@@ -1,0 +1,108 @@
+package dev.polyqueue.api.mns.web;
+
+import dev.polyqueue.api.mns.MnsCaller;
+import dev.polyqueue.api.mns.MnsSettings;
+import dev.polyqueue.api.mns.error.MnsErrors;
+import dev.polyqueue.api.mns.error.MnsException;
+import dev.polyqueue.engine.account.Account;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.platform.web.ApiCall;
+import dev.polyqueue.platform.web.ApiRequest;
+import dev.polyqueue.platform.web.CallerAddress;
+import dev.polyqueue.security.keys.Key;
+import dev.polyqueue.security.keys.Rights;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** A request to MNS in either of its APIs. Both choose the account and the region in the same way. */
+public abstract class AlibabaCall extends ApiCall {
+
+    private static final Pattern CLOUD_HOST =
+            Pattern.compile("[^:]*://([0-9]{1,20})\\.mns\\.([a-z0-9-]{1,60}?)(-internal(-vpc)?)?([.:/].*)?");
+
+    /** An access key of 12 digits selects an account, as in SQS. Only an open API may believe it. */
+    private static final Pattern ACCOUNT_KEY = Pattern.compile("[0-9]{12}");
+
+    protected final MnsSettings settings;
+    private @Nullable MnsCaller caller;
+
+    protected AlibabaCall(ApiRequest request, MnsSettings settings) {
+        super(Dialect.MNS, request);
+        this.settings = settings;
+    }
+
+    /** The ID that the response has. */
+    protected abstract String requestId();
+
+    /** The ID of the access key that the request names, not verified; null if it names none. */
+    protected abstract @Nullable String claimedKeyId();
+
+    /** The part of the path that belongs to the client's endpoint, without a slash at the end. */
+    protected abstract String pathPrefix();
+
+    /** The code by which this API reports an error. */
+    protected String codeOf(MnsException error) {
+        return error.code();
+    }
+
+    /**
+     * The caller, once Spring Security has accepted the request.
+     *
+     * @throws MnsException if the host names another account than that of the key
+     */
+    final MnsCaller caller() {
+        if (caller == null) {
+            Key<?> key = (Key<?>) principal();
+            caller = new MnsCaller(
+                    addressedAccount(key),
+                    key == null ? Rights.ALL : key.rights(),
+                    Objects.requireNonNullElse(settings.publicBaseUrl(), address() + pathPrefix()),
+                    this);
+        }
+        return caller;
+    }
+
+    /** Scheme, host and port as the client wrote them, and the path prefix that a proxy has removed. */
+    protected final String address() {
+        return CallerAddress.of(request(), settings.forwardedHeaders());
+    }
+
+    /**
+     * Takes account and region from a host name like those of Alibaba Cloud, and otherwise from the key and the settings
+     * (contract section 1.2).
+     *
+     * @param key null if the API is open
+     */
+    private Account addressedAccount(@Nullable Key<?> key) {
+        String own = key == null ? null : key.account();
+        Matcher host = CLOUD_HOST.matcher(address());
+        if (!host.matches()) {
+            String named = key == null ? accountInAccessKey() : own;
+            return new Account(Dialect.MNS, named == null ? settings.account() : named, settings.region());
+        }
+        if (own != null && !own.equals(host.group(1))) {
+            throw MnsErrors.accessDenied("use the account " + host.group(1));
+        }
+        return new Account(Dialect.MNS, host.group(1), host.group(2));
+    }
+
+    private @Nullable String accountInAccessKey() {
+        String keyId = claimedKeyId();
+        return keyId != null && ACCOUNT_KEY.matcher(keyId).matches() ? keyId : null;
+    }
+
+    /** Does not create the caller, which would keep all rights if this was asked before the request is authenticated. */
+    @Override
+    public final String account() {
+        return (caller != null ? caller.account() : addressedAccount((Key<?>) principal())).id();
+    }
+
+    /** Scheme, host and port of this server as the client sees them. */
+    final String hostId() {
+        String url = Objects.requireNonNullElseGet(settings.publicBaseUrl(), this::address);
+        int end = url.indexOf('/', url.indexOf("://") + "://".length());
+        return end < 0 ? url : url.substring(0, end);
+    }
+}

@@ -1,0 +1,163 @@
+# What the OpenAPI document of the management API of MNS has besides what Springdoc reads from the controllers: see
+# platform.openapi.Supplement. All actions are at the path /, so each has its name as a fragment, which clients do not send.
+info:
+  title: 'Polyqueue as Alibaba Cloud MNS: management API'
+  version: '2022-01-19'
+  summary: The API Mns-open, with which Terraform and Alibaba's CLI manage queues, topics and subscriptions.
+  description: |
+    You can run the examples as they are, in this order but with the deletions at the end. Messages are sent and received
+    with the document *Alibaba Cloud MNS*, which has the same queues and topics.
+
+    * **Requests** are `POST /` or `GET /`. Parameters can be in the query, as here, or in a form. `Action` and `Version` can
+      be in the headers `x-acs-action` and `x-acs-version` instead.
+    * **Lists** are numbered from 1: `Tag.1.Key`, `Tag.2.Key`. Unknown and empty parameters are ignored.
+    * **Keys** are only checked if the server has any for MNS. Then every request needs a signature.
+    * **Account and region** are those of the other API for the same host and key. `RegionId` is ignored.
+  license: {name: Apache 2.0, identifier: Apache-2.0}
+security:
+  - {}
+  - acs3: []
+  - rpc: []
+tags:
+  - {name: Queues, description: 'Create, find, configure and delete queues'}
+  - {name: Topics, description: 'Create, find, configure and delete topics'}
+  - {name: Subscriptions, description: Define who gets the published messages}
+  - {name: Tags, description: Label queues and topics}
+
+everyOperation:
+  parameters:
+    Version: {$ref: '#/components/parameters/Version'}
+    QueueName: {example: invoices}
+    TopicName: {example: billing}
+    SubscriptionName: {example: to-queue}
+  responses:
+    '200': {description: Success}
+    '400': {$ref: '#/components/responses/BadRequest'}
+    '403': {$ref: '#/components/responses/Denied'}
+    '404': {$ref: '#/components/responses/NotFound'}
+    '500': {$ref: '#/components/responses/ServerError'}
+
+operations:
+  CreateQueue:
+    parameters:
+      Tag.1.Key: {example: team}
+      Tag.1.Value: {example: billing}
+    responses:
+      '409': {$ref: '#/components/responses/Exists'}
+  SetQueueAttributes:
+    parameters:
+      VisibilityTimeout: {example: 60}
+      DlqPolicy: {example: '{"Enabled":false}'}
+  GetQueueAttributes: {}
+  ListQueue:
+    parameters:
+      QueueName: {example: inv}
+      PageSize: {example: 10}
+  DeleteQueue: {}
+
+  CreateTopic:
+    responses:
+      '409': {$ref: '#/components/responses/Exists'}
+  SetTopicAttributes:
+    parameters:
+      MaxMessageSize: {example: 2048}
+  GetTopicAttributes: {}
+  ListTopic: {}
+  DeleteTopic: {}
+
+  Subscribe:
+    parameters:
+      PushType: {example: queue}
+      Endpoint: {example: 'acs:mns:cn-local:1234567890123456:/queues/invoices'}
+      NotifyContentFormat: {example: SIMPLIFIED}
+    responses:
+      '409': {$ref: '#/components/responses/Exists'}
+  SetSubscriptionAttributes:
+    parameters:
+      NotifyStrategy: {example: EXPONENTIAL_DECAY_RETRY}
+      DlqPolicy: {example: '{"Enabled":false}'}
+  GetSubscriptionAttributes: {}
+  ListSubscriptionByTopic: {}
+  Unsubscribe: {}
+
+  TagResources:
+    parameters:
+      ResourceType: {example: queue}
+      ResourceId.1: {example: invoices}
+      Tag.1.Key: {example: stage, required: true}
+      Tag.1.Value: {example: test}
+  UntagResources:
+    parameters:
+      ResourceType: {example: queue}
+      ResourceId.1: {example: invoices}
+      TagKey.1: {example: stage}
+
+components:
+  securitySchemes:
+    acs3:
+      type: apiKey
+      in: header
+      name: Authorization
+      description: >-
+        `ACS3-HMAC-SHA256 Credential=<key id>,SignedHeaders=<names>,Signature=<signature>`, as created by Alibaba's clients.
+        This page cannot sign requests, so it can only send them to servers without configured keys.
+    rpc:
+      type: apiKey
+      in: query
+      name: Signature
+      description: RPC signature version 1, with the parameters `AccessKeyId` and `Timestamp`.
+  parameters:
+    Version:
+      name: Version
+      in: query
+      required: true
+      description: Tells this API from SQS, whose actions have the same names
+      schema: {type: string, enum: ['2022-01-19']}
+  responses:
+    BadRequest:
+      description: >-
+        `Missing<Name>`, `InvalidArgument`, `EndpointInvalid`, an invalid name, `InvalidVersion`, `Throttling`, or a wrong
+        signature: `SignatureDoesNotMatch`, `IncompleteSignature`, `InvalidTimeStamp.Expired`, `InvalidTimeStamp.Format`
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/Error'}
+    Denied:
+      description: '`AccessDenied`: the key has no right to the action, the account, or a queue or topic that the request names'
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/Error'}
+    NotFound:
+      description: '`QueueNotExist`, `TopicNotExist`, `SubscriptionNotExist` or `InvalidAccessKeyId.NotFound`'
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/Error'}
+    Exists:
+      description: '`QueueAlreadyExist`, `TopicAlreadyExist` or `SubscriptionAlreadyExist`: it exists with other attributes'
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/Error'}
+    ServerError:
+      description: '`InternalError`, which is worth a retry, or `InternalServerError`'
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/Error'}
+  schemas:
+    Success:
+      type: object
+      description: The envelope of every result.
+      required: [RequestId, Code, Status, Message, Success]
+      properties:
+        RequestId: {type: string}
+        Code: {type: integer, enum: [200]}
+        Status: {type: string, enum: [Success]}
+        Message: {type: string}
+        Success: {type: boolean, enum: [true]}
+    Error:
+      type: object
+      required: [RequestId, HostId, Code, Message]
+      properties:
+        RequestId: {type: string}
+        HostId: {type: string, description: The scheme and host that the request was sent to}
+        Code: {type: string, description: What clients distinguish errors by}
+        Message: {type: string, description: For humans. May change}
+        StringToSign: {type: string, description: 'Only for `SignatureDoesNotMatch`: the text that the signature should cover'}

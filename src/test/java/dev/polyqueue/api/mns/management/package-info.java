@@ -1,0 +1,5 @@
+/** Tests of the management API of MNS. Sections are those of {@code docs/contract/mns-open.md}. */
+@NullMarked
+package dev.polyqueue.api.mns.management;
+
+import org.jspecify.annotations.NullMarked;
