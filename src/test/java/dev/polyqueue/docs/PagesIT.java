@@ -42,6 +42,7 @@ class PagesIT {
             "yaml",
             "json",
             "xml",
+            "hcl",
             "hocon",
             "nginx",
             "properties",

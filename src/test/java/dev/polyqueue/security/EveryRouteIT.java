@@ -60,6 +60,8 @@ class EveryRouteIT {
             request -> request.withBody(FORM, "Action=ListQueues"),
             request -> request.with("x-mns-version", "2015-06-06"),
             request -> request.with("x-mns-version", "2015-06-06").withParameter("Action=ListQueues"),
+            request -> request.with("x-acs-version", "2022-01-19").with("x-acs-action", "ListQueue"),
+            request -> request.withParameter("Version=2022-01-19&Action=ListQueue"),
             request -> request.to(request.target().replaceFirst("\\?|$", "/20210201/queues$0")),
             request -> request.to(request.target().replaceFirst("\\?|$", "/topics/.push/certificate.pem$0")),
             request -> request.withParameter("a=/topics/.push/certificate.pem"),

@@ -97,7 +97,10 @@ record Route(@Nullable Dialect api, RawRequest request) {
                 List.of("POST", "PUT").contains(request.method())
                         ? request.withBody("application/json", "{}")
                         : request;
-            case MNS -> mns(request.with("x-mns-version", "2015-06-06"), handler);
+            case MNS ->
+                request.target().startsWith("/actions/")
+                        ? mnsManagement(request)
+                        : mns(request.with("x-mns-version", "2015-06-06"), handler);
         };
     }
 
@@ -118,6 +121,12 @@ record Route(@Nullable Dialect api, RawRequest request) {
                 ? RawRequest.of("POST", "/000000000000/x")
                         .withBody("application/x-www-form-urlencoded", "Action=" + action)
                 : request;
+    }
+
+    private static RawRequest mnsManagement(RawRequest request) {
+        return request.to("/")
+                .with("x-acs-version", "2022-01-19")
+                .with("x-acs-action", request.target().substring("/actions/".length()));
     }
 
     /** Some operations are told apart by the root element of their body. */

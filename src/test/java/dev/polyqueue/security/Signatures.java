@@ -33,7 +33,10 @@ final class Signatures {
         Map<String, String> headers = switch (api) {
             case SQS -> sqs(key, request, uri);
             case OCI -> oci(key, request, uri);
-            case MNS -> mns(key, request, server);
+            case MNS ->
+                        request.headers().containsKey("x-acs-version")
+                                ? Acs3.sign(request.method(), uri, request.headers(), request.body(), key, SECRET)
+                                : mns(key, request, server);
         };
         RawRequest signed = request;
         for (Map.Entry<String, String> header : headers.entrySet()) {

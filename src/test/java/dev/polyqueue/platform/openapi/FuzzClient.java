@@ -18,6 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.web.util.UriUtils;
 
 /**
  * Sends hostile requests to a server, and fails if a response tells of a bug.
@@ -72,7 +73,8 @@ final class FuzzClient {
         for (Operation.Parameter parameter : operation.parameters()) {
             switch (parameter.where()) {
                 case "path" -> path = path.replace("{" + parameter.name() + "}", parameter.value());
-                case "query" -> query.add(parameter.name() + "=" + parameter.value());
+                case "query" ->
+                    query.add(parameter.name() + "=" + UriUtils.encodeQueryParam(parameter.value(), StandardCharsets.UTF_8));
                 default -> headers.append(parameter.name() + ": " + parameter.value() + "\n");
             }
         }
@@ -131,7 +133,7 @@ final class FuzzClient {
     /** Whether an operation creates what others need, or at least deletes nothing. */
     private static boolean creates(ApiDocument name, Operation operation) {
         return switch (name) {
-            case SQS, OCI_QUEUE, MNS ->
+            case SQS, OCI_QUEUE, MNS, MNS_MANAGEMENT ->
                 !operation.id().startsWith("Delete") && !operation.id().equals("Unsubscribe");
             case CONSOLE -> operation.id().startsWith("add");
             case TEST_TOOLS, SERVER -> false;

@@ -8,6 +8,7 @@ import com.aliyun.mns.common.http.RequestMessage;
 import com.aliyun.mns.common.utils.DateUtil;
 import com.oracle.bmc.http.signing.DefaultRequestSigner;
 import dev.polyqueue.api.oci.conformance.Clients;
+import dev.polyqueue.security.Acs3;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,7 +54,17 @@ final class SignedExamples {
             signed.add(signForMns(example, new MNSV2Signer()));
             signed.add(signForMns(example, new MNSV4Signer()));
         }
+        for (String example : FuzzClient.examples(ApiDocument.MNS_MANAGEMENT)) {
+            signed.add(signForMnsManagement(example));
+        }
         return signed;
+    }
+
+    private static String signForMnsManagement(String example) {
+        Request request = Request.parse(example);
+        String action = request.target().replaceFirst(".*?Action=(\\w+).*", "$1");
+        Map<String, String> headers = Map.of("x-acs-action", action, "x-acs-version", "2022-01-19");
+        return request.with(request.uri(), Acs3.sign("POST", request.uri(), headers, "", "AKID", "SECRET"));
     }
 
     private static String signForSqs(String example, AuthLocation location) {

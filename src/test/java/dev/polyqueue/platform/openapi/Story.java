@@ -12,7 +12,7 @@ abstract class Story {
         return switch (document) {
             case SQS -> new SqsStory(caller);
             case OCI_QUEUE -> new OciStory(caller);
-            case MNS -> new MnsStory();
+            case MNS, MNS_MANAGEMENT -> new MnsStory();
             case CONSOLE, TEST_TOOLS, SERVER -> new AdminStory(caller);
         };
     }

@@ -77,6 +77,9 @@ class SwaggerUiBrowserIT {
                                 new Step("Messages", "BatchReceiveMessage", 200, "ReceiptHandle", HANDLE),
                                 new Step("Messages", "DeleteMessage", 204))),
                 arguments(
+                        ApiDocument.MNS_MANAGEMENT,
+                        List.of(new Step("Queues", "CreateQueue", 200), new Step("Queues", "SetQueueAttributes", 200))),
+                arguments(
                         ApiDocument.CONSOLE,
                         List.of(new Step("Queues", "addQueue", 201), new Step("Queues", "listQueues", 200))),
                 arguments(

@@ -1,6 +1,6 @@
 package dev.polyqueue.api.mns.xml;
 
-/** Reads the numbers in requests, all of which have a range constraint. */
+/** Reads the numbers in requests. */
 public final class Numbers {
 
     /** Lies outside every range. MNS has the same error for a number out of range and for a text that is no number. */
@@ -14,7 +14,7 @@ public final class Numbers {
             // Java would also accept the digits of other scripts
             return text.chars().allMatch(c -> c < 0x80) ? Integer.parseInt(text) : INVALID;
         } catch (NumberFormatException notANumber) {
-            return INVALID;
+            return text.matches("[0-9]+") ? Integer.MAX_VALUE : INVALID; // too large, where no range refuses it
         }
     }
 }

@@ -46,15 +46,6 @@ public final class RequestReader {
         if (!document.name().equals(root)) {
             throw MnsErrors.malformedXml("The body must be a " + root + ", not a " + document.name());
         }
-        return bind(document, type);
-    }
-
-    /**
-     * Reads the children of an element, whatever its name.
-     *
-     * @throws MnsException if they violate a constraint of the record
-     */
-    public <T> T bind(XmlElement document, Class<T> type) {
         List<MnsException> errors = new ArrayList<>();
         T request = XmlBinder.bind(document, type, errors::add);
         return validate(request, errors);
@@ -71,6 +62,17 @@ public final class RequestReader {
                 .map(element -> XmlElement.of(element.getKey(), element.getValue()))
                 .toList();
         return read(new XmlElement(XmlBinder.root(type).value(), "", children), type);
+    }
+
+    /**
+     * Reads the children of an element that stands for no document of a client, and so cannot be malformed.
+     *
+     * @throws MnsException if they are no values of the record's components, or violate a constraint
+     */
+    public <T> T bind(XmlElement parameters, Class<T> type) {
+        return validate(XmlBinder.bind(parameters, type, error -> {
+            throw error;
+        }));
     }
 
     /** @throws MnsException if the request violates a constraint */
