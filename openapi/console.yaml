@@ -2042,7 +2042,7 @@ paths:
     patch:
       tags:
       - Topics
-      summary: Changes the tag or the retries of a subscription
+      summary: "Changes the tag, the retries or the dead-letter queue of a subscription"
       operationId: changeSubscription
       parameters:
       - name: topic
@@ -3666,6 +3666,9 @@ components:
         queue:
           type: string
           description: The subscribed queue; absent if it is an endpoint outside
+        deadLetterQueue:
+          type: string
+          description: The queue that gets a message when its retries are used up; absent if there is none
         waiting:
           type: integer
           format: int32
@@ -3846,6 +3849,10 @@ components:
           type: integer
           format: int32
           description: In bytes
+        tags:
+          type: object
+          additionalProperties:
+            type: string
         subscriptions:
           type: array
           items:
@@ -3858,6 +3865,7 @@ components:
       - now
       - region
       - subscriptions
+      - tags
     TopicList:
       type: object
       properties:
