@@ -81,6 +81,18 @@ class PlansIT {
             Map.entry(
                     "DeliveryRepository.HIDE",
                     List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
+            Map.entry(
+                    "DeadLetterRepository.ANY_DUE",
+                    List.of("delivery_received", "consumer_group_id = receive_count >= visible_at")),
+            Map.entry(
+                    "DeadLetterRepository.LOCK_DUE",
+                    List.of("delivery_received", "consumer_group_id = receive_count >= visible_at")),
+            Map.entry(
+                    "DeadLetterRepository.LOCK_DUE_GROUPS",
+                    List.of("fifo_message_group_ready", "consumer_group_id = ready_at")),
+            Map.entry(
+                    "DeadLetterRepository.DUE_HEADS",
+                    List.of("fifo_delivery_pkey", "consumer_group_id = message_group = sequence")),
             Map.entry("DeliveryRepository.FIND_MOVED", List.of("moved_delivery_pkey", "consumer_group_id = id =")),
             Map.entry(
                     "MessageGroupRepository.LOCK",

@@ -325,6 +325,11 @@ public final class InMemoryMessageStore implements MessageStore {
         throw new UnsupportedOperationException();
     }
 
+    @Override
+    public CompletableFuture<Integer> moveDueDeadLetters(Queue queue) {
+        throw new UnsupportedOperationException();
+    }
+
     private @Nullable Stored find(Receipt receipt) {
         return messages.stream()
                 .filter(stored ->

@@ -23,8 +23,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param clockSkewCheck whether to reject signed requests dated more than 15 minutes from the server's time
  * @param strictRetention whether to limit message retention to 7 days, the service's current maximum, instead of the 15
  *     days that older clients ask for
- * @param strictHandles whether a change of a message's visibility invalidates its previous receipt handle. By default,
- *     that one remains valid until its original expiry
+ * @param strictHandles whether a change of a message's visibility invalidates its previous receipt handle, as Alibaba
+ *     documents. Otherwise that one remains valid until its original expiry, which the tests of the PHP client expect
  * @param batchSendHandles whether the response to a batch send includes the receipt handles of delayed messages. The
  *     Python client cannot parse them
  */
@@ -42,7 +42,7 @@ public record MnsSettings(
         @DefaultValue List<KeySetting> keys,
         @DefaultValue("true") boolean clockSkewCheck,
         @DefaultValue("false") boolean strictRetention,
-        @DefaultValue("false") boolean strictHandles,
+        @DefaultValue("true") boolean strictHandles,
         @DefaultValue("false") boolean batchSendHandles) {
 
     /** The prefix of the setting names. */

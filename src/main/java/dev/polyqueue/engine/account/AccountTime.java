@@ -56,7 +56,7 @@ public final class AccountTime {
 
     /**
      * Moves the clock of an account forward. Completes when everything has happened that is due by then: pushes were attempted at
-     * their times, expired messages are gone, and waiting receivers have got the messages that are visible.
+     * their times, dead letters of MNS have moved, expired messages are gone, and waiting receivers have got the messages that are visible.
      */
     public CompletableFuture<Due> advance(String account, Duration by) {
         return inTurn(account, () -> advanceNow(account, by.toMillis()));
@@ -130,9 +130,14 @@ public final class AccountTime {
         Due due = accounts.due(account, now, until);
         saved.save(account, until); // first, so that no message is ever ahead of the saved clock
         return pushes.fastForward(account, until, executor)
+                .thenComposeAsync(
+                        pushed -> {
+                            clocks.skipTo(account, until);
+                            return moveDueDeadLetters(account); // first, because they may be kept for longer there
+                        },
+                        executor)
                 .thenRunAsync(
                         () -> {
-                            clocks.skipTo(account, until);
                             if (due.expired() > 0) {
                                 accounts.removeExpired(account, until);
                             }
@@ -141,5 +146,13 @@ public final class AccountTime {
                         executor)
                 .thenCompose(advanced -> receivers.serve(account))
                 .thenApply(served -> due);
+    }
+
+    private CompletableFuture<Void> moveDueDeadLetters(String account) {
+        return CompletableFuture.allOf(queues.ofAccount(account).stream()
+                .filter(queue -> queue.key().dialect().deadLettersOnTimeout()
+                        && queue.settings().redrive() != null)
+                .map(queue -> messages.deadLetterExhausted(queue, queue.primary()))
+                .toArray(CompletableFuture[]::new));
     }
 }

@@ -31,6 +31,13 @@ public record ClaimResult(
         return new ClaimResult(Collections.nCopies(receivers, List.of()), 0, List.of(), List.of(), null);
     }
 
+    /** The result of a claim before which dead letters were moved. More may be in the way, so the next claim serves who has got nothing. */
+    public ClaimResult afterMoving(List<Long> moved) {
+        List<List<Delivery>> served =
+                shares.stream().takeWhile(share -> !share.isEmpty()).toList();
+        return moved.isEmpty() ? this : new ClaimResult(served, bytes, expired, moved, target);
+    }
+
     /** Whether it could do nothing, because the next message is larger than the memory that it was given. */
     public boolean lacksMemory() {
         return shares.isEmpty() && expired.isEmpty() && deadLettered.isEmpty();

@@ -20,8 +20,13 @@ public record DeadLetterTarget(
         int maxReceiveCount,
         @Nullable String source) {
 
+    /** Whether claims leave its dead letters alone, because they move when their visibility timeout ends. */
+    public boolean onTimeout() {
+        return queue.key().dialect().deadLettersOnTimeout();
+    }
+
     /** Null if a consumer group keeps its messages. Blocks for a database round trip if the dead-letter queue is not cached. */
-    static @Nullable DeadLetterTarget of(Queue queue, ConsumerGroup consumerGroup, QueueCache queues) {
+    public static @Nullable DeadLetterTarget of(Queue queue, ConsumerGroup consumerGroup, QueueCache queues) {
         Redrive redrive = queue.settings().redrive();
         if (redrive == null || redrive.deadLetterQueue() == null) {
             int max = queue.maxReceiveCount(consumerGroup);
@@ -31,7 +36,7 @@ public record DeadLetterTarget(
                     .orElse(null);
         }
         return queues.find(queue.key().sibling(redrive.deadLetterQueue()))
-                .filter(target -> target.kind() == queue.kind() && target.id() != queue.id())
+                .filter(target -> queue.mayMoveTo(target) && target.id() != queue.id())
                 .map(target -> new DeadLetterTarget(
                         target,
                         target.primary().id(),

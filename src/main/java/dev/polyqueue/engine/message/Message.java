@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A stored message.
  *
- * @param id unique; kept when the message moves to a dead-letter queue
+ * @param id unique; kept when the message moves to a dead-letter queue, except in MNS
  * @param attributes user and system attributes
  * @param sentAt epoch milliseconds
  * @param priority 0 where unused

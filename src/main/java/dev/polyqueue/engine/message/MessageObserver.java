@@ -25,8 +25,13 @@ public interface MessageObserver {
     /** Messages were removed because their retention period was over. */
     default void expired(long queueId, List<Long> ids) {}
 
-    /** Messages were moved out of a consumer group because they were received too often. They keep their ids. */
-    default void deadLettered(Queue queue, ConsumerGroup from, DeadLetterTarget target, List<Long> ids) {}
+    /**
+     * Messages were moved out of a consumer group because they were received too often.
+     *
+     * @param newIds their ids in the target, which are the same unless {@link DeadLetterTarget#onTimeout}
+     */
+    default void deadLettered(
+            Queue queue, ConsumerGroup from, DeadLetterTarget target, List<Long> ids, List<Long> newIds) {}
 
     /** A move task has moved messages out of a queue. */
     default void moved(Queue source, List<Moved> messages) {}

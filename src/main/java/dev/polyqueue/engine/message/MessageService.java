@@ -324,9 +324,12 @@ public class MessageService {
 
     /**
      * Moves visible messages that have reached the consumer group's maximum receive count to its dead-letter group, as the next
-     * receive would. Completes with the number of messages moved.
+     * receive would. In MNS, moves those that are due to leave the queue or to arrive in it. Completes with the number of messages moved.
      */
     public CompletableFuture<Integer> deadLetterExhausted(Queue queue, ConsumerGroup consumerGroup) {
+        if (queue.key().dialect().deadLettersOnTimeout()) {
+            return store.moveDueDeadLetters(queue);
+        }
         int maxReceiveCount = queue.maxReceiveCount(consumerGroup);
         Optional<ConsumerGroup> deadLetterGroup = queue.deadLetterGroup(consumerGroup);
         if (maxReceiveCount == 0 || deadLetterGroup.isEmpty()) {

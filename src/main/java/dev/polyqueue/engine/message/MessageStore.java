@@ -78,6 +78,13 @@ public interface MessageStore {
             Queue queue, ConsumerGroup consumerGroup, ConsumerGroup deadLetterGroup, int maxReceiveCount);
 
     /**
+     * Moves the dead letters that are due to leave a queue or to arrive in it, if its dialect has
+     * {@link dev.polyqueue.engine.queue.Dialect#deadLettersOnTimeout}; completes with their number. Claims, peeks and counts do that
+     * by themselves.
+     */
+    CompletableFuture<Integer> moveDueDeadLetters(Queue queue);
+
+    /**
      * When the next delivery in each window becomes visible, in epoch milliseconds; {@link Long#MAX_VALUE} if none does.
      */
     CompletableFuture<List<Long>> nextVisible(List<VisibilityWindow> windows);

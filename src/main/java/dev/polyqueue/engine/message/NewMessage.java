@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param priority 1 (first) to 16, or 0 if the queue has no priorities
  * @param channel the channel to put it into, or null
  * @param messageGroup set on FIFO queues; on standard queues without priorities, the tenant of a fair queue, or null
- * @param deduplicationId set on FIFO queues, given by the sender or derived from the body; else null
+ * @param deduplicationId on FIFO queues, given by the sender or derived from the body; null for no deduplication
  */
 public record NewMessage(
         byte[] body,

@@ -35,7 +35,7 @@ public record Receipt(
                 queue.primary().id(),
                 message.bucket(),
                 sent.visibleAt(),
-                sent.id(),
+                queue.isFifo() ? sent.sequence() : sent.id(),
                 0,
                 sentAt,
                 sentAt,

@@ -6,6 +6,13 @@ public enum ReceiptRule {
     ANY,
     /** Until the message is received again, even after its visibility timeout (OCI). */
     LATEST,
-    /** Only while this receive keeps the message in flight (SQS FIFO queues, MNS). */
-    IN_FLIGHT
+    /** Only while this receive keeps the message in flight (SQS FIFO queues). */
+    IN_FLIGHT,
+    /** As {@link #IN_FLIGHT}, and only until it is used to change the visibility (MNS). On standard queues, the two are the same. */
+    ONCE;
+
+    /** Whether a receipt ends with its visibility timeout. */
+    public boolean needsInFlight() {
+        return this == IN_FLIGHT || this == ONCE;
+    }
 }

@@ -18,7 +18,7 @@ public record Settlement(
 
     /**
      * Until when a change of visibility hides the delivery. With {@link ReceiptRule#LATEST}, a delivery that becomes visible at once
-     * returns to its original position in the queue (OCI contract 3.3). With {@link ReceiptRule#IN_FLIGHT}, the result always differs
+     * returns to its original position in the queue (OCI contract 3.3). With {@link ReceiptRule#needsInFlight}, the result always differs
      * from the time in the receipt, because the change must invalidate the receipt.
      */
     public long hiddenUntil() {
@@ -26,6 +26,6 @@ public record Settlement(
         if (until == now && rule == ReceiptRule.LATEST) {
             return Math.min(receipt.sentAt(), now); // a test may have set the clock back since
         }
-        return until == receipt.visibleAt() && rule == ReceiptRule.IN_FLIGHT ? until + 1 : until;
+        return until == receipt.visibleAt() && rule.needsInFlight() ? until + 1 : until;
     }
 }

@@ -84,6 +84,11 @@ public record Queue(
         return kind == QueueKind.FIFO;
     }
 
+    /** Whether its messages can be dead-lettered or redriven to another queue of its dialect. */
+    public boolean mayMoveTo(Queue other) {
+        return kind == other.kind || key.dialect().deadLettersOnTimeout();
+    }
+
     /** Messages that were sent at the returned time or earlier have expired. Both times are epoch milliseconds. */
     public long expiredUntil(long now) {
         return now - settings().retention().toMillis();

@@ -25,6 +25,11 @@ public class QueueCache {
         return Optional.ofNullable(known.get(key));
     }
 
+    /** A number that changes whenever this node learns that a queue was created, changed or deleted. Needs no database. */
+    public long changes() {
+        return changes.get();
+    }
+
     /** The queue, from the cache if possible. */
     public Optional<Queue> find(QueueKey key) {
         Queue queue = known.get(key);

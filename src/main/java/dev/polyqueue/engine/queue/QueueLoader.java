@@ -2,7 +2,9 @@ package dev.polyqueue.engine.queue;
 
 import dev.polyqueue.engine.database.ChangeCounter;
 import jakarta.persistence.EntityManager;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -23,6 +25,17 @@ public class QueueLoader {
     @Transactional(readOnly = true)
     public Optional<Queue> find(QueueKey key) {
         return repository.findByQueueKey(key).map(this::detach);
+    }
+
+    /** The queues that name a dead-letter queue, of the dialects with {@link Dialect#deadLettersOnTimeout}. */
+    @Transactional(readOnly = true)
+    public List<Queue> withDeadLettersOnTimeout() {
+        List<Dialect> dialects = Stream.of(Dialect.values())
+                .filter(Dialect::deadLettersOnTimeout)
+                .toList();
+        return repository.findByQueueKeyDialectInAndDeadLetterQueueNotNull(dialects).stream()
+                .map(this::detach)
+                .toList();
     }
 
     /** A number that changes whenever a queue changes on any server. */

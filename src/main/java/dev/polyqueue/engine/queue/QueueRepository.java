@@ -31,6 +31,9 @@ interface QueueRepository extends JpaRepository<QueueEntity, Long> {
     @EntityGraph(attributePaths = "consumerGroups")
     List<QueueEntity> findAllByOrderById();
 
+    @EntityGraph(attributePaths = "consumerGroups")
+    List<QueueEntity> findByQueueKeyDialectInAndDeadLetterQueueNotNull(List<Dialect> dialects);
+
     /** @param deadLetterQueue the dead-letter queue that they must have, or null for any */
     @Query("""
             select q.id from QueueEntity q

@@ -97,7 +97,7 @@ public class QueueService {
 
     /**
      * Changes a queue and its consumer groups in one step. The function gets the current state of the queue and may be called more than
-     * once; if it throws, nothing is stored. A new delay applies to all messages of a FIFO queue (SQS contract 5.4).
+     * once; if it throws, nothing is stored. A new delay applies to all messages of a FIFO queue of SQS (SQS contract 5.4).
      *
      * @return empty if the queue does not exist or the function returns empty
      */
@@ -116,7 +116,9 @@ public class QueueService {
                 .forEach((name, definition) -> entity.consumerGroup(name).define(definition, now));
         change.added().forEach(group -> entity.add(group, now));
         Duration delay = change.definition().settings().delay();
-        if (before.isFifo() && !delay.equals(before.settings().delay())) {
+        if (before.isFifo()
+                && before.key().dialect().delaysFifoRetroactively()
+                && !delay.equals(before.settings().delay())) {
             messages.delayWaiting(before.primary().id(), delay);
         }
         Queue after = save(entity);

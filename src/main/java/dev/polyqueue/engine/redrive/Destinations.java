@@ -30,7 +30,7 @@ public final class Destinations {
     }
 
     private Optional<Queue> lookUp(String name) {
-        return queues.find(source.key().sibling(name)).filter(queue -> queue.kind() == source.kind());
+        return queues.find(source.key().sibling(name)).filter(source::mayMoveTo);
     }
 
     /** The queues that were found so far. */

@@ -6,7 +6,9 @@ import static dev.polyqueue.engine.database.SqlArrays.texts;
 
 import dev.polyqueue.engine.EngineException.QueueChanged;
 import dev.polyqueue.engine.message.Channel;
+import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.MessageObserver.Moved;
+import dev.polyqueue.engine.message.deadletter.DeadLetterMover;
 import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository;
 import dev.polyqueue.engine.message.fifo.FifoKey;
 import dev.polyqueue.engine.message.fifo.FifoRow;
@@ -86,6 +88,7 @@ public class MessageTransfer {
     private final DeliveryRepository standard;
     private final FifoDeliveryRepository fifo;
     private final MessageGroupRepository messageGroups;
+    private final DeadLetterMover deadLetters;
     private final UniqueIds ids;
 
     MessageTransfer(
@@ -93,11 +96,13 @@ public class MessageTransfer {
             DeliveryRepository standard,
             FifoDeliveryRepository fifo,
             MessageGroupRepository messageGroups,
+            DeadLetterMover deadLetters,
             UniqueIds ids) {
         this.jdbc = jdbc;
         this.standard = standard;
         this.fifo = fifo;
         this.messageGroups = messageGroups;
+        this.deadLetters = deadLetters;
         this.ids = ids;
     }
 
@@ -131,11 +136,16 @@ public class MessageTransfer {
      * @throws QueueChanged if one of the queues is outdated
      */
     public List<Moved> move(Queue source, List<MoveCandidate> messages, Destinations destinations, long now) {
-        List<Moved> moved = messages.isEmpty()
-                ? List.of()
-                : source.isFifo()
-                        ? moveFifo(source, messages, destinations, now)
-                        : moveStandard(source, messages, destinations, now);
+        List<Moved> moved;
+        if (messages.isEmpty()) {
+            moved = List.of();
+        } else if (source.key().dialect().deadLettersOnTimeout()) {
+            moved = moveToEitherKind(source, messages, destinations, now);
+        } else if (source.isFifo()) {
+            moved = moveFifo(source, messages, destinations, now);
+        } else {
+            moved = moveStandard(source, messages, destinations, now);
+        }
         Set<Queue> queues = new HashSet<>(List.of(source));
         moved.forEach(message -> queues.add(message.destination()));
         List<Long> current = jdbc.sql(LOCK_QUEUES)
@@ -147,6 +157,15 @@ public class MessageTransfer {
             throw new QueueChanged();
         }
         return moved;
+    }
+
+    private List<Moved> moveToEitherKind(
+            Queue source, List<MoveCandidate> messages, Destinations destinations, long now) {
+        List<Message> removed = source.isFifo()
+                ? removeFifo(source, messages, now).stream().map(FifoRow::message).toList()
+                : remove(source, messages).stream().map(DeliveryRow::message).toList();
+        return deadLetters.redrive(
+                removed, message -> destinations.find(message.deadLetterSource()).orElseThrow(), now);
     }
 
     private List<Moved> moveStandard(Queue source, List<MoveCandidate> messages, Destinations destinations, long now) {
@@ -194,28 +213,35 @@ public class MessageTransfer {
     }
 
     private List<Moved> moveFifo(Queue source, List<MoveCandidate> messages, Destinations destinations, long now) {
-        int consumerGroupId = source.primary().id();
-        List<FifoKey> keys = messages.stream()
-                .map(message -> new FifoKey(
-                        consumerGroupId,
-                        message.key().messageGroup(),
-                        message.key().id()))
-                .toList();
         List<NewFifoDelivery> rows = new ArrayList<>();
         List<Moved> moved = new ArrayList<>();
-        List<MessageGroupKey> left = new ArrayList<>();
-        for (FifoRow row : fifo.remove(keys)) {
-            left.add(new MessageGroupKey(consumerGroupId, row.messageGroup()));
+        for (FifoRow row : removeFifo(source, messages, now)) {
             Moved message = new Moved(
                     row.id(), ids.next(), destinations.find(row.source()).orElseThrow());
             moved.add(message);
             rows.add(NewFifoDelivery.redriven(
                     row, message.destination().primary().id(), message.newId(), now));
         }
-        messageGroups.updateHeads(left, now);
         messageGroups.lock(rows.stream().map(NewFifoDelivery::group).toList());
         fifo.append(List.of(), rows);
         return moved;
+    }
+
+    /** Removes messages of locked message groups, and returns them in the order of their sequence numbers. */
+    private List<FifoRow> removeFifo(Queue source, List<MoveCandidate> messages, long now) {
+        int consumerGroupId = source.primary().id();
+        List<FifoRow> removed = fifo.remove(messages.stream()
+                .map(message -> new FifoKey(
+                        consumerGroupId,
+                        message.key().messageGroup(),
+                        message.key().id()))
+                .toList());
+        messageGroups.updateHeads(
+                removed.stream()
+                        .map(row -> new MessageGroupKey(consumerGroupId, row.messageGroup()))
+                        .toList(),
+                now);
+        return removed;
     }
 
     /** The names of the queues that the messages of a queue were dead-lettered from. Reads all its messages. */

@@ -78,7 +78,8 @@ public final class MessageEventCounts implements MessageObserver {
     }
 
     @Override
-    public void deadLettered(Queue queue, ConsumerGroup from, DeadLetterTarget target, List<Long> ids) {
+    public void deadLettered(
+            Queue queue, ConsumerGroup from, DeadLetterTarget target, List<Long> ids, List<Long> newIds) {
         add(Event.DEAD_LETTERED, queue.id(), ids.size());
     }
 

@@ -91,7 +91,7 @@ final class SourceFinder {
     }
 
     /**
-     * Moves the messages that clients of OCI would already find in the dead-letter queues of these queues. The engine puts that off
+     * Moves the messages that clients of OCI and MNS would already find in the dead-letter queues of these queues. The engine puts that off
      * until somebody asks.
      */
     CompletableFuture<?> moveDueDeadLetters(List<? extends EventSource> sources) {

@@ -241,6 +241,11 @@ final class FaultyMessageStore implements MessageStore {
     }
 
     @Override
+    public CompletableFuture<Integer> moveDueDeadLetters(Queue queue) {
+        return store.moveDueDeadLetters(queue);
+    }
+
+    @Override
     public CompletableFuture<List<Long>> nextVisible(List<VisibilityWindow> windows) {
         return store.nextVisible(windows);
     }

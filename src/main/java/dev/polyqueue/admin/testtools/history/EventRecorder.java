@@ -141,14 +141,17 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
     }
 
     @Override
-    public void deadLettered(Queue queue, ConsumerGroup from, DeadLetterTarget target, List<Long> ids) {
+    public void deadLettered(
+            Queue queue, ConsumerGroup from, DeadLetterTarget target, List<Long> ids, List<Long> newIds) {
         long now = clocks.now(queue.account());
         InQueue source = new InQueue(queue, from);
         InQueue destination = InQueue.of(target.queue(), target.consumerGroupId());
         List<LoggedEvent> events = new ArrayList<>();
-        for (long id : ids) {
+        for (int i = 0; i < ids.size(); i++) {
+            long id = ids.get(i);
+            LoggedMessage arrived = new LoggedMessage(newIds.get(i), 0, target.onTimeout() ? id : 0, "", null, List.of());
             events.add(new LoggedEvent(EventType.DEAD_LETTERED, now, source, new LoggedMessage(id)));
-            events.add(new LoggedEvent(EventType.SENT, now, destination, new LoggedMessage(id), now, 0, ""));
+            events.add(new LoggedEvent(EventType.SENT, now, destination, arrived, now, 0, ""));
         }
         add(target.queue(), events);
     }

@@ -47,9 +47,10 @@ record MessageObservers(MessageObserver first, MessageObserver second) implement
     }
 
     @Override
-    public void deadLettered(Queue queue, ConsumerGroup from, DeadLetterTarget target, List<Long> ids) {
-        first.deadLettered(queue, from, target, ids);
-        second.deadLettered(queue, from, target, ids);
+    public void deadLettered(
+            Queue queue, ConsumerGroup from, DeadLetterTarget target, List<Long> ids, List<Long> newIds) {
+        first.deadLettered(queue, from, target, ids, newIds);
+        second.deadLettered(queue, from, target, ids, newIds);
     }
 
     @Override

@@ -200,7 +200,7 @@ class MnsDescription extends ApiDescription implements TopicActions {
     public NewMessage newMessage(Queue queue, OutgoingMessage message) {
         try {
             return requests.read(OutgoingMessages.document(message), SendMessageRequest.class)
-                    .toMessage(queue.settings());
+                    .toMessage(queue);
         } catch (MnsException refused) {
             throw InvalidRequest.refused(refused.errorCode().status(), refused.code(), refused.getMessage());
         }

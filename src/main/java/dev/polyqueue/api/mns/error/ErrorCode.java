@@ -3,6 +3,7 @@ package dev.polyqueue.api.mns.error;
 /** The codes by which clients distinguish errors, with their HTTP statuses (contract section 1.11). */
 public enum ErrorCode {
     ENDPOINT_INVALID("EndpointInvalid", 400),
+    FIFO_MISSING_MESSAGE_GROUP_ID("FifoMissingMessageGroupId", 400),
     INVALID_ARGUMENT("InvalidArgument", 400),
     INVALID_AUTHORIZATION_HEADER("InvalidAuthorizationHeader", 400),
     INVALID_DATE_HEADER("InvalidDateHeader", 400),

@@ -128,6 +128,11 @@ public final class MnsErrors {
         return new MnsException(ErrorCode.MESSAGE_NOT_EXIST, "Message not exist.");
     }
 
+    public static MnsException missingMessageGroup() {
+        return new MnsException(
+                ErrorCode.FIFO_MISSING_MESSAGE_GROUP_ID, "A message for a FIFO queue needs a MessageGroupId");
+    }
+
     /** A required parameter of the query is absent. */
     public static MnsException missingParameter(String name) {
         ErrorCode code = switch (name) {

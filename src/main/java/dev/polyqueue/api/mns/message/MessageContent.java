@@ -1,8 +1,13 @@
 package dev.polyqueue.api.mns.message;
 
+import dev.polyqueue.api.mns.Digest;
+import dev.polyqueue.api.mns.Limits;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Attributes.Attribute;
+import dev.polyqueue.engine.message.Message;
+import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.queue.Queue;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +22,12 @@ import org.springframework.util.StringUtils;
 public record MessageContent(byte[] body, Attributes attributes) {
 
     private static final String MESSAGE_GROUP_ID = "MessageGroupId";
+
+    /** FIFO queues do not store priorities, so one that is not the default is kept among the system properties. */
+    private static final String PRIORITY = "Priority";
+
+    /** The engine puts the name of a group into indexes and receipt handles, so a longer one is replaced by its digest. */
+    private static final int MAX_GROUP_NAME = 128;
 
     /** Converts the elements of a valid request. */
     public static MessageContent of(
@@ -51,6 +62,43 @@ public record MessageContent(byte[] body, Attributes attributes) {
         return this;
     }
 
+    /**
+     * The message for a queue. FIFO queues do not deduplicate (management contract section 7).
+     *
+     * @throws MnsException if the queue is a FIFO queue and the message has no group
+     */
+    public NewMessage toMessage(Queue queue, long delayMillis, int priority) {
+        String group = messageGroupId(attributes);
+        if (queue.isFifo() && group == null) {
+            throw MnsErrors.missingMessageGroup();
+        }
+        return toMessage(delayMillis, priority, queue.isFifo() ? group : null);
+    }
+
+    /** @param group null unless the message is for a FIFO queue */
+    NewMessage toMessage(long delayMillis, int priority, @Nullable String group) {
+        Map<String, String> system = new HashMap<>(attributes.system());
+        system.remove(PRIORITY);
+        if (group == null) {
+            return new NewMessage(
+                    body, new Attributes(attributes.user(), system), delayMillis, priority, null, null, null);
+        }
+        if (priority != Limits.DEFAULT_PRIORITY) {
+            system.put(PRIORITY, Integer.toString(priority));
+        }
+        String name = group.length() > MAX_GROUP_NAME ? Digest.of(group.getBytes(StandardCharsets.UTF_8)) : group;
+        return new NewMessage(body, new Attributes(attributes.user(), system), delayMillis, 0, null, name, null);
+    }
+
+    /** The priority that a stored message was sent with. */
+    static int priority(Message message) {
+        if (message.messageGroup() == null) {
+            return message.priority();
+        }
+        String priority = message.attributes().system().get(PRIORITY);
+        return priority == null ? Limits.DEFAULT_PRIORITY : Integer.parseInt(priority);
+    }
+
     /** The bytes of the body and of the names and values of all properties. */
     static int size(byte[] body, Attributes attributes) {
         int size = body.length;
@@ -58,7 +106,9 @@ public record MessageContent(byte[] body, Attributes attributes) {
             size += attribute.name().length() + attribute.value().length;
         }
         for (Map.Entry<String, String> property : attributes.system().entrySet()) {
-            size += property.getKey().length() + property.getValue().getBytes(StandardCharsets.UTF_8).length;
+            if (!property.getKey().equals(PRIORITY)) {
+                size += property.getKey().length() + property.getValue().getBytes(StandardCharsets.UTF_8).length;
+            }
         }
         return size;
     }

@@ -115,9 +115,8 @@ class MnsMessageController {
     }
 
     /**
-     * Change a message's visibility timeout. The response has a new receipt handle. The old one remains valid until its
-     * own expiry, unless the server is set to {@code polyqueue.mns.strict-handles}. A delayed message stays delayed for
-     * the new time.
+     * Change a message's visibility timeout. The response has a new receipt handle. The old one is no longer valid,
+     * unless {@code polyqueue.mns.strict-handles} is off. A delayed message stays delayed for the new time.
      *
      * @param receiptHandle the message's latest receipt handle
      * @param visibilityTimeout in seconds, from now

@@ -58,7 +58,7 @@ class MnsMessageService {
 
     CompletableFuture<SendMessageResponse> send(Queue queue, SendMessageRequest request) {
         return onCurrent(queue, current -> {
-            NewMessage message = request.toMessage(current.settings());
+            NewMessage message = request.toMessage(current);
             return messages.send(current, List.of(message))
                     .thenApply(sent -> SendMessageResponse.of(
                             sent.get(0).id(),
@@ -75,7 +75,7 @@ class MnsMessageService {
             List<BatchEntry<NewMessage>> entries = BatchEntry.read(
                     request.message(),
                     caller.entries(),
-                    message -> requests.validate(message).toMessage(current.settings()));
+                    message -> requests.validate(message).toMessage(current));
             List<NewMessage> accepted = BatchEntry.accepted(entries);
             int size = accepted.stream()
                     .mapToInt(message -> MessageContent.size(message.body(), message.attributes()))
@@ -166,7 +166,7 @@ class MnsMessageService {
         List<VisibilityChange> changes = deliveries.stream()
                 .map(delivery -> new VisibilityChange(delivery.receipt(), 0))
                 .toList();
-        var unused = messages.changeVisibility(queue, changes, ReceiptRule.IN_FLIGHT);
+        var unused = messages.changeVisibility(queue, changes, ReceiptRule.ONCE);
     }
 
     /** Finds at least one message without receiving it, or fails. */

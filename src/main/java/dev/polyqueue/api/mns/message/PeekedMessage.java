@@ -38,7 +38,7 @@ record PeekedMessage(
                 message.sentAt(),
                 peeked.receiveCount() == 0 ? message.sentAt() : peeked.firstReceivedAt(),
                 peeked.receiveCount(),
-                message.priority(),
+                MessageContent.priority(message),
                 MessageContent.messageGroupId(message.attributes()),
                 SystemProperties.of(message.attributes()),
                 UserProperties.of(message.attributes()));

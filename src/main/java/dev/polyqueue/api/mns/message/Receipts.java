@@ -1,5 +1,6 @@
 package dev.polyqueue.api.mns.message;
 
+import dev.polyqueue.api.mns.Ids;
 import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.engine.message.MessageService;
@@ -15,6 +16,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.springframework.stereotype.Component;
@@ -23,8 +25,8 @@ import org.springframework.stereotype.Component;
 @Component
 class Receipts {
 
-    private static final String PREFIX = "1-";
-    private static final Pattern FORM = Pattern.compile("[0-9]+-[A-Za-z0-9_=+/-]+");
+    /** Older handles of the service start with a number instead of the ID of the message. */
+    private static final Pattern FORM = Pattern.compile("(?:[0-9]+|[0-9A-F]{32})-([A-Za-z0-9_=+/-]+)");
 
     private final MessageService messages;
     private final ReceiptHandles handles;
@@ -38,9 +40,10 @@ class Receipts {
         this.strict = settings.strictHandles();
     }
 
-    /** Returns the receipt handle: a digit, a hyphen and URL-safe characters, at most 100 in all (contract section 3.2). */
+    /** Returns the receipt handle: the ID of the message, a hyphen and padded, URL-safe Base64 (contract section 3.2). */
     String handle(Receipt receipt) {
-        return PREFIX + handles.encode(receipt);
+        String encoded = handles.encode(receipt);
+        return Ids.ofMessage(receipt.id()) + "-" + encoded + "=".repeat(Math.floorMod(-encoded.length(), 4));
     }
 
     /**
@@ -49,13 +52,12 @@ class Receipts {
      * @throws MnsException if the handle is malformed, expired or not from this server
      */
     Receipt read(Queue queue, String handle) {
-        if (!FORM.matcher(handle).matches()) {
+        Matcher form = FORM.matcher(handle);
+        if (!form.matches()) {
             throw MnsErrors.receiptHandle();
         }
-        if (!handle.startsWith(PREFIX)) {
-            throw MnsErrors.noMessage();
-        }
-        return handles.decode(handle.substring(PREFIX.length()))
+        return handles.decode(form.group(1))
+                .filter(receipt -> handle.startsWith(Ids.ofMessage(receipt.id())))
                 .filter(receipt -> receipt.visibleAt() > clocks.now(queue.account()))
                 .orElseThrow(MnsErrors::noMessage);
     }
@@ -74,7 +76,7 @@ class Receipts {
      */
     private <T> CompletableFuture<List<Settled>> settle(
             List<T> items, BiFunction<List<T>, ReceiptRule, CompletableFuture<List<Settled>>> operation) {
-        CompletableFuture<List<Settled>> first = operation.apply(items, ReceiptRule.IN_FLIGHT);
+        CompletableFuture<List<Settled>> first = operation.apply(items, ReceiptRule.ONCE);
         if (strict) {
             return first;
         }

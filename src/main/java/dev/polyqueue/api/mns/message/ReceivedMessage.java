@@ -45,7 +45,7 @@ record ReceivedMessage(
                 delivery.firstReceivedAt(),
                 delivery.receipt().visibleAt(),
                 delivery.receiveCount(),
-                message.priority(),
+                MessageContent.priority(message),
                 MessageContent.messageGroupId(message.attributes()),
                 SystemProperties.of(message.attributes()),
                 UserProperties.of(message.attributes()));

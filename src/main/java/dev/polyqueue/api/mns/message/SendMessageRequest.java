@@ -3,6 +3,7 @@ package dev.polyqueue.api.mns.message;
 import dev.polyqueue.api.mns.Limits;
 import dev.polyqueue.api.mns.xml.XmlRoot;
 import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueSettings;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -16,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param messageBody any text that XML allows
  * @param delaySeconds default: that of the queue
- * @param priority 1 is received first, 16 last. Default 8; 0 also means 8
- * @param messageGroupId stored and returned, but has no effect
+ * @param priority 1 is received first, 16 last. Default 8; 0 also means 8. FIFO queues only return it
+ * @param messageGroupId required by FIFO queues, which deliver a group in order and one message at a time. Other queues only return it
  */
 @XmlRoot("Message")
 public record SendMessageRequest(
@@ -36,17 +37,14 @@ public record SendMessageRequest(
         }
     }
 
-    /** @throws MnsException if the message is too large for the queue */
-    public NewMessage toMessage(QueueSettings queue) {
-        MessageContent content = MessageContent.of(messageBody, userProperties, systemProperties, messageGroupId)
-                .checkSize(queue.maximumMessageSize());
-        return new NewMessage(
-                content.body(),
-                content.attributes(),
-                delaySeconds == null ? queue.delay().toMillis() : TimeUnit.SECONDS.toMillis(delaySeconds),
-                priority == null ? Limits.DEFAULT_PRIORITY : priority,
-                null,
-                null,
-                null);
+    /** @throws MnsException if the message is too large for the queue, or lacks the group that it needs */
+    public NewMessage toMessage(Queue queue) {
+        QueueSettings settings = queue.settings();
+        return MessageContent.of(messageBody, userProperties, systemProperties, messageGroupId)
+                .checkSize(settings.maximumMessageSize())
+                .toMessage(
+                        queue,
+                        delaySeconds == null ? settings.delay().toMillis() : TimeUnit.SECONDS.toMillis(delaySeconds),
+                        priority == null ? Limits.DEFAULT_PRIORITY : priority);
     }
 }

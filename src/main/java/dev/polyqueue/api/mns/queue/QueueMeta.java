@@ -19,22 +19,26 @@ import org.jspecify.annotations.Nullable;
  * @param inactiveMessages received and hidden
  * @param activeMessages can be received
  * @param delayMessages delayed and never received
+ * @param messageType always 0, the only value that the service is known to send
+ * @param enableSSE always false: messages are not encrypted
  */
 @XmlRoot("Queue")
 public record QueueMeta(
         @Nullable String queueURL,
         String queueName,
-        long createTime,
-        long lastModifyTime,
-        long visibilityTimeout,
+        long delaySeconds,
         int maximumMessageSize,
         long messageRetentionPeriod,
-        long delaySeconds,
+        long visibilityTimeout,
+        long createTime,
+        long lastModifyTime,
         long pollingWaitSeconds,
-        long inactiveMessages,
         long activeMessages,
+        long inactiveMessages,
         long delayMessages,
-        boolean loggingEnabled)
+        boolean loggingEnabled,
+        int messageType,
+        boolean enableSSE)
         implements ListedQueue {
 
     static QueueMeta of(@Nullable String url, Queue queue, MessageCounts counts) {
@@ -42,16 +46,18 @@ public record QueueMeta(
         return new QueueMeta(
                 url,
                 queue.key().name(),
-                TimeUnit.MILLISECONDS.toSeconds(queue.createdAt()),
-                TimeUnit.MILLISECONDS.toSeconds(queue.modifiedAt()),
-                settings.visibilityTimeout().toSeconds(),
+                settings.delay().toSeconds(),
                 settings.maximumMessageSize(),
                 settings.retention().toSeconds(),
-                settings.delay().toSeconds(),
+                settings.visibilityTimeout().toSeconds(),
+                TimeUnit.MILLISECONDS.toSeconds(queue.createdAt()),
+                TimeUnit.MILLISECONDS.toSeconds(queue.modifiedAt()),
                 settings.receiveWait().toSeconds(),
-                counts.inFlight(),
                 counts.visible(),
+                counts.inFlight(),
                 counts.delayed(),
-                QueueAttributes.loggingOf(queue));
+                QueueAttributes.loggingOf(queue),
+                0,
+                false);
     }
 }

@@ -47,9 +47,10 @@ class MnsSubscriptionController {
             @PathVariable("topicName") Topic topic,
             @PathVariable String subscriptionName,
             @Valid @RequestBody SubscribeRequest request) {
+        String url = caller.subscriptionUrl(topic.key().name(), subscriptionName);
         return subscriptions
                 .subscribe(caller, topic.key(), request.toDraft(subscriptionName))
-                .at(caller.subscriptionUrl(topic.key().name(), subscriptionName));
+                .at(url.substring(url.indexOf("://") + "://".length())); // the service leaves out the scheme here
     }
 
     /**

@@ -14,6 +14,7 @@ import dev.polyqueue.platform.web.ApiResponse;
 import dev.polyqueue.platform.web.CallerAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ final class MnsCall extends AlibabaCall {
     private static final Pattern KEY_ID = Pattern.compile("\\S+\\s+(?:Credential=)?([^:/]+)[:/]");
 
     private final String requestId = Ids.newRequestId();
+    private final long begun = System.nanoTime();
     private MnsPath path = new MnsPath("", "/");
     private Query query = new Query(Map.of());
     private @Nullable XmlElement document;
@@ -140,12 +142,18 @@ final class MnsCall extends AlibabaCall {
     protected void render(@Nullable Object body, ApiResponse response) {
         response.header("x-mns-request-id", requestId)
                 .header(VERSION_HEADER, VERSION)
-                .header("Server", "AliyunMNS");
+                .header("Server", "AliyunMQS")
+                .header("x-mns-response-format", "xml")
+                .header("x-mns-account-type", "")
+                .header("x-mns-netty-total-time", Long.toString(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun)))
+                .header("x-mns-threadpool-wait-time", "0");
         if (body instanceof SigningCertificate certificate) {
             response.contentType(SigningCertificate.CONTENT_TYPE)
                     .body(certificate.pem().getBytes(StandardCharsets.US_ASCII));
         } else if (body != null) {
             response.contentType(XmlWriter.CONTENT_TYPE).body(XmlBinder.write(body));
+        } else {
+            response.contentType(XmlWriter.CONTENT_TYPE);
         }
     }
 }

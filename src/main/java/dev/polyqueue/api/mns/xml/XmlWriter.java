@@ -14,7 +14,7 @@ public final class XmlWriter {
 
     public static final String CONTENT_TYPE = "text/xml;charset=utf-8";
 
-    private static final String DECLARATION = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>";
+    private static final String DECLARATION = "<?xml version=\"1.0\" ?>";
 
     private final StringBuilder out = new StringBuilder(512).append(DECLARATION);
     private final Deque<String> open = new ArrayDeque<>();

@@ -5,6 +5,8 @@ import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.MessageObserver;
+import dev.polyqueue.engine.message.deadletter.MovedDeadLetters;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Claims messages for the receivers of a consumer group. */
@@ -18,6 +20,7 @@ final class ClaimJob extends MessageJob<ClaimResult> {
     private final MessageObserver observer;
     private boolean asked;
     private @Nullable ClaimRequest request;
+    private @Nullable MovedDeadLetters movedBefore;
 
     ClaimJob(Claim claim, MessageObserver observer) {
         this(claim, claim.queue().id(), observer);
@@ -48,6 +51,16 @@ final class ClaimJob extends MessageJob<ClaimResult> {
         return request;
     }
 
+    /**
+     * Sets the result.
+     *
+     * @param moved the dead letters that were moved before the claim; null if it moves its own
+     */
+    void setResult(ClaimResult result, @Nullable MovedDeadLetters moved) {
+        movedBefore = moved;
+        setResult(moved == null ? result : result.afterMoving(moved.ids()));
+    }
+
     @Override
     protected int rows() {
         return WEIGHT;
@@ -60,8 +73,11 @@ final class ClaimJob extends MessageJob<ClaimResult> {
             observer.expired(queueId, result.expired());
         }
         DeadLetterTarget target = result.target();
-        if (request != null && target != null && !result.deadLettered().isEmpty()) {
-            observer.deadLettered(request.queue(), request.consumerGroup(), target, result.deadLettered());
+        List<Long> ids = result.deadLettered();
+        if (movedBefore != null) {
+            movedBefore.report(observer);
+        } else if (request != null && target != null && !ids.isEmpty()) {
+            observer.deadLettered(request.queue(), request.consumerGroup(), target, ids, ids);
         }
         if (!result.shares().isEmpty()) {
             claim.committed(result.shares());

@@ -45,6 +45,7 @@ class DatabaseMessageStore implements MessageStore {
     private final MessageQueryService queries;
     private final ReceiveAttempts attempts;
     private final DeliveryRepository deliveries;
+    private final DueDeadLetters dueDeadLetters;
     private final TransactionExecutor longTransactions;
     private final CommitOrder commitOrder;
     private final MessageObserver observer;
@@ -56,6 +57,7 @@ class DatabaseMessageStore implements MessageStore {
             MessageQueryService queries,
             ReceiveAttempts attempts,
             DeliveryRepository deliveries,
+            DueDeadLetters dueDeadLetters,
             TransactionExecutor longTransactions,
             CommitOrder commitOrder,
             MessageObserver observer,
@@ -65,6 +67,7 @@ class DatabaseMessageStore implements MessageStore {
         this.queries = queries;
         this.attempts = attempts;
         this.deliveries = deliveries;
+        this.dueDeadLetters = dueDeadLetters;
         this.longTransactions = longTransactions;
         this.commitOrder = commitOrder;
         this.observer = observer;
@@ -81,7 +84,7 @@ class DatabaseMessageStore implements MessageStore {
         return writer.send(new SendJob(queues, messages, joint, committed));
     }
 
-    /** Before a claim on a dead-letter group, moves the messages there that have reached the maximum receive count. */
+    /** Before a claim on a dead-letter group, or on a dead-letter queue of MNS, moves the messages there that are due. */
     @Override
     public void claim(Claim claim) {
         ConsumerGroup consumerGroup = claim.consumerGroup();
@@ -89,18 +92,26 @@ class DatabaseMessageStore implements MessageStore {
         ConsumerGroup source = consumerGroup.deadLettersOf() == null
                 ? null
                 : queue.consumerGroup(consumerGroup.deadLettersOf()).orElse(null);
-        if (source == null || queue.maxReceiveCount(source) == 0) {
+        if (source != null && queue.maxReceiveCount(source) > 0) {
+            claimAfter(deadLetterSome(queue, source, consumerGroup, queue.maxReceiveCount(source)), claim);
+        } else if (queue.key().dialect().deadLettersOnTimeout()) {
+            claimAfter(dueDeadLetters.moveTo(queue), claim);
+        } else {
             writer.claim(claim);
-            return;
         }
-        deadLetterSome(queue, source, consumerGroup, queue.maxReceiveCount(source))
-                .whenComplete((moved, failure) -> {
-                    if (failure == null) {
-                        writer.claim(claim);
-                    } else {
-                        claim.failed(failure instanceof EngineException known ? known : new StoreUnavailable(failure));
-                    }
-                });
+    }
+
+    private void claimAfter(CompletableFuture<Integer> move, Claim claim) {
+        move.whenComplete((moved, failure) -> {
+            if (failure == null) {
+                writer.claim(claim);
+            } else {
+                claim.failed(
+                        EngineException.causeOf(failure) instanceof EngineException known
+                                ? known
+                                : new StoreUnavailable(failure));
+            }
+        });
     }
 
     @Override
@@ -155,6 +166,11 @@ class DatabaseMessageStore implements MessageStore {
                                 .thenApply(more -> moved + more));
     }
 
+    @Override
+    public CompletableFuture<Integer> moveDueDeadLetters(Queue queue) {
+        return dueDeadLetters.moveFromAndTo(queue);
+    }
+
     private CompletableFuture<Integer> deadLetterSome(
             Queue queue, ConsumerGroup consumerGroup, ConsumerGroup deadLetterGroup, int maxReceiveCount) {
         return longTransactions.submit(() -> {
@@ -166,7 +182,7 @@ class DatabaseMessageStore implements MessageStore {
                     MAX_DEAD_LETTERS_PER_STEP);
             if (!moved.isEmpty()) {
                 DeadLetterTarget target = new DeadLetterTarget(queue, deadLetterGroup.id(), maxReceiveCount, null);
-                commitOrder.afterCommit(() -> observer.deadLettered(queue, consumerGroup, target, moved));
+                commitOrder.afterCommit(() -> observer.deadLettered(queue, consumerGroup, target, moved, moved));
             }
             return moved.size();
         });
@@ -179,7 +195,7 @@ class DatabaseMessageStore implements MessageStore {
 
     @Override
     public CompletableFuture<List<Peeked>> peek(Queue queue, ConsumerGroup consumerGroup, int limit) {
-        return queries.peek(queue, consumerGroup, limit);
+        return moveDueDeadLetters(queue).thenCompose(moved -> queries.peek(queue, consumerGroup, limit));
     }
 
     @Override
@@ -189,7 +205,7 @@ class DatabaseMessageStore implements MessageStore {
 
     @Override
     public CompletableFuture<MessageCounts> count(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
-        return queries.count(queue, consumerGroup, channel);
+        return moveDueDeadLetters(queue).thenCompose(moved -> queries.count(queue, consumerGroup, channel));
     }
 
     @Override

@@ -5,12 +5,16 @@ import dev.polyqueue.engine.database.CommitOrder;
 import dev.polyqueue.engine.database.LockTimeout;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
+import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.JointWrite;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.Settlement;
+import dev.polyqueue.engine.message.deadletter.DeadLetterMover;
+import dev.polyqueue.engine.message.deadletter.DeadLetterRoute;
+import dev.polyqueue.engine.message.deadletter.MovedDeadLetters;
 import dev.polyqueue.engine.message.fifo.FifoMessages;
 import dev.polyqueue.engine.message.standard.StandardMessages;
 import dev.polyqueue.engine.queue.Queue;
@@ -26,6 +30,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -38,6 +43,7 @@ class MessageBatchService {
 
     private final StandardMessages standard;
     private final FifoMessages fifo;
+    private final DeadLetterMover deadLetters;
     private final Clocks clocks;
     private final MemoryBudget memory;
     private final LockTimeout lockTimeout;
@@ -46,12 +52,14 @@ class MessageBatchService {
     MessageBatchService(
             StandardMessages standard,
             FifoMessages fifo,
+            DeadLetterMover deadLetters,
             Clocks clocks,
             MemoryBudget memory,
             LockTimeout lockTimeout,
             CommitOrder commitOrder) {
         this.standard = standard;
         this.fifo = fifo;
+        this.deadLetters = deadLetters;
         this.clocks = clocks;
         this.memory = memory;
         this.lockTimeout = lockTimeout;
@@ -68,14 +76,16 @@ class MessageBatchService {
         lockTimeout.applyTo(batch);
         List<SendJob> sends = batch.jobs(SendJob.class);
         List<SettleJob> settles = batch.jobs(SettleJob.class);
+        List<DeadLetterJob> moves = batch.jobs(DeadLetterJob.class);
         List<ClaimJob> claims = batch.jobs(ClaimJob.class);
         commitOrder.afterCommit(() -> Stream.of(
-                        sends, only(settles, job -> !job.deletes()), only(settles, SettleJob::deletes), claims)
+                        sends, only(settles, job -> !job.deletes()), only(settles, SettleJob::deletes), moves, claims)
                 .flatMap(List::stream)
                 .forEach(MessageJob::report));
 
         write(sends, settles);
         batch.jobs(CallbackJob.class).forEach(CallbackJob::run);
+        moves.forEach(DeadLetterJob::run);
         long claimedBytes = 0;
         for (ClaimJob job : claims) {
             claimedBytes += claim(job, claimedBytes);
@@ -173,12 +183,21 @@ class MessageBatchService {
             return 0;
         }
         long now = clocks.now(request.queue().account());
+        MovedDeadLetters moved = moveDueDeadLetters(request, now);
         long maxBytes = Math.max(0, job.hold(memory.reserveForClaims()) - claimedBytes);
         ClaimResult result =
                 request.queue().isFifo() ? fifo.claim(request, now, maxBytes) : standard.claim(request, now, maxBytes);
         job.hold(memory.reserve(result.bytes()));
-        job.setResult(result);
+        job.setResult(result, moved);
         return result.bytes();
+    }
+
+    /** Returns null if the queue has no dead letters that move when their visibility timeout ends. */
+    private @Nullable MovedDeadLetters moveDueDeadLetters(ClaimRequest request, long now) {
+        DeadLetterTarget target = request.queue().key().dialect().deadLettersOnTimeout()
+                ? request.deadLetters().get()
+                : null;
+        return target == null ? null : deadLetters.moveBeforeClaim(new DeadLetterRoute(request.queue(), target), now);
     }
 
     private static <J> List<J> only(Collection<J> all, Predicate<J> condition) {

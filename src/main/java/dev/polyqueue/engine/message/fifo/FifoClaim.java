@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One claim on a FIFO queue. Of each message group, the messages before the first hidden one can be claimed, all by the same receiver. A
- * receiver that wants more continues with the next message group. Messages in the way that have expired or were received too often are
+ * One claim on a FIFO queue. Of each message group, the messages before the first hidden one can be claimed, all by the same receiver, or
+ * in some dialects only the first. A receiver that wants more continues with the next message group. Messages in the way that have expired or were received too often are
  * deleted or moved to the dead-letter queue.
  */
 final class FifoClaim {
@@ -60,7 +60,8 @@ final class FifoClaim {
             return ClaimResult.empty(request.limits().length);
         }
         scan.found(ready.get(0).readyAt(), ready.get(0).firstSequence(), now);
-        int perMessageGroup = Arrays.stream(request.limits()).max().orElseThrow();
+        int perMessageGroup =
+                onePerMessageGroup() ? 1 : Arrays.stream(request.limits()).max().orElseThrow();
         List<Head> heads = deliveries.heads(consumerGroupId, ready, perMessageGroup);
         if (heads.stream().anyMatch(head -> isExpired(head) || isExhausted(head))) { // there may be many more
             ready = messageGroups.lockReady(consumerGroupId, scan, now, MAX_MESSAGE_GROUPS);
@@ -87,8 +88,10 @@ final class FifoClaim {
                 .filter(this::isExhausted)
                 .map(head -> head.key().messageGroup())
                 .collect(Collectors.toSet());
-        LockResult result =
-                names.isEmpty() ? LockResult.LOCKED : messageGroups.tryLock(Objects.requireNonNull(target), names);
+        if (target == null || names.isEmpty()) {
+            return;
+        }
+        LockResult result = target.onTimeout() ? LockResult.BUSY : messageGroups.tryLock(target, names);
         targetBusy = result == LockResult.BUSY;
         if (result == LockResult.GONE) {
             target = null; // so the messages are delivered instead
@@ -118,6 +121,10 @@ final class FifoClaim {
                     .toList()));
         }
         return shares;
+    }
+
+    private boolean onePerMessageGroup() {
+        return request.queue().key().dialect().receivesOnePerMessageGroup();
     }
 
     private boolean isExpired(Head head) {
@@ -185,6 +192,9 @@ final class FifoClaim {
                 } else {
                     share.add(head);
                     bytes += head.bytes();
+                    if (onePerMessageGroup()) {
+                        return;
+                    }
                 }
             }
         }

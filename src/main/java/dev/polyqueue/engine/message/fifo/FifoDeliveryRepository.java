@@ -7,6 +7,7 @@ import static dev.polyqueue.engine.database.SqlArrays.texts;
 
 import dev.polyqueue.engine.EngineException.QueueChanged;
 import dev.polyqueue.engine.message.Receipt;
+import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Settlement;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository.Ready;
 import dev.polyqueue.engine.queue.Queue;
@@ -121,20 +122,23 @@ public class FifoDeliveryRepository {
 
     private static final String DELETE_IN_FLIGHT = """
             DELETE FROM fifo_delivery AS message
-            USING unnest(:consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[], :receives::int4[], :now::int8[])
-                  AS key(consumer_group_id, message_group, sequence, receives, now)
+            USING unnest(:consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[], :receives::int4[], :visibleAt::int8[],
+                         :now::int8[]) AS key(consumer_group_id, message_group, sequence, receives, visible_at, now)
             WHERE message.consumer_group_id = key.consumer_group_id AND message.message_group = key.message_group
               AND message.sequence = key.sequence AND message.receive_count = key.receives AND message.visible_at > key.now
-            RETURNING message.consumer_group_id, message.message_group, message.sequence, message.receive_count
+              AND key.visible_at IN (0, message.visible_at)
+            RETURNING message.consumer_group_id, message.message_group, message.sequence, message.receive_count, key.visible_at
             """;
 
     private static final String HIDE_IN_FLIGHT = """
             UPDATE fifo_delivery AS message SET visible_at = key.hidden_until
-            FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[], :receives::int4[], :now::int8[],
-                        :hiddenUntil::int8[]) AS key(consumer_group_id, message_group, sequence, receives, now, hidden_until)
+            FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[], :receives::int4[], :visibleAt::int8[],
+                        :now::int8[], :hiddenUntil::int8[])
+                 AS key(consumer_group_id, message_group, sequence, receives, visible_at, now, hidden_until)
             WHERE message.consumer_group_id = key.consumer_group_id AND message.message_group = key.message_group
               AND message.sequence = key.sequence AND message.receive_count = key.receives AND message.visible_at > key.now
-            RETURNING message.consumer_group_id, message.message_group, message.sequence, message.receive_count
+              AND key.visible_at IN (0, message.visible_at)
+            RETURNING message.consumer_group_id, message.message_group, message.sequence, message.receive_count, key.visible_at
             """;
 
     private static final String REMOVE = """
@@ -164,11 +168,17 @@ public class FifoDeliveryRepository {
      */
     record Head(FifoKey key, long id, long visibleAt, long sentAt, int receives, long bytes) {}
 
-    /** A message during one of its receives. */
-    record Received(FifoKey key, int receiveCount) {
+    /**
+     * A message during one of its receives.
+     *
+     * @param visibleAt the time until which it must be hidden, or 0 for any in the future
+     */
+    record Received(FifoKey key, int receiveCount, long visibleAt) {
 
-        static Received of(Receipt receipt) {
-            return new Received(FifoKey.of(receipt), receipt.receiveCount());
+        static Received of(Settlement settlement) {
+            Receipt receipt = settlement.receipt();
+            long visibleAt = settlement.rule() == ReceiptRule.ONCE ? receipt.visibleAt() : 0;
+            return new Received(FifoKey.of(receipt), receipt.receiveCount(), visibleAt);
         }
     }
 
@@ -280,7 +290,7 @@ public class FifoDeliveryRepository {
 
     private static Set<Received> settle(StatementSpec statement) {
         return statement
-                .query((row, n) -> new Received(key(row), row.getInt(4)))
+                .query((row, n) -> new Received(key(row), row.getInt(4), row.getLong(5)))
                 .set();
     }
 
@@ -291,6 +301,7 @@ public class FifoDeliveryRepository {
                                 .map(each -> FifoKey.of(each.receipt()))
                                 .toList())
                 .param("receives", ints(settlements, each -> each.receipt().receiveCount()))
+                .param("visibleAt", longs(settlements, each -> Received.of(each).visibleAt()))
                 .param("now", longs(settlements, Settlement::now));
     }
 

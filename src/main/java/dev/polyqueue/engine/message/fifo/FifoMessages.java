@@ -6,6 +6,7 @@ import dev.polyqueue.engine.message.ClaimResult;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.PackedAttributes;
 import dev.polyqueue.engine.message.Receipt;
+import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
@@ -22,7 +23,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -68,9 +68,14 @@ public class FifoMessages {
         List<NewFifoDelivery> rows = messages.stream()
                 .map(message -> row(message, times.of(message.queue().account())))
                 .toList();
-        Map<DeduplicationKey, NewFifoDelivery> firsts = new LinkedHashMap<>();
-        rows.forEach(row -> firsts.putIfAbsent(row.deduplicationKey(), row));
-        Map<Long, Long> sequences = deliveries.append(queues, firsts.values());
+        Map<DeduplicationKey, NewFifoDelivery> firsts = new HashMap<>();
+        List<NewFifoDelivery> distinct = new ArrayList<>();
+        for (NewFifoDelivery row : rows) {
+            if (row.deduplicationId() == null || firsts.putIfAbsent(row.deduplicationKey(), row) == null) {
+                distinct.add(row);
+            }
+        }
+        Map<Long, Long> sequences = deliveries.append(queues, distinct);
 
         Map<DeduplicationKey, Original> originals = new HashMap<>();
         List<DeduplicationKey> usedBefore = new ArrayList<>();
@@ -87,7 +92,9 @@ public class FifoMessages {
         }
         return rows.stream()
                 .map(row -> {
-                    Original original = Objects.requireNonNull(originals.get(row.deduplicationKey()));
+                    Original original = row.deduplicationId() == null
+                            ? new Original(row.id(), Objects.requireNonNull(sequences.get(row.id())))
+                            : Objects.requireNonNull(originals.get(row.deduplicationKey()));
                     return new SentMessage(
                             original.id(), original.sequence(), original.id() != row.id(), false, row.visibleAt());
                 })
@@ -102,7 +109,7 @@ public class FifoMessages {
         return new NewFifoDelivery(
                 group,
                 perMessageGroup ? group.name() : "",
-                Objects.requireNonNull(message.deduplicationId()),
+                message.deduplicationId(),
                 now + message.delayMillis(),
                 id,
                 id,
@@ -116,18 +123,19 @@ public class FifoMessages {
 
     /**
      * Deletes messages of locked message groups or changes their visibility. A receipt is valid only while its receive keeps the message
-     * in flight. Of several changes with the same receipt, the last one counts.
+     * in flight. Of several changes with the same receipt, the last one counts, or with {@link ReceiptRule#ONCE} the first.
      */
     public List<Settled> settle(List<Settlement> settlements) {
         Map<Received, Settlement> changes = new HashMap<>();
         Map<Received, Settlement> deletions = new HashMap<>();
         Map<MessageGroupKey, Long> times = new HashMap<>();
         for (Settlement each : settlements) {
-            (each.deletes() ? deletions : changes).put(Received.of(each.receipt()), each);
+            (each.deletes() ? deletions : changes)
+                    .merge(Received.of(each), each, (first, last) -> isOnce(last) ? first : last);
             times.put(MessageGroupKey.of(each.receipt()), each.now());
         }
-        Set<Received> hidden =
-                changes.isEmpty() ? Set.of() : deliveries.hideInFlight(changes.values(), Settlement::hiddenUntil);
+        Set<Received> hidden = new HashSet<>(
+                changes.isEmpty() ? Set.of() : deliveries.hideInFlight(changes.values(), Settlement::hiddenUntil));
         Set<Received> deleted =
                 new HashSet<>(deletions.isEmpty() ? Set.of() : deliveries.deleteInFlight(deletions.values()));
         messageGroups.updateHeads(times.keySet(), group -> Objects.requireNonNull(times.get(group)), false);
@@ -135,10 +143,10 @@ public class FifoMessages {
         Map<Settlement, Settled> done = new IdentityHashMap<>();
         List<FifoKey> missed = new ArrayList<>();
         for (Settlement each : settlements) {
-            Received received = Received.of(each.receipt());
+            Received received = Received.of(each);
             if (each.deletes() && deleted.remove(received)) {
                 done.put(each, Settled.DONE);
-            } else if (!each.deletes() && hidden.contains(received)) {
+            } else if (!each.deletes() && (isOnce(each) ? hidden.remove(received) : hidden.contains(received))) {
                 long until = Objects.requireNonNull(changes.get(received)).hiddenUntil();
                 done.put(each, Settled.moved(each.receipt().hiddenUntil(until)));
             } else {
@@ -150,6 +158,10 @@ public class FifoMessages {
                 .map(each -> done.getOrDefault(
                         each, existing.contains(FifoKey.of(each.receipt())) ? Settled.STALE : Settled.GONE))
                 .toList();
+    }
+
+    private static boolean isOnce(Settlement settlement) {
+        return settlement.rule() == ReceiptRule.ONCE;
     }
 
     /** @param maxBytes how much of bodies and attributes to read at most */

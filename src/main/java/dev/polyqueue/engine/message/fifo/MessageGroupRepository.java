@@ -121,7 +121,7 @@ public class MessageGroupRepository {
     }
 
     /** Like {@link #lock} for message groups of a dead-letter queue, but does not wait. */
-    LockResult tryLock(DeadLetterTarget target, Collection<String> names) {
+    public LockResult tryLock(DeadLetterTarget target, Collection<String> names) {
         LockResult queue = jdbc.sql(TRY_LOCK_CONSUMER_GROUP)
                 .param("consumerGroupId", target.consumerGroupId())
                 .query(LockResult::read)

@@ -47,7 +47,10 @@ class MessageMaintenanceRepository {
             GROUP BY consumer_group.queue_id
             """;
 
-    /** Locks message groups whose first message has expired, and returns the time of their account with them. */
+    /**
+     * Locks message groups whose first message has expired, and returns the time of their account with them. In MNS, a message may be
+     * delayed for days beyond its expiry, and must not block its group for so long.
+     */
     private static final String LOCK_EXPIRED_GROUPS = """
             SELECT fifo_message_group.consumer_group_id, fifo_message_group.message_group, coalesce(own.time, :now)
             FROM fifo_message_group
@@ -60,10 +63,18 @@ class MessageMaintenanceRepository {
               LEFT JOIN unnest(:accounts::text[], :times::int8[]) AS own(account, time) ON own.account = queue.account
               JOIN consumer_group ON consumer_group.queue_id = queue.id
               CROSS JOIN LATERAL (
-                SELECT consumer_group_id, message_group FROM fifo_message_group
-                WHERE consumer_group_id = consumer_group.consumer_group_id
-                  AND ready_at <= coalesce(own.time, :now) - queue.retention_ms AND ready_at < 9000000000000000000
-                ORDER BY ready_at LIMIT :limit) AS expired
+                (SELECT consumer_group_id, message_group FROM fifo_message_group
+                 WHERE consumer_group_id = consumer_group.consumer_group_id
+                   AND ready_at <= coalesce(own.time, :now) - queue.retention_ms AND ready_at < 9000000000000000000
+                 ORDER BY ready_at LIMIT :limit)
+                UNION ALL
+                (SELECT consumer_group_id, message_group FROM fifo_message_group AS blocked
+                 WHERE queue.dialect = 'MNS' AND consumer_group_id = consumer_group.consumer_group_id
+                   AND ready_at > coalesce(own.time, :now) AND ready_at < 9000000000000000000
+                   AND (SELECT sent_at FROM fifo_delivery
+                        WHERE consumer_group_id = blocked.consumer_group_id AND message_group = blocked.message_group
+                          AND sequence = blocked.first_sequence) <= coalesce(own.time, :now) - queue.retention_ms
+                 ORDER BY ready_at LIMIT :limit)) AS expired
               WHERE queue.kind = 'FIFO')
             ORDER BY fifo_message_group.consumer_group_id, fifo_message_group.message_group LIMIT :limit FOR UPDATE OF fifo_message_group SKIP LOCKED
             """;

@@ -109,13 +109,18 @@ class MessageQueryRepository {
             SELECT head.message_group, head.sequence, head.id, head.receive_count, coalesce(head.first_received_at, 0),
                    head.sent_at, head.source, head.attributes, head.body
             FROM (
-              SELECT message_group, ready_at, first_sequence FROM fifo_message_group
+              SELECT message_group, ready_at, first_sequence FROM fifo_message_group AS candidate
               WHERE consumer_group_id = :consumerGroupId AND ready_at <= :now AND ready_at < 9000000000000000000
+                AND (SELECT visible_at FROM fifo_delivery
+                     WHERE consumer_group_id = :consumerGroupId AND message_group = candidate.message_group
+                       AND sequence >= candidate.first_sequence AND sent_at > :sentAfter
+                     ORDER BY sequence LIMIT 1) <= :now
               ORDER BY ready_at, first_sequence LIMIT :limit) AS ready
             CROSS JOIN LATERAL (
               SELECT *, bool_and(visible_at <= :now) OVER (ORDER BY sequence) AS deliverable FROM fifo_delivery
               WHERE consumer_group_id = :consumerGroupId AND message_group = ready.message_group AND sequence >= ready.first_sequence
-              ORDER BY sequence LIMIT :limit) AS head
+                AND sent_at > :sentAfter
+              ORDER BY sequence LIMIT :perGroup) AS head
             WHERE head.deliverable ORDER BY ready.ready_at, ready.first_sequence, head.sequence LIMIT :limit
             """;
 
@@ -255,13 +260,14 @@ class MessageQueryRepository {
     /**
      * Reads the messages that a claim would find first, in the same order.
      *
-     * @param sentAfter messages of standard queues that were sent at this time or earlier have expired
+     * @param sentAfter messages that were sent at this time or earlier have expired
      */
     List<Peeked> peek(Queue queue, int consumerGroupId, long now, long sentAfter, int limit) {
         StatementSpec peek = queue.isFifo()
-                ? jdbc.sql(PEEK_FIFO)
-                : jdbc.sql(PEEK).param("queueId", queue.id()).param("sentAfter", sentAfter);
+                ? jdbc.sql(PEEK_FIFO).param("perGroup", queue.key().dialect().receivesOnePerMessageGroup() ? 1 : limit)
+                : jdbc.sql(PEEK).param("queueId", queue.id());
         return peek.param("consumerGroupId", consumerGroupId)
+                .param("sentAfter", sentAfter)
                 .param("now", now)
                 .param("limit", limit)
                 .query((row, n) -> queue.isFifo() ? fifoMessage(row) : standardMessage(row))

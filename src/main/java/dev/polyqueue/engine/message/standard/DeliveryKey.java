@@ -7,7 +7,7 @@ import java.util.Comparator;
  *
  * @param receiveCount the receive count that the delivery must have, or {@link #ANY_COUNT}
  */
-record DeliveryKey(int consumerGroupId, int bucket, long visibleAt, long id, int receiveCount) {
+public record DeliveryKey(int consumerGroupId, int bucket, long visibleAt, long id, int receiveCount) {
 
     static final int ANY_COUNT = -1;
 

@@ -275,7 +275,7 @@ public class DeliveryRepository {
     }
 
     /** Deletes the deliveries with the given keys and returns those that were found. */
-    Set<DeliveryId> delete(Collection<DeliveryKey> keys) {
+    public Set<DeliveryId> delete(Collection<DeliveryKey> keys) {
         return withKeys(DELETE, keys)
                 .param("receives", ints(keys, DeliveryKey::receiveCount))
                 .query(DeliveryRepository::deliveryId)
@@ -302,7 +302,7 @@ public class DeliveryRepository {
     }
 
     /** Keeps a dead-letter target from being purged until the end of the transaction, because messages moved there would be lost. */
-    LockResult tryLock(DeadLetterTarget target) {
+    public LockResult tryLock(DeadLetterTarget target) {
         return jdbc.sql(TRY_LOCK_TARGET)
                 .param("consumerGroupId", target.consumerGroupId())
                 .query(LockResult::read)

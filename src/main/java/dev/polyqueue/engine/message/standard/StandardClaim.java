@@ -168,7 +168,7 @@ final class StandardClaim {
     /** Returns the deliveries to claim, and removes those before them that must not be delivered. */
     private List<DeliveryKey> choose(List<Locked> locked, int wanted) {
         LockResult targetLock = locked.stream().anyMatch(this::isExhausted)
-                ? deliveries.tryLock(Objects.requireNonNull(target))
+                ? tryLock(Objects.requireNonNull(target))
                 : LockResult.LOCKED;
         if (targetLock == LockResult.GONE) {
             target = null; // so the messages are delivered instead
@@ -199,6 +199,10 @@ final class StandardClaim {
         }
         remove(tooOld, exhausted);
         return chosen;
+    }
+
+    private LockResult tryLock(DeadLetterTarget deadLetters) {
+        return deadLetters.onTimeout() ? LockResult.BUSY : deliveries.tryLock(deadLetters);
     }
 
     private void remove(List<DeliveryKey> tooOld, List<DeliveryKey> exhausted) {

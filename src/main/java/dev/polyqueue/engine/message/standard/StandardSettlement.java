@@ -38,8 +38,7 @@ final class StandardSettlement {
     /** If several are for the same delivery, they run one after another, each on what the previous one has left. */
     private void settle(List<Settlement> sameKind) {
         List<Settlement> remaining = sameKind.stream()
-                .filter(each ->
-                        each.rule() != ReceiptRule.IN_FLIGHT || each.receipt().visibleAt() > each.now())
+                .filter(each -> !each.rule().needsInFlight() || each.receipt().visibleAt() > each.now())
                 .toList();
         while (!remaining.isEmpty()) {
             Map<DeliveryId, Settlement> first = new HashMap<>();
@@ -66,7 +65,7 @@ final class StandardSettlement {
             }
             tried.addAll(keys);
             apply(keys.stream().sorted(DeliveryKey.ORDER).toList(), open);
-            open.values().removeIf(each -> each.rule() == ReceiptRule.IN_FLIGHT); // valid for one key only
+            open.values().removeIf(each -> each.rule().needsInFlight()); // valid for one key only
             keys = open.isEmpty()
                     ? List.of()
                     : deliveries.findMoved(open.keySet()).stream()

@@ -68,14 +68,14 @@ class PublishIT {
         assertThat(json.propertyNames())
                 .containsExactly(
                         "TopicOwner",
-                        "TopicName",
-                        "Subscriber",
-                        "SubscriptionName",
-                        "MessageId",
                         "Message",
+                        "Subscriber",
+                        "PublishTime",
+                        "SubscriptionName",
                         "MessageMD5",
-                        "MessageTag",
-                        "PublishTime");
+                        "TopicName",
+                        "MessageId",
+                        "MessageTag");
         json.forEach(value -> assertThat(value.isString()).isTrue());
         assertThat(json.get("TopicOwner").asString()).isEqualTo("1234567890123456");
         assertThat(json.get("TopicName").asString()).isEqualTo(topic.name());

@@ -1,0 +1,145 @@
+package dev.polyqueue.engine.message.batch;
+
+import dev.polyqueue.engine.database.Pacing;
+import dev.polyqueue.engine.database.TransactionExecutor;
+import dev.polyqueue.engine.message.DeadLetterTarget;
+import dev.polyqueue.engine.message.MessageObserver;
+import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.message.deadletter.DeadLetterMover;
+import dev.polyqueue.engine.message.deadletter.DeadLetterRoute;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueCache;
+import dev.polyqueue.engine.queue.QueueLoader;
+import dev.polyqueue.engine.time.Clocks;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+/**
+ * Moves the dead letters of dialects with {@link Dialect#deadLettersOnTimeout} although nobody receives from their queue: twice a second,
+ * and before anybody looks at that queue or at its target. The moves are jobs of the writer, so whoever asks waits for one that has begun.
+ */
+@Component
+class DueDeadLetters {
+
+    private static final CompletableFuture<Integer> NONE = CompletableFuture.completedFuture(0);
+
+    /** @param changes see {@link QueueCache#changes} */
+    private record Routes(long changes, List<DeadLetterRoute> all) {}
+
+    private final DeadLetterMover mover;
+    private final MessageWriter writer;
+    private final TransactionExecutor shortTransactions;
+    private final QueueLoader loader;
+    private final QueueCache queues;
+    private final Clocks clocks;
+    private final MessageObserver observer;
+    private final ObjectProvider<Receivers> receivers;
+
+    private volatile @Nullable Routes known;
+
+    /** @param receivers asked when there are some, because they need the store that needs this */
+    DueDeadLetters(
+            DeadLetterMover mover,
+            MessageWriter writer,
+            TransactionExecutor shortTransactions,
+            QueueLoader loader,
+            QueueCache queues,
+            Clocks clocks,
+            MessageObserver observer,
+            ObjectProvider<Receivers> receivers) {
+        this.mover = mover;
+        this.writer = writer;
+        this.shortTransactions = shortTransactions;
+        this.loader = loader;
+        this.queues = queues;
+        this.clocks = clocks;
+        this.observer = observer;
+        this.receivers = receivers;
+    }
+
+    @Scheduled(fixedDelay = 500, initialDelay = 500)
+    void moveAll() {
+        Pacing.inBackground(() -> {
+            move(route -> true).join();
+            return 0;
+        });
+    }
+
+    /** Moves the dead letters that are due to leave a queue or to arrive in it; completes with their number. */
+    CompletableFuture<Integer> moveFromAndTo(Queue queue) {
+        return queue.key().dialect().deadLettersOnTimeout() ? move(route -> route.touches(queue.key())) : NONE;
+    }
+
+    /** Moves the dead letters that are due to arrive in a queue; completes with their number. */
+    CompletableFuture<Integer> moveTo(Queue queue) {
+        return move(route -> route.target().queue().key().equals(queue.key()));
+    }
+
+    /** Needs no database if no queue has changed, and none of the routes is wanted. */
+    private CompletableFuture<Integer> move(Predicate<DeadLetterRoute> wanted) {
+        return routes().thenCompose(all -> {
+            List<DeadLetterRoute> routes = all.stream().filter(wanted).toList();
+            return routes.isEmpty()
+                    ? NONE
+                    : shortTransactions
+                            .submit(() -> mover.withDue(routes, clocks.times()))
+                            .thenCompose(this::moveInTurn);
+        });
+    }
+
+    private CompletableFuture<Integer> moveInTurn(List<DeadLetterRoute> routes) {
+        CompletableFuture<Integer> total = NONE;
+        for (DeadLetterRoute route : routes) {
+            total = total.thenCompose(before -> moveUntilDone(route, before));
+        }
+        return total;
+    }
+
+    private CompletableFuture<Integer> moveUntilDone(DeadLetterRoute route, int before) {
+        String account = route.source().account();
+        long startedAt = clocks.now(account);
+        return writer.submit(new DeadLetterJob(route, () -> mover.moveSome(route, clocks.now(account)), observer))
+                .thenCompose(moved -> {
+                    if (moved.ids().isEmpty()) {
+                        return CompletableFuture.completedFuture(before);
+                    }
+                    receivers.getObject().wake(route.target().consumerGroupId(), startedAt);
+                    if (route.source().isFifo()) { // the next message of the group is free
+                        receivers.getObject().wake(route.source().primary().id(), startedAt);
+                    }
+                    int total = before + moved.ids().size();
+                    return moved.more() ? moveUntilDone(route, total) : CompletableFuture.completedFuture(total);
+                });
+    }
+
+    private CompletableFuture<List<DeadLetterRoute>> routes() {
+        Routes routes = known;
+        return routes != null && routes.changes == queues.changes()
+                ? CompletableFuture.completedFuture(routes.all)
+                : shortTransactions.submit(this::loadRoutes);
+    }
+
+    private List<DeadLetterRoute> loadRoutes() {
+        long changes = queues.changes();
+        Routes loaded = known;
+        if (loaded != null && loaded.changes == changes) {
+            return loaded.all; // by a request that has waited before this one
+        }
+        List<DeadLetterRoute> routes = new ArrayList<>();
+        for (Queue source : loader.withDeadLettersOnTimeout()) {
+            DeadLetterTarget target = DeadLetterTarget.of(source, source.primary(), queues);
+            if (target != null) {
+                routes.add(new DeadLetterRoute(source, target));
+            }
+        }
+        known = new Routes(changes, routes);
+        return routes;
+    }
+}

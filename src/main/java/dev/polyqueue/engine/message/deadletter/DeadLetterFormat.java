@@ -1,0 +1,19 @@
+package dev.polyqueue.engine.message.deadletter;
+
+import dev.polyqueue.engine.message.Message;
+import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Queue;
+
+/**
+ * What a message becomes on its way to a dead-letter queue and back. A dialect with {@link Dialect#deadLettersOnTimeout} needs one. The
+ * two queues may be of different kinds, and no message may be refused.
+ */
+public interface DeadLetterFormat {
+
+    Dialect dialect();
+
+    NewMessage deadLetter(Message message, Queue source, Queue target);
+
+    NewMessage redriven(Message message, Queue destination);
+}

@@ -1,0 +1,200 @@
+package dev.polyqueue.engine.message.deadletter;
+
+import dev.polyqueue.engine.message.DeadLetterTarget;
+import dev.polyqueue.engine.message.LockResult;
+import dev.polyqueue.engine.message.Message;
+import dev.polyqueue.engine.message.MessageObserver.Moved;
+import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.PackedAttributes;
+import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository;
+import dev.polyqueue.engine.message.fifo.FifoKey;
+import dev.polyqueue.engine.message.fifo.FifoRow;
+import dev.polyqueue.engine.message.fifo.MessageGroupKey;
+import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
+import dev.polyqueue.engine.message.fifo.NewFifoDelivery;
+import dev.polyqueue.engine.message.standard.DeliveryKey;
+import dev.polyqueue.engine.message.standard.DeliveryRepository;
+import dev.polyqueue.engine.message.standard.DeliveryRow;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.time.Clocks.Times;
+import dev.polyqueue.engine.time.UniqueIds;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** Moves the dead letters of dialects with {@link Dialect#deadLettersOnTimeout}, in a transaction of the caller. */
+@Component
+public class DeadLetterMover {
+
+    /** They pass through this server's memory, and have up to 64 KB each. */
+    static final int MAX_PER_STEP = 64;
+
+    /** As many as a claim on a FIFO queue looks at. */
+    private static final int MESSAGE_GROUPS_OF_A_CLAIM = 256;
+
+    private final DeadLetterRepository repository;
+    private final DeliveryRepository standard;
+    private final FifoDeliveryRepository fifo;
+    private final MessageGroupRepository messageGroups;
+    private final UniqueIds ids;
+    private final Map<Dialect, DeadLetterFormat> formats;
+
+    DeadLetterMover(
+            DeadLetterRepository repository,
+            DeliveryRepository standard,
+            FifoDeliveryRepository fifo,
+            MessageGroupRepository messageGroups,
+            UniqueIds ids,
+            List<DeadLetterFormat> formats) {
+        this.repository = repository;
+        this.standard = standard;
+        this.fifo = fifo;
+        this.messageGroups = messageGroups;
+        this.ids = ids;
+        this.formats = formats.stream().collect(Collectors.toMap(DeadLetterFormat::dialect, format -> format));
+    }
+
+    /** The routes on which a dead letter is due. Changes nothing. */
+    public List<DeadLetterRoute> withDue(List<DeadLetterRoute> routes, Times times) {
+        return repository.withDue(routes, times);
+    }
+
+    /** Moves some of the dead letters that are due. It waits for no lock, and moves none while another transaction has the target. */
+    public MovedDeadLetters moveSome(DeadLetterRoute route, long now) {
+        return route.source().isFifo() ? moveHeads(route, now, Integer.MAX_VALUE) : moveDeliveries(route, now);
+    }
+
+    /** Like {@link #moveSome}, but may leave those that the next claim would not reach. */
+    public MovedDeadLetters moveBeforeClaim(DeadLetterRoute route, long now) {
+        return route.source().isFifo() ? moveHeads(route, now, MESSAGE_GROUPS_OF_A_CLAIM) : moveDeliveries(route, now);
+    }
+
+    private MovedDeadLetters moveDeliveries(DeadLetterRoute route, long now) {
+        List<DeliveryRow> due = repository.lockDue(route, now, MAX_PER_STEP).stream()
+                .sorted(Comparator.comparingLong(DeliveryRow::visibleAt).thenComparingLong(DeliveryRow::id))
+                .toList();
+        MovedDeadLetters moved =
+                addToTarget(route, due.stream().map(DeliveryRow::message).toList(), now);
+        if (!moved.ids().isEmpty()) {
+            int from = route.source().primary().id();
+            standard.delete(due.stream()
+                    .map(row -> new DeliveryKey(from, row.bucket(), row.visibleAt(), row.id(), row.receiveCount()))
+                    .toList());
+        }
+        return moved;
+    }
+
+    private MovedDeadLetters moveHeads(DeadLetterRoute route, long now, int lookAhead) {
+        List<FifoRow> due = repository.lockDueHeads(route, now, MAX_PER_STEP, lookAhead);
+        MovedDeadLetters moved =
+                addToTarget(route, due.stream().map(FifoRow::message).toList(), now);
+        if (!moved.ids().isEmpty()) {
+            int from = route.source().primary().id();
+            fifo.remove(due.stream()
+                    .map(row -> new FifoKey(from, row.messageGroup(), row.sequence()))
+                    .toList());
+            messageGroups.updateHeads(
+                    due.stream()
+                            .map(row -> new MessageGroupKey(from, row.messageGroup()))
+                            .toList(),
+                    now);
+        }
+        return moved;
+    }
+
+    /** Adds all messages or none. */
+    private MovedDeadLetters addToTarget(DeadLetterRoute route, List<Message> messages, long now) {
+        DeadLetterTarget target = route.target();
+        List<Arrival> arrivals = new ArrayList<>();
+        for (Message message : messages) {
+            NewMessage deadLetter = format(target.queue()).deadLetter(message, route.source(), target.queue());
+            arrivals.add(new Arrival(target.queue(), deadLetter, ids.next(), message.sentAt(), target.source()));
+        }
+        if (arrivals.isEmpty() || tryLock(target, arrivals) != LockResult.LOCKED) {
+            return MovedDeadLetters.none(route);
+        }
+        add(arrivals, now);
+        return new MovedDeadLetters(
+                route,
+                messages.stream().map(Message::id).toList(),
+                arrivals.stream().map(Arrival::id).toList());
+    }
+
+    private LockResult tryLock(DeadLetterTarget target, List<Arrival> arrivals) {
+        return target.queue().isFifo()
+                ? messageGroups.tryLock(
+                        target,
+                        arrivals.stream()
+                                .map(arrival -> arrival.messageGroup().name())
+                                .collect(Collectors.toSet()))
+                : standard.tryLock(target);
+    }
+
+    /**
+     * Adds messages that were taken out of a dead-letter queue to their destinations, as newly sent. The caller must keep these from
+     * being purged.
+     */
+    public List<Moved> redrive(List<Message> messages, Function<Message, Queue> destinations, long now) {
+        List<Arrival> arrivals = new ArrayList<>();
+        List<Moved> moved = new ArrayList<>();
+        for (Message message : messages) {
+            Queue destination = destinations.apply(message);
+            long id = ids.next();
+            arrivals.add(new Arrival(destination, format(destination).redriven(message, destination), id, now, null));
+            moved.add(new Moved(message.id(), id, destination));
+        }
+        List<MessageGroupKey> groups = arrivals.stream()
+                .filter(arrival -> arrival.queue().isFifo())
+                .map(Arrival::messageGroup)
+                .toList();
+        if (!groups.isEmpty()) {
+            messageGroups.lock(groups);
+        }
+        add(arrivals, now);
+        return moved;
+    }
+
+    private void add(List<Arrival> arrivals, long now) {
+        List<Arrival> unordered = new ArrayList<>();
+        List<NewFifoDelivery> ordered = new ArrayList<>();
+        for (Arrival arrival : arrivals) {
+            if (arrival.queue().isFifo()) {
+                ordered.add(fifoRow(arrival, now));
+            } else {
+                unordered.add(arrival);
+            }
+        }
+        if (!unordered.isEmpty()) {
+            repository.insert(unordered, now);
+        }
+        if (!ordered.isEmpty()) {
+            fifo.append(List.of(), ordered);
+        }
+    }
+
+    private static NewFifoDelivery fifoRow(Arrival arrival, long now) {
+        return new NewFifoDelivery(
+                arrival.messageGroup(),
+                "",
+                null,
+                now,
+                arrival.id(),
+                arrival.id(),
+                arrival.sentAt(),
+                0,
+                0,
+                arrival.source(),
+                PackedAttributes.pack(arrival.message().attributes()),
+                arrival.message().body());
+    }
+
+    private DeadLetterFormat format(Queue queue) {
+        return Objects.requireNonNull(formats.get(queue.key().dialect()));
+    }
+}

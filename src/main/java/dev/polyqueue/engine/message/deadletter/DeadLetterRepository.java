@@ -1,0 +1,155 @@
+package dev.polyqueue.engine.message.deadletter;
+
+import static dev.polyqueue.engine.database.SqlArrays.bytes;
+import static dev.polyqueue.engine.database.SqlArrays.ints;
+import static dev.polyqueue.engine.database.SqlArrays.longs;
+import static dev.polyqueue.engine.database.SqlArrays.texts;
+
+import dev.polyqueue.engine.message.PackedAttributes;
+import dev.polyqueue.engine.message.fifo.FifoRow;
+import dev.polyqueue.engine.message.standard.DeliveryRow;
+import dev.polyqueue.engine.time.Clocks.Times;
+import java.util.List;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
+import org.springframework.stereotype.Repository;
+
+/**
+ * Finds dead letters that are due: messages that were received as often as their queue allows, and whose last visibility timeout has
+ * ended, before their retention period did. In standard queues, they must have a priority, see the index {@code delivery_received}.
+ */
+@Repository
+class DeadLetterRepository {
+
+    // Of a message group, only the first message is ever received. Unless last_sequence has reached it, it has not been.
+    private static final String ANY_DUE = """
+            SELECT source.position
+            FROM unnest(:consumerGroupId::int4[], :kind::text[], :receives::int4[], :retention::int8[], :now::int8[])
+                 WITH ORDINALITY AS source(consumer_group_id, kind, receives, retention, now, position)
+            CROSS JOIN LATERAL (
+              (SELECT 1 FROM delivery
+               WHERE source.kind = 'STANDARD' AND consumer_group_id = source.consumer_group_id
+                 AND receive_count > 0 AND bucket > 0 AND channel IS NULL
+                 AND receive_count >= source.receives AND visible_at <= source.now AND visible_at < sent_at + source.retention
+               ORDER BY receive_count, visible_at LIMIT 1)
+              UNION ALL
+              (SELECT 1 FROM fifo_message_group AS ready
+               WHERE source.kind = 'FIFO' AND consumer_group_id = source.consumer_group_id
+                 AND ready_at <= source.now AND ready_at < 9000000000000000000 AND last_sequence >= first_sequence
+                 AND (SELECT receive_count >= source.receives AND visible_at < sent_at + source.retention FROM fifo_delivery
+                      WHERE consumer_group_id = ready.consumer_group_id AND message_group = ready.message_group
+                        AND sequence = ready.first_sequence)
+               ORDER BY ready_at, first_sequence LIMIT 1)) AS due
+            """;
+
+    private static final String LOCK_DUE = """
+            SELECT bucket, visible_at, id, receive_count, first_received_at, sent_at, source, channel, attributes, body
+            FROM delivery
+            WHERE consumer_group_id = :consumerGroupId AND receive_count > 0 AND bucket > 0 AND channel IS NULL
+              AND receive_count >= :receives AND visible_at <= :now AND visible_at < sent_at + :retention
+            ORDER BY receive_count, visible_at LIMIT :limit FOR UPDATE SKIP LOCKED
+            """;
+
+    private static final String LOCK_DUE_GROUPS = """
+            SELECT message_group, first_sequence FROM fifo_message_group AS ready
+            WHERE consumer_group_id = :consumerGroupId AND ready_at < 9000000000000000000 AND last_sequence >= first_sequence
+              AND ready_at <= coalesce((
+                SELECT ready_at FROM fifo_message_group
+                WHERE consumer_group_id = :consumerGroupId AND ready_at <= :now AND ready_at < 9000000000000000000
+                ORDER BY ready_at OFFSET :lookAhead LIMIT 1), :now)
+              AND (SELECT receive_count >= :receives AND visible_at < sent_at + :retention FROM fifo_delivery
+                   WHERE consumer_group_id = ready.consumer_group_id AND message_group = ready.message_group
+                     AND sequence = ready.first_sequence)
+            ORDER BY ready_at, first_sequence LIMIT :limit FOR UPDATE SKIP LOCKED
+            """;
+
+    private static final String DUE_HEADS = """
+            SELECT head.* FROM unnest(:messageGroup::text[], :sequence::int8[]) AS locked(message_group, sequence)
+            CROSS JOIN LATERAL (
+              SELECT message_group, sequence, id, receive_count, first_received_at, sent_at, source, attributes, body
+              FROM fifo_delivery
+              WHERE consumer_group_id = :consumerGroupId AND message_group = locked.message_group AND sequence = locked.sequence
+                AND receive_count >= :receives AND visible_at <= :now AND visible_at < sent_at + :retention
+              LIMIT 1) AS head
+            """;
+
+    private static final String INSERT = """
+            INSERT INTO delivery (consumer_group_id, bucket, id, sent_at, source, attributes, body, visible_at)
+            SELECT *, :now FROM unnest(:consumerGroupId::int4[], :bucket::int4[], :id::int8[], :sentAt::int8[], :source::text[],
+                                       :attributes::bytea[], :body::bytea[])
+            """;
+
+    private record Head(String messageGroup, long sequence) {}
+
+    private final JdbcClient jdbc;
+
+    DeadLetterRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /** The routes on which a dead letter is due. Of a FIFO queue, it may read all message groups that are ready. */
+    List<DeadLetterRoute> withDue(List<DeadLetterRoute> routes, Times times) {
+        return jdbc.sql(ANY_DUE)
+                .param("consumerGroupId", ints(routes, route -> route.source().primary().id()))
+                .param("kind", texts(routes, route -> route.source().kind().name()))
+                .param("receives", ints(routes, route -> route.target().maxReceiveCount()))
+                .param("retention", longs(routes, DeadLetterRepository::retention))
+                .param("now", longs(routes, route -> times.of(route.source().account())))
+                .query((row, n) -> routes.get(row.getInt(1) - 1))
+                .list();
+    }
+
+    /** Locks and reads dead letters of a standard queue that nobody else has locked. */
+    List<DeliveryRow> lockDue(DeadLetterRoute route, long now, int limit) {
+        return on(route, LOCK_DUE, now)
+                .param("limit", limit)
+                .query(DeliveryRow::read)
+                .list();
+    }
+
+    /**
+     * Reads dead letters of a FIFO queue, and locks their message groups.
+     *
+     * @param lookAhead how many of the message groups to look at that have been ready for longest
+     */
+    List<FifoRow> lockDueHeads(DeadLetterRoute route, long now, int limit, int lookAhead) {
+        List<Head> heads = on(route, LOCK_DUE_GROUPS, now)
+                .param("limit", limit)
+                .param("lookAhead", lookAhead)
+                .query((row, n) -> new Head(row.getString(1), row.getLong(2)))
+                .list();
+        return heads.isEmpty()
+                ? List.of()
+                : on(route, DUE_HEADS, now)
+                        .param("messageGroup", texts(heads, Head::messageGroup))
+                        .param("sequence", longs(heads, Head::sequence))
+                        .query(FifoRow::read)
+                        .list();
+    }
+
+    /** Adds messages to standard queues, where they are visible at once. */
+    void insert(List<Arrival> rows, long now) {
+        jdbc.sql(INSERT)
+                .param("consumerGroupId", ints(rows, row -> row.queue().primary().id()))
+                .param("bucket", ints(rows, row -> row.message().bucket()))
+                .param("id", longs(rows, Arrival::id))
+                .param("sentAt", longs(rows, Arrival::sentAt))
+                .param("source", texts(rows, Arrival::source))
+                .param("attributes", bytes(rows, row -> PackedAttributes.pack(row.message().attributes())))
+                .param("body", bytes(rows, row -> row.message().body()))
+                .param("now", now)
+                .update();
+    }
+
+    private StatementSpec on(DeadLetterRoute route, String sql, long now) {
+        return jdbc.sql(sql)
+                .param("consumerGroupId", route.source().primary().id())
+                .param("receives", route.target().maxReceiveCount())
+                .param("retention", retention(route))
+                .param("now", now);
+    }
+
+    private static long retention(DeadLetterRoute route) {
+        return route.source().settings().retention().toMillis();
+    }
+}
