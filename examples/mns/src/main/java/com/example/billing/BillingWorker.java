@@ -9,16 +9,14 @@ import java.lang.System.Logger.Level;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Sends one invoice for each order. An order that has failed three times goes to {@code orders-dead}. */
+/** Sends one invoice for each order. An order that fails stays in the queue, which retries it or moves it to its dead letters. */
 public class BillingWorker {
 
     private static final System.Logger log = System.getLogger(BillingWorker.class.getName());
     private static final Gson JSON = new Gson();
-    private static final int MAX_DELIVERIES = 3;
     private static final int WAIT_SECONDS = 20;
 
     private final CloudQueue orders;
-    private final CloudQueue deadOrders;
     private final CloudQueue invoices;
     private final Thread thread = new Thread(this::poll, "billing");
     private volatile boolean running = true;
@@ -28,7 +26,6 @@ public class BillingWorker {
 
     public BillingWorker(MNSClient mns) {
         orders = mns.getQueueRef("orders");
-        deadOrders = mns.getQueueRef("orders-dead");
         invoices = mns.getQueueRef("invoices");
     }
 
@@ -55,14 +52,7 @@ public class BillingWorker {
     }
 
     private void process(Message message) throws ServiceHandlingRequiredException {
-        try {
-            bill(JSON.fromJson(message.getMessageBody(), Order.class));
-        } catch (RuntimeException e) {
-            if (message.getDequeueCount() < MAX_DELIVERIES) {
-                throw e;
-            }
-            deadOrders.putMessage(new Message(message.getMessageBody()));
-        }
+        bill(JSON.fromJson(message.getMessageBody(), Order.class));
         orders.deleteMessage(message.getReceiptHandle());
     }
 

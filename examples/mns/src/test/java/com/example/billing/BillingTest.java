@@ -55,10 +55,7 @@ class BillingTest {
     void anInvalidOrderIsTriedThreeTimesAndDeadLettered(Polyqueue polyqueue) {
         send(new Order("43", -10));
 
-        polyqueue.expect(received("orders"));
-        polyqueue.advance(VISIBILITY_TIMEOUT);
-        polyqueue.expect(received("orders").atLeast(2));
-        polyqueue.advance(VISIBILITY_TIMEOUT);
+        polyqueue.advanceUntilDeadLettered("orders");
 
         polyqueue.expect(sent("orders-dead").field("id", "43"));
         polyqueue.expect(received("orders").exactly(3));
