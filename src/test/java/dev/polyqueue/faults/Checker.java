@@ -173,7 +173,9 @@ final class Checker {
         return message.settlements().stream()
                 .filter(Settlement::isAcknowledged)
                 .filter(settlement -> (!type.acceptsOlderHandles() && message.wasSuperseded(settlement))
-                        || (!type.acceptsExpiredHandles() && message.hadExpired(settlement)))
+                        || (!type.acceptsExpiredHandles() && message.hadExpired(settlement))
+                        || message.rivals(settlement)
+                                .anyMatch(change -> change.isAcknowledged() && change.end() < settlement.start()))
                 .filter(settlement -> !(isRepeatable(settlement) && message.mayBeDeletedByAnother(settlement)))
                 .map(settlement -> violation(
                         Rule.RECEIPT_HANDLES, settlement, "had an outdated handle of", settlement.delivery()));
@@ -184,6 +186,8 @@ final class Checker {
                 .filter(settlement -> settlement.outcome() == Outcome.REFUSED)
                 .filter(settlement -> message.queue().type().acceptsOlderHandles()
                         || !message.mayBeReleased(settlement.delivery(), settlement.end()))
+                .filter(settlement ->
+                        message.rivals(settlement).noneMatch(change -> change.mayTakeEffect(0, settlement.end())))
                 .filter(settlement -> isRepeatable(settlement) || !message.mayBeDeletedByAnother(settlement))
                 .map(settlement ->
                         violation(Rule.RECEIPT_HANDLES, settlement, "had a valid handle of", settlement.delivery()));

@@ -527,6 +527,21 @@ class CheckerTest {
     }
 
     @ParameterizedTest
+    @EnumSource(names = {"ACKNOWLEDGED", "REFUSED"})
+    void inMnsAHandleThatHasChangedTheVisibilityMustBeRefused(Outcome outcome) {
+        Script script = new Script(QueueType.MNS);
+        script.keepHandles();
+        script.send(0, 1, ACKNOWLEDGED, "a");
+        Delivery first = script.receive(2, 3, 10, "a");
+        script.change(4, 5, ACKNOWLEDGED, first, 10);
+        script.delete(6, 7, outcome, first);
+        if (outcome == REFUSED) {
+            script.consume(20, "a");
+        }
+        assertThat(script.brokenRules()).isEqualTo(outcome == REFUSED ? List.of() : List.of(Rule.RECEIPT_HANDLES));
+    }
+
+    @ParameterizedTest
     @EnumSource
     void aValidHandleMustNotBeRefused(QueueType type) {
         Script script = new Script(type);

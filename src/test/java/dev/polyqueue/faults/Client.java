@@ -103,7 +103,7 @@ final class Client {
                 exchange.request,
                 IntStream.range(0, receipts.size())
                         .mapToObj(i ->
-                                new Delete(exchange.request, receipts.get(i).delivery(), exchange.results.get(i)))
+                                new Delete(exchange.request, receipts.get(i).delivery(), handles.get(i), exchange.results.get(i)))
                         .toList());
     }
 
@@ -116,7 +116,8 @@ final class Client {
         Changed changed = exchange.results.get(0);
         history.add(
                 exchange.request,
-                List.of(new VisibilityChange(exchange.request, receipt.delivery(), timeout, changed.outcome())));
+                List.of(new VisibilityChange(
+                        exchange.request, receipt.delivery(), receipt.handle(), timeout, changed.outcome())));
         return new Receipt(receipt.delivery(), changed.handle());
     }
 

@@ -118,6 +118,14 @@ final class MessageHistory {
                         && later.end() < settlement.start());
     }
 
+    /** The other changes of visibility with the same handle, if they use it up. */
+    Stream<VisibilityChange> rivals(Settlement settlement) {
+        return changes.stream()
+                .filter(change -> queue.type().hasSingleUseHandles()
+                        && !change.equals(settlement)
+                        && change.handle().equals(settlement.handle()));
+    }
+
     /** Whether another request may have deleted the message before the settlement ended. */
     boolean mayBeDeletedByAnother(Settlement settlement) {
         return deletes.stream()

@@ -98,6 +98,8 @@ sealed interface Operation {
         /** The delivery that the handle stems from. */
         Delivery delivery();
 
+        String handle();
+
         @Override
         default Queue queue() {
             return delivery().queue();
@@ -109,7 +111,7 @@ sealed interface Operation {
         }
     }
 
-    record Delete(Request request, Delivery delivery, Outcome outcome) implements Settlement {
+    record Delete(Request request, Delivery delivery, String handle, Outcome outcome) implements Settlement {
 
         @Override
         public String toString() {
@@ -118,7 +120,8 @@ sealed interface Operation {
         }
     }
 
-    record VisibilityChange(Request request, Delivery delivery, Duration visibilityTimeout, Outcome outcome)
+    record VisibilityChange(
+            Request request, Delivery delivery, String handle, Duration visibilityTimeout, Outcome outcome)
             implements Settlement {
 
         @Override

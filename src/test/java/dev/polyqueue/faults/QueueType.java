@@ -8,7 +8,7 @@ enum QueueType {
     SQS_FIFO,
     /** Accepts a handle until the message is received again (OCI contract, section 3.5). */
     OCI,
-    /** Accepts a handle until it expires or the message is received again (MNS contract, sections 3.8 and 3.10). */
+    /** Accepts a handle until it expires or has changed the visibility (MNS contract, sections 3.8 and 3.10). */
     MNS;
 
     boolean acceptsOlderHandles() {
@@ -17,6 +17,11 @@ enum QueueType {
 
     boolean acceptsExpiredHandles() {
         return this == SQS_STANDARD || this == OCI;
+    }
+
+    /** Whether a change of visibility ends the handle that it was made with. */
+    boolean hasSingleUseHandles() {
+        return this == MNS;
     }
 
     /** Whether deleting a deleted message is a success. */

@@ -23,6 +23,8 @@ final class Script {
     private final History history;
     private final Queue queue;
     private final Map<String, Integer> receiveCounts = new HashMap<>();
+    private final Map<Delivery, Integer> renewals = new HashMap<>();
+    private boolean renewsHandles = true;
     private String idPrefix = "";
 
     Script(QueueType type) {
@@ -98,13 +100,25 @@ final class Script {
 
     void delete(double start, double end, Outcome outcome, Delivery handle) {
         Request request = request(Action.DELETE, start, end, 1, outcome);
-        history.add(request, List.of(new Delete(request, handle, outcome)));
+        history.add(request, List.of(new Delete(request, handle, text(handle), outcome)));
     }
 
     void change(double start, double end, Outcome outcome, Delivery handle, int visibilitySeconds) {
         Request request = request(Action.CHANGE_VISIBILITY, start, end, 1, outcome);
         Duration timeout = Duration.ofSeconds(visibilitySeconds);
-        history.add(request, List.of(new VisibilityChange(request, handle, timeout, outcome)));
+        history.add(request, List.of(new VisibilityChange(request, handle, text(handle), timeout, outcome)));
+        if (outcome == Outcome.ACKNOWLEDGED && renewsHandles) {
+            renewals.merge(handle, 1, Integer::sum);
+        }
+    }
+
+    /** From now on, the client ignores the new handles that changes of visibility return. */
+    void keepHandles() {
+        renewsHandles = false;
+    }
+
+    private String text(Delivery handle) {
+        return handle.request().id() + "-" + renewals.getOrDefault(handle, 0);
     }
 
     /** Receives and deletes the messages, one after the other, each within a second. */
