@@ -111,17 +111,19 @@ operations:
             example: |
               <Queue xmlns="http://mns.aliyuncs.com/doc/v1">
                 <QueueName>orders</QueueName>
-                <CreateTime>1767323045</CreateTime>
-                <LastModifyTime>1767323045</LastModifyTime>
-                <VisibilityTimeout>45</VisibilityTimeout>
+                <DelaySeconds>0</DelaySeconds>
                 <MaximumMessageSize>65536</MaximumMessageSize>
                 <MessageRetentionPeriod>345600</MessageRetentionPeriod>
-                <DelaySeconds>0</DelaySeconds>
+                <VisibilityTimeout>45</VisibilityTimeout>
+                <CreateTime>1767323045</CreateTime>
+                <LastModifyTime>1767323045</LastModifyTime>
                 <PollingWaitSeconds>1</PollingWaitSeconds>
-                <InactiveMessages>0</InactiveMessages>
                 <ActiveMessages>2</ActiveMessages>
+                <InactiveMessages>0</InactiveMessages>
                 <DelayMessages>0</DelayMessages>
                 <LoggingEnabled>False</LoggingEnabled>
+                <MessageType>0</MessageType>
+                <EnableSSE>False</EnableSSE>
               </Queue>
       '400': {$ref: '#/components/responses/BadQueueRequest'}
       '404': {$ref: '#/components/responses/NoQueue'}
@@ -183,17 +185,19 @@ operations:
                 <Queue>
                   <QueueURL>http://localhost:9324/queues/orders</QueueURL>
                   <QueueName>orders</QueueName>
-                  <CreateTime>1767323045</CreateTime>
-                  <LastModifyTime>1767323045</LastModifyTime>
-                  <VisibilityTimeout>45</VisibilityTimeout>
+                  <DelaySeconds>0</DelaySeconds>
                   <MaximumMessageSize>65536</MaximumMessageSize>
                   <MessageRetentionPeriod>345600</MessageRetentionPeriod>
-                  <DelaySeconds>0</DelaySeconds>
+                  <VisibilityTimeout>45</VisibilityTimeout>
+                  <CreateTime>1767323045</CreateTime>
+                  <LastModifyTime>1767323045</LastModifyTime>
                   <PollingWaitSeconds>1</PollingWaitSeconds>
-                  <InactiveMessages>0</InactiveMessages>
                   <ActiveMessages>2</ActiveMessages>
+                  <InactiveMessages>0</InactiveMessages>
                   <DelayMessages>0</DelayMessages>
                   <LoggingEnabled>False</LoggingEnabled>
+                  <MessageType>0</MessageType>
+                  <EnableSSE>False</EnableSSE>
                 </Queue>
               </Queues>
       '400': {$ref: '#/components/responses/BadRequest'}
@@ -996,9 +1000,9 @@ components:
         type: string
         enum: ['2015-06-06']
     Location:
-      description: The URL of the resource, based on the address that the request was sent to
+      description: The URL of the resource, based on the address that the request was sent to. That of a subscription has no scheme
       required: true
-      schema: {type: string, format: uri}
+      schema: {type: string}
   responses:
     Created:
       description: Created

@@ -9,6 +9,7 @@ const { button, datalist, details, div, input, label, li, option, select, small,
 
 /** Their descriptions are true only for files. */
 const NO_HINT = ['tags', 'freeformTags', 'compartmentId'];
+const DEAD_LETTERS = ['deadLetterQueue', 'DlqPolicy'];
 const CAPABILITIES = ['CONSUMER_GROUPS', 'LARGE_MESSAGES'];
 
 /** @typedef {{ values: Record<string, any>, queues: string[] }} AttributesFormState */
@@ -34,7 +35,7 @@ export class AttributesForm extends Component {
 
   async componentDidMount() {
     const { api, account, region } = this.props.siblings ?? {};
-    if (api === 'SQS') {
+    if (api === 'SQS' || api === 'MNS') {
       const { queues } = await get('/queues', { api, account, limit: 1000 });
       this.setState({ queues: queues.filter(queue => queue.region === region).map(queue => queue.name) });
     }
@@ -53,7 +54,7 @@ export class AttributesForm extends Component {
   render() {
     const { format, names, action, cancel, children } = this.props;
     const { values } = this.state;
-    const main = names.filter(name => !isMinor(format[name]) || name === 'deadLetterQueue');
+    const main = names.filter(name => !isMinor(format[name]) || DEAD_LETTERS.includes(name));
     const minor = names.filter(name => !main.includes(name));
     const isOpen = minor.some(name => !isUsual(this.initial[name], format[name].default));
     return h(Form, { kind: 'attributes', action, cancel, submit: this.submit },
@@ -65,19 +66,19 @@ export class AttributesForm extends Component {
   }
 
   row(name, definition, value) {
-    const isGroup = ['tags', 'freeformTags', 'capabilities', 'deadLetterQueue'].includes(name);
+    const isGroup = ['tags', 'freeformTags', 'capabilities', ...DEAD_LETTERS].includes(name);
     return (isGroup ? div : label)({ class: 'row', key: name, ...isGroup && { role: 'group', 'aria-label': labelOf(name) } },
       span({ title: name }, labelOf(name)),
       div(this.control(name, definition, value), !NO_HINT.includes(name) && small(hint(name, definition, value)), this.props.notes?.[name]?.(value)));
   }
 
-  control(name, { type, enum: choices, default: initial, maximum }, value) {
+  control(name, { type, enum: choices, default: initial, maximum, properties }, value) {
     const set = event => this.set(name, event.target.value);
     if (name === 'tags' || name === 'freeformTags') {
       return h(TagRows, { value, set: changed => this.set(name, changed) });
     }
-    if (name === 'deadLetterQueue') {
-      return this.deadLetterQueue(value ?? { name: '', maxReceiveCount: '' });
+    if (DEAD_LETTERS.includes(name)) {
+      return this.deadLetterQueue(name, value ?? { name: '' }, 'maxReceiveCount' in properties || 'MaxReceiveCount' in properties);
     }
     if (name === 'capabilities') {
       return CAPABILITIES.map(each => label({ class: 'check' },
@@ -100,13 +101,13 @@ export class AttributesForm extends Component {
       choicesOf && datalist({ id: `${name}-choices` }, choicesOf.map(choice => option({ value: choice })))];
   }
 
-  deadLetterQueue(value) {
-    const set = field => event => this.set('deadLetterQueue', { ...value, [field]: event.target.value });
+  deadLetterQueue(attribute, value, hasCount) {
+    const set = field => event => this.set(attribute, { ...value, [field]: event.target.value });
     return div({ class: 'inline' },
       input({ value: value.name, list: 'queues', placeholder: 'None', 'aria-label': 'Dead-letter queue', autocomplete: 'off', onInput: set('name') }),
       datalist({ id: 'queues' }, this.state.queues.map(name => option({ value: name }))),
-      value.name && label('after ',
-        input({ value: value.maxReceiveCount, class: 'few', inputmode: 'numeric', 'aria-label': 'Maximum receives', required: true, onInput: set('maxReceiveCount') }),
+      hasCount && value.name && label('after ',
+        input({ value: value.maxReceiveCount ?? '', class: 'few', inputmode: 'numeric', 'aria-label': 'Maximum receives', required: true, onInput: set('maxReceiveCount') }),
         ' receives'));
   }
 }
@@ -135,6 +136,9 @@ function sent(name, value, { type }) {
   }
   if (name === 'deadLetterQueue') {
     return value.name ? value : null;
+  }
+  if (name === 'DlqPolicy') {
+    return value.name ? { DeadLetterTargetQueue: value.name, MaxReceiveCount: value.maxReceiveCount } : { Enabled: false };
   }
   return type === 'integer' && /^-?\d{1,15}$/.test(value) ? Number(value) : type === 'boolean' ? value === 'true' : value;
 }

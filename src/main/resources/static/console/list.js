@@ -326,7 +326,7 @@ export class MessageList extends Component {
       SQS: `curl '${url}?Action=SendMessage&MessageBody=Hello${queue.fifo
         ? '&MessageGroupId=a&MessageDeduplicationId=1' : ''}'`,
       MNS: `curl ${url}/messages -H 'x-mns-version: 2015-06-06' -H 'Content-Type: text/xml' `
-        + "-d '<Message><MessageBody>Hello</MessageBody></Message>'",
+        + `-d '<Message><MessageBody>Hello</MessageBody>${queue.fifo ? '<MessageGroupId>a</MessageGroupId>' : ''}</Message>'`,
     };
     const form = !server.readOnly && a({ href: address({ queue, message: NEW }) }, 'Send one');
     return div({ class: 'empty' },

@@ -25,6 +25,7 @@ export const isMinor = ({ type, description }) => /Stored and returned|FIFO only
 /** The APIs have different names for the same thing, and some are misleading. */
 const LABELS = {
   QueueArn: 'ARN', id: 'OCID', compartmentId: 'Compartment', FifoQueue: 'FIFO', deadLetterQueue: 'Dead-letter queue', freeformTags: 'Tags',
+  DlqPolicy: 'Dead-letter queue',
   DelaySeconds: 'Delivery delay', MessageRetentionPeriod: 'Retention period', retentionInSeconds: 'Retention period',
   visibilityInSeconds: 'Visibility timeout', ReceiveMessageWaitTimeSeconds: 'Receive wait time', PollingWaitSeconds: 'Receive wait time',
   timeoutInSeconds: 'Receive wait time', deadLetterQueueDeliveryCount: 'Maximum receives', ContentBasedDeduplication: 'Content-based deduplication',

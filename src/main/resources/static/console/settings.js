@@ -53,7 +53,8 @@ export class Settings extends Component {
 }
 
 function present({ attributes, tags: given, deadLetterQueue, maxReceiveCount }, names) {
-  const values = { ...attributes, tags: given, freeformTags: given, deadLetterQueue: deadLetterQueue && { name: deadLetterQueue, maxReceiveCount: String(maxReceiveCount) } };
+  const target = deadLetterQueue && { name: deadLetterQueue, maxReceiveCount: String(maxReceiveCount) };
+  const values = { ...attributes, tags: given, freeformTags: given, deadLetterQueue: target, DlqPolicy: target };
   return Object.fromEntries(names.filter(name => values[name] !== undefined).map(name => [name, values[name]]));
 }
 

@@ -154,6 +154,9 @@ class DialectMistakesTest {
             queues: [{name: a_b}]                                | 2:17: A queue name must consist of letters, digits and hyphens and start with a letter or a digit: a_b
             queues: [{name: a, DelaySeconds: 604801}]            | 2:34: DelaySeconds must be a number from 0 to 604800
             queues: [{name: a, LoggingEnabled: maybe}]           | 2:36: LoggingEnabled must be True or False
+            queues: [{name: a, QueueType: ordered}]              | 2:31: QueueType must be normal or fifo, not ordered
+            queues: [{name: a, DlqPolicy: {MaxReceiveCount: 1}}] | 2:31: A DlqPolicy that is enabled needs a DeadLetterTargetQueue
+            queues: [{name: a, DlqPolicy: {DeadLetterTargetQueue: a, MaxReceiveCount: 1}}] | 2:31: A queue cannot be its own DeadLetterTargetQueue
             queues: [{name: a, account: me}]                     | 2:29: account must be 1 to 20 digits, not "me"
             queues: [{name: a, region: Here}]                    | 2:28: region must consist of lower-case letters, digits and hyphens, not "Here"
             queues: [{name: a}, {name: a}]                       | 2:21: the queue a of this account and region is already declared at q.yaml:2:10

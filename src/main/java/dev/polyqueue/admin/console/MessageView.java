@@ -70,6 +70,7 @@ record MessageView(
     private static final String GROUP = "MessageGroupId";
 
     private static final String DEDUPLICATION = "MessageDeduplicationId";
+    private static final String PRIORITY = "Priority";
 
     /** How many characters of a body a list contains. */
     static final int PREVIEW = 300;
@@ -164,7 +165,7 @@ record MessageView(
 
     private static Map<String, String> systemAttributes(Message message) {
         Map<String, String> others = new TreeMap<>(message.attributes().system());
-        others.keySet().removeAll(List.of(GROUP, DEDUPLICATION));
+        others.keySet().removeAll(List.of(GROUP, DEDUPLICATION, PRIORITY));
         return others;
     }
 
@@ -236,7 +237,7 @@ record MessageView(
                 messageGroup(message),
                 attributes == null ? null : message.attributes().system().get(DEDUPLICATION),
                 message.channel() == null ? null : message.channel().name(),
-                message.priority() == 0 ? null : message.priority(),
+                priority(message),
                 message.deadLetterSource(),
                 attributes,
                 systemAttributes,
@@ -245,7 +246,16 @@ record MessageView(
 
     /** Messages of standard queues can have one too. Null if it has none. */
     static @Nullable String messageGroup(Message message) {
-        return message.messageGroup() == null ? message.attributes().system().get(GROUP) : message.messageGroup();
+        String given = message.attributes().system().get(GROUP);
+        return given == null ? message.messageGroup() : given;
+    }
+
+    private static @Nullable Integer priority(Message message) {
+        String inFifoQueue = message.attributes().system().get(PRIORITY);
+        if (inFifoQueue != null) {
+            return Integer.valueOf(inFifoQueue);
+        }
+        return message.priority() == 0 ? null : message.priority();
     }
 
     private static String name(MessageState state) {

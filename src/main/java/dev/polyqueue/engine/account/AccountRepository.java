@@ -213,9 +213,9 @@ class AccountRepository {
               FROM copy JOIN fifo_delivery AS message ON message.consumer_group_id = copy.source
               RETURNING 1),
             message_groups AS (
-              INSERT INTO fifo_message_group (version, ready_at, first_sequence, consumer_group_id, message_group)
+              INSERT INTO fifo_message_group (version, ready_at, first_sequence, consumer_group_id, message_group, last_sequence)
               SELECT fifo_message_group.version, fifo_message_group.ready_at + :shift, fifo_message_group.first_sequence, copy.target,
-                     fifo_message_group.message_group
+                     fifo_message_group.message_group, fifo_message_group.last_sequence
               FROM copy JOIN fifo_message_group ON fifo_message_group.consumer_group_id = copy.source
               WHERE fifo_message_group.ready_at < 9000000000000000000),
             deduplication AS (

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,6 +116,32 @@ class QueueSettingsIT {
         client.sendJson("PATCH", path, "{\"deadLetterQueue\": null}");
 
         assertThat(redrivePolicy(queue)).isNull();
+    }
+
+    @Test
+    void aQueueOfMnsHasATypeThatStaysAndADeadLetterPolicyAndTagsThatChange() {
+        String failed = "failed-" + client.account;
+        create("MNS", json("{'name': '%s'}".formatted(failed)));
+        String policy = "'DlqPolicy': {'DeadLetterTargetQueue': '%s', 'MaxReceiveCount': 4}";
+
+        JsonNode queue = create(
+                "MNS",
+                json("{'name': 'ordered-%s', 'QueueType': 'fifo', 'tags': {'team': 'shop'}, %s}"
+                        .formatted(client.account, policy.formatted(failed))));
+
+        assertThat(queue.at("/fifo").booleanValue()).isTrue();
+        assertThat(queue.at("/deadLetterQueue").stringValue()).isEqualTo(failed);
+        assertThat(queue.at("/maxReceiveCount").intValue()).isEqualTo(4);
+        for (String refused : List.of("'QueueType': 'normal'", policy.formatted("none"), "'DlqPolicy': {'a': 1}")) {
+            assertThat(client.sendJson("PATCH", path(queue), json("{'tags': {}, " + refused + "}"))
+                            .statusCode())
+                    .as(refused)
+                    .isEqualTo(400);
+        }
+        assertThat(show(queue).at("/tags").toString()).isEqualTo(json("{'team':'shop'}"));
+        client.sendJson("PATCH", path(queue), json("{'tags': {'stage': 'test'}, 'DlqPolicy': {'Enabled': false}}"));
+        assertThat(show(queue).at("/tags").toString()).isEqualTo(json("{'stage':'test'}"));
+        assertThat(show(queue).hasNonNull("deadLetterQueue")).isFalse();
     }
 
     private String redrivePolicy(String queue) {

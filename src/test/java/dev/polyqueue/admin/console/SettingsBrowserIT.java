@@ -67,6 +67,28 @@ class SettingsBrowserIT {
                         "RedrivePolicy", policy -> assertThat(policy).contains("failed"));
     }
 
+    @Test
+    void aFifoQueueOfMnsIsCreatedWithADeadLetterQueueThatIsThenRemoved() {
+        String failed = "failed-" + client.account;
+        client.sendJson("POST", "/_polyqueue/queues?api=MNS", "{\"name\": \"%s\"}".formatted(failed));
+        pages.open("new");
+        pages.fill("API", "Alibaba MNS");
+        pages.see(By.xpath("//span[@title='QueueType']"));
+        pages.fill("Name", "ordered-" + client.account);
+        pages.fill("Queue type", "fifo");
+        pages.fill("Dead-letter queue", failed);
+        pages.fill("Maximum receives", "7");
+        pages.press("Create");
+
+        pages.see(By.linkText("Message groups"));
+        pages.see(By.linkText("Settings")).click();
+        pages.seeText("after 7 receives");
+        pages.press("Edit");
+        pages.fill("Dead-letter queue", "");
+        pages.press("Save");
+        pages.see(By.xpath("//dl[dt='Queue type' and not(dt='Dead-letter queue')]"));
+    }
+
     @ParameterizedTest
     @CsvSource({"Amazon SQS, VisibilityTimeout", "OCI Queue, visibilityInSeconds", "Alibaba MNS, VisibilityTimeout"})
     void aQueueIsCreatedInEachApi(String api, String attribute) {

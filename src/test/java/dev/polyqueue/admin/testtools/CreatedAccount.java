@@ -28,7 +28,7 @@ public final class CreatedAccount implements AutoCloseable {
 
     public final JsonNode view;
     public final TestAccount tools;
-    final MNSClient mns;
+    public final MNSClient mns;
     public final QueueAdminClient ociAdmin;
     final QueueClient oci;
 

@@ -12,8 +12,10 @@ import dev.polyqueue.api.mns.error.ErrorCode;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.message.PropertyValue;
 import dev.polyqueue.api.mns.message.SendMessageRequest;
+import dev.polyqueue.api.mns.queue.DlqPolicy;
 import dev.polyqueue.api.mns.queue.MnsQueueService;
 import dev.polyqueue.api.mns.queue.QueueAttributes;
+import dev.polyqueue.api.mns.queue.QueueType;
 import dev.polyqueue.api.mns.subscription.MnsSubscriptionService;
 import dev.polyqueue.api.mns.subscription.SubscribeRequest;
 import dev.polyqueue.api.mns.subscription.SubscriptionAttributes;
@@ -33,6 +35,7 @@ import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.platform.web.InvalidRequest;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -79,7 +82,9 @@ class MnsDescription extends ApiDescription implements TopicActions {
 
     @Override
     public Map<String, String> attributes(Queue queue) {
-        return XmlBinder.texts(QueueAttributes.of(queue));
+        Map<String, String> attributes = new LinkedHashMap<>(XmlBinder.texts(QueueAttributes.of(queue)));
+        attributes.put(QueueType.NAME, QueueType.of(queue).text());
+        return attributes;
     }
 
     @Override
@@ -88,7 +93,13 @@ class MnsDescription extends ApiDescription implements TopicActions {
         return answer(() -> {
             String name = Names.checkQueue(String.valueOf(attributes.get(NAME)));
             QueueKey key = new QueueKey(Dialect.MNS, owner.id(), owner.region(), name);
-            queues.create(key, read(attributes, QueueAttributes.class));
+            DescribedQueue queue = DescribedQueue.read(attributes);
+            queues.create(
+                    key,
+                    Objects.requireNonNullElse(queue.type(), QueueType.NORMAL),
+                    read(queue.attributes(), QueueAttributes.class),
+                    Objects.requireNonNullElse(queue.policy(), DlqPolicy.OFF),
+                    Objects.requireNonNullElse(queue.tags(), Map.of()));
             return key;
         });
     }
@@ -96,7 +107,12 @@ class MnsDescription extends ApiDescription implements TopicActions {
     @Override
     public void change(Queue queue, Map<String, ?> attributes) {
         answer(() -> {
-            queues.setAttributes(queue.key(), read(attributes, QueueAttributes.class));
+            DescribedQueue changes = DescribedQueue.read(attributes);
+            if (changes.type() != null && changes.type() != QueueType.of(queue)) {
+                throw new InvalidRequest(QueueType.NAME + " cannot be changed");
+            }
+            queues.setAttributes(
+                    queue.key(), read(changes.attributes(), QueueAttributes.class), changes.policy(), changes.tags());
             return queue;
         });
     }

@@ -4,7 +4,6 @@ import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.api.mns.Names;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.error.MnsException;
-import dev.polyqueue.api.mns.queue.QueueAttributes;
 import dev.polyqueue.api.mns.subscription.MnsSubscriptionService;
 import dev.polyqueue.api.mns.topic.TopicAttributes;
 import dev.polyqueue.api.mns.xml.RequestReader;
@@ -12,10 +11,7 @@ import dev.polyqueue.api.mns.xml.XmlBinder;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
-import dev.polyqueue.engine.queue.Queue.QueueDraft;
-import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
@@ -74,8 +70,8 @@ public final class MnsSection implements DialectSection {
             for (Value value : section.items(QUEUES)) {
                 DeclaredQueue queue = DeclaredQueue.read(value, settings, accounts, requests, problems);
                 if (queue != null) {
-                    String what = "the queue " + queue.key.name() + " of this account and region";
-                    problems.addUnique(queues, queue.key, queue, what);
+                    String what = "the queue " + queue.key().name() + " of this account and region";
+                    problems.addUnique(queues, queue.key(), queue, what);
                 }
             }
             for (Value value : section.items(TOPICS)) {
@@ -97,6 +93,10 @@ public final class MnsSection implements DialectSection {
 
         @Override
         public void check(EngineServices engine, Problems problems) {
+            for (DeclaredQueue queue : queues.values()) {
+                queue.checkPolicy(
+                        key -> queues.containsKey(key) || engine.queues().find(key).isPresent(), problems);
+            }
             checkSizes(
                     key -> engine.queues().find(key).map(Queue::definition),
                     key -> engine.topics().find(key).map(Topic::definition),
@@ -142,61 +142,17 @@ public final class MnsSection implements DialectSection {
             DeclaredQueue queue = queues.get(key);
             return queue == null
                     ? before
-                    : Optional.of(before.map(queue.attributes::applyTo).orElseGet(queue.attributes::definition));
+                    : Optional.of(before.map(queue::applyTo).orElseGet(queue::definition));
         }
 
         @Override
         public void apply(EngineServices engine, Report report, Problems problems) {
             for (DeclaredQueue queue : queues.values()) {
-                problems.check(queue.location, MnsException.class, () -> queue.apply(engine.queues(), report));
+                problems.check(queue.location(), MnsException.class, () -> queue.apply(engine.queues(), report));
             }
             for (DeclaredTopic topic : topics.values()) {
                 problems.check(topic.location, MnsException.class, () -> topic.apply(engine.topics(), report));
             }
-        }
-    }
-
-    /** @param byKey for each key in the file, how it changes a queue */
-    private record DeclaredQueue(
-            Location location,
-            QueueKey key,
-            QueueAttributes attributes,
-            Map<String, UnaryOperator<QueueDefinition>> byKey)
-            implements Declared {
-
-        private static final List<String> KEYS = Stream.concat(
-                        SectionReader.OWN_KEYS.stream(), XmlBinder.elementNames(QueueAttributes.class).stream())
-                .toList();
-
-        /** Returns null if its account is left out, or it is invalid, and then adds the reasons to the problems. */
-        static @Nullable DeclaredQueue read(
-                Value value, MnsSettings settings, AccountMapping accounts, RequestReader requests, Problems problems) {
-            Section section = new Section(value, "an MNS queue", KEYS, problems);
-            SectionReader<QueueAttributes> reader =
-                    new SectionReader<>(section, QueueAttributes.class, requests, problems);
-            int before = problems.count();
-            Map<String, UnaryOperator<QueueDefinition>> byKey = reader.readEach(Map.of(), only -> only::applyTo);
-            String name = reader.name(Names::checkQueue);
-            String account = reader.account(settings, accounts);
-            String region = reader.region(settings);
-            return name == null || account == null || problems.count() > before
-                    ? null
-                    : new DeclaredQueue(
-                            section.location(), new QueueKey(Dialect.MNS, account, region, name), reader.read(), byKey);
-        }
-
-        @Override
-        public String title() {
-            return "MNS queue " + key.name();
-        }
-
-        void apply(QueueService queues, Report report) {
-            report.provision(
-                    this,
-                    () -> queues.find(key),
-                    () -> queues.create(new QueueDraft(key, QueueKind.STANDARD, attributes.definition())),
-                    present -> Change.of(present.definition(), byKey, () -> queues.change(key, attributes::applyTo)),
-                    MnsErrors::unavailable);
         }
     }
 

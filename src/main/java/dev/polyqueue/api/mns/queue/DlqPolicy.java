@@ -7,6 +7,8 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,16 @@ public record DlqPolicy(
         @Nullable String deadLetterTargetQueue,
         @Nullable Integer maxReceiveCount) {
 
+    /** The name of the parameter. */
+    public static final String NAME = "DlqPolicy";
+
+    private static final String ENABLED = "Enabled";
+    private static final String TARGET = "DeadLetterTargetQueue";
+    private static final String COUNT = "MaxReceiveCount";
+
+    /** The names of its members. */
+    public static final List<String> MEMBERS = List.of(ENABLED, TARGET, COUNT);
+
     public static final DlqPolicy OFF = new DlqPolicy(false, null, null);
 
     public DlqPolicy {
@@ -34,6 +46,26 @@ public record DlqPolicy(
     public static DlqPolicy of(Queue queue) {
         Redrive redrive = queue.settings().redrive();
         return redrive == null ? OFF : new DlqPolicy(true, redrive.deadLetterQueue(), redrive.maxReceiveCount());
+    }
+
+    /**
+     * Reads the policy of a queue file or of the console, which is enabled unless it says otherwise.
+     *
+     * @param members their texts by name
+     * @throws MnsException if one is of the wrong type
+     */
+    public static DlqPolicy declared(Map<String, String> members) {
+        String enabled = members.getOrDefault(ENABLED, "true");
+        if (!enabled.matches("(?i)true|false")) {
+            throw MnsErrors.invalidArgument(ENABLED + " must be true or false");
+        }
+        try {
+            String count = members.get(COUNT);
+            return new DlqPolicy(
+                    Boolean.parseBoolean(enabled), members.get(TARGET), count == null ? null : Integer.valueOf(count));
+        } catch (NumberFormatException noNumber) {
+            throw MnsErrors.outOfRange(COUNT, 1, Integer.MAX_VALUE);
+        }
     }
 
     /**

@@ -91,12 +91,19 @@ public class MnsQueueService {
      * @throws MnsException if the queue does not exist, or the policy is invalid
      */
     public void setAttributes(QueueKey key, QueueAttributes attributes, @Nullable DlqPolicy policy) {
+        setAttributes(key, attributes, policy, null);
+    }
+
+    /** @param tags replace all that the queue has; null to keep those */
+    public void setAttributes(
+            QueueKey key, QueueAttributes attributes, @Nullable DlqPolicy policy, @Nullable Map<String, String> tags) {
         Optional<Queue> changed = queues.change(key, before -> {
+            QueueDefinition after = attributes.applyTo(tags == null ? before : before.withTags(tags));
             if (policy == null) {
-                return attributes.applyTo(before);
+                return after;
             }
             policy.check(key, this::exists);
-            return policy.applyTo(attributes.applyTo(before));
+            return policy.applyTo(after);
         });
         if (changed.isEmpty()) {
             throw MnsErrors.noQueue();

@@ -40,7 +40,7 @@ public record QueueAttributes(
         @Range(min = 0, max = Limits.MAX_WAIT) @Nullable Integer pollingWaitSeconds,
         @Nullable Boolean loggingEnabled) {
 
-    static final QueueAttributes NONE = new QueueAttributes(null, null, null, null, null, null);
+    public static final QueueAttributes NONE = new QueueAttributes(null, null, null, null, null, null);
 
     private static final String LOGGING = "LoggingEnabled";
 

@@ -11,6 +11,9 @@ public enum QueueType {
     NORMAL(QueueKind.STANDARD),
     FIFO(QueueKind.FIFO);
 
+    /** The name of the parameter. */
+    public static final String NAME = "QueueType";
+
     private final QueueKind kind;
 
     QueueType(QueueKind kind) {

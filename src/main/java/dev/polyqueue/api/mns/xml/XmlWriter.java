@@ -16,7 +16,10 @@ public final class XmlWriter {
 
     private static final String DECLARATION = "<?xml version=\"1.0\" ?>";
 
-    private final StringBuilder out = new StringBuilder(512).append(DECLARATION);
+    /** Notifications have a namespace of their own, and name their encoding (contract section 4.4). */
+    private static final String DECLARATION_WITH_ENCODING = "<?xml version=\"1.0\" encoding=\"utf-8\"?>";
+
+    private final StringBuilder out = new StringBuilder(512);
     private final Deque<String> open = new ArrayDeque<>();
 
     /** Whether the innermost open element has children. */
@@ -24,6 +27,7 @@ public final class XmlWriter {
 
     /** Begins a document with the given root element. */
     XmlWriter(String root, String namespace) {
+        out.append(namespace.equals(XmlRoot.NAMESPACE) ? DECLARATION : DECLARATION_WITH_ENCODING);
         out.append("\n<").append(root).append(" xmlns=\"").append(namespace).append("\">");
         open.push(root);
     }

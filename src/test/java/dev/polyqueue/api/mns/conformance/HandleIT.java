@@ -26,11 +26,9 @@ class HandleIT {
 
     @Test
     @Contract({"3.2", "8.8"})
-    void receiptHandlesNeedNoEscapingInUrls() {
-        queue.put("x");
-        assertThat(queue.one().getReceiptHandle())
-                .matches("[0-9]-[A-Za-z0-9_-]+")
-                .hasSizeLessThanOrEqualTo(100);
+    void aReceiptHandleIsTheMessageIdAndPaddedBase64ThatNeedsNoEscapingInUrls() {
+        String id = queue.put("x").getMessageId();
+        assertThat(queue.one().getReceiptHandle()).matches(id + "-[A-Za-z0-9_-]{86}==");
     }
 
     @Test
@@ -83,7 +81,8 @@ class HandleIT {
                 "1-ODU4OTkzNDU5My0xNDMyNzI3ODI3LTItOA==",
                 "8-abc+/=",
                 "1-" + "A".repeat(96),
-                foreign.substring(0, foreign.length() - 1) + (foreign.endsWith("A") ? "B" : "A"))) {
+                "0123456789ABCDEF".repeat(2) + "-" + "aB+/".repeat(16) + "aA==",
+                foreign.substring(0, 110) + (foreign.charAt(110) == 'A' ? "B" : "A") + foreign.substring(111))) {
             queue.assertInvalid(dead);
         }
         other.delete(foreign);
@@ -120,43 +119,20 @@ class HandleIT {
         assertThat(again.getEnqueueTime()).isEqualTo(message.getEnqueueTime());
     }
 
-    /** In its own tests, Alibaba's client for PHP deletes a message with the handle from before the change. */
     @Test
-    @Contract(
-            value = {"3.10", "8.10", "10", "A47"},
-            evidence = Evidence.ASSERTED)
-    void theOldReceiptHandleRemainsValidAfterAVisibilityChange() {
+    @Contract({"3.2", "3.10", "8.10", "10", "A47"})
+    void aVisibilityChangeEndsTheOldReceiptHandle() {
         queue.put("x");
-        queue.put("y");
-        String old = queue.one().getReceiptHandle();
-        String other = queue.one().getReceiptHandle();
-        String now = queue.sdk().changeMessageVisibilityTimeout(old, 18);
-        queue.sdk().changeMessageVisibilityTimeout(other, 18);
+        String first = queue.one().getReceiptHandle();
 
-        http.put(change(old, 60), "").is(200);
-        http.delete(
-                        queue.messages(),
-                        "<ReceiptHandles><ReceiptHandle>" + old + "</ReceiptHandle><ReceiptHandle>" + other
-                                + "</ReceiptHandle></ReceiptHandles>")
-                .is(204);
-        queue.assertInvalid(old);
-        queue.assertInvalid(now);
+        String second = queue.sdk().changeMessageVisibilityTimeout(first, 60);
+        queue.assertInvalid(first);
+        String third = queue.sdk().changeMessageVisibilityTimeout(second, 60);
+
+        assertThat(third).as("after a change to the same time").isNotEqualTo(second);
+        queue.assertInvalid(second);
+        queue.delete(third);
         assertThat(queue.counts()).containsExactly(0L, 0L, 0L);
-    }
-
-    @Test
-    @Contract(
-            value = {"3.2", "3.10", "10"},
-            evidence = Evidence.ASSUMED)
-    void aVisibilityChangeDoesNotExtendTheOldReceiptHandle() {
-        queue.put("x");
-        String old = queue.one().getReceiptHandle();
-        String now = queue.sdk().changeMessageVisibilityTimeout(old, 60);
-
-        mns.pass(Duration.ofSeconds(30));
-
-        queue.assertInvalid(old);
-        queue.delete(now);
     }
 
     @Test

@@ -108,7 +108,7 @@ public final class Http {
             assertThat(header("x-mns-request-id")).matches("[0-9A-F]{24}");
             assertThat(header("x-mns-version")).isEqualTo("2015-06-06");
             if (body().isEmpty()) {
-                assertThat(header("Content-Type")).isEmpty();
+                assertThat(header("Content-Type")).isEqualTo("text/xml;charset=utf-8");
             }
             return this;
         }

@@ -50,7 +50,7 @@ class LifecycleIT {
     void messagesCanBeSentWithADelay() {
         Message sent = delayed();
 
-        assertThat(sent.getReceiptHandle()).matches("1-[A-Za-z0-9_-]+");
+        assertThat(sent.getReceiptHandle()).startsWith(sent.getMessageId() + "-");
         assertDelayed();
         assertThat(queue.pop()).isNull();
         assertThat(queue.peek()).isNull();

@@ -78,23 +78,26 @@ class QueueAttributesIT {
 
     @Test
     @Contract({"2.4", "1.9", "8.7", "A10"})
-    void queueDocumentsHaveTwelveElementsInAFixedOrder() {
+    void queueDocumentsHaveFourteenElementsInAFixedOrder() {
         Answer shown = http.get(queue.path()).is(200);
 
         assertThat(Http.children(shown.root("Queue")))
                 .containsExactly(
                         "QueueName",
-                        "CreateTime",
-                        "LastModifyTime",
-                        "VisibilityTimeout",
+                        "DelaySeconds",
                         "MaximumMessageSize",
                         "MessageRetentionPeriod",
-                        "DelaySeconds",
+                        "VisibilityTimeout",
+                        "CreateTime",
+                        "LastModifyTime",
                         "PollingWaitSeconds",
-                        "InactiveMessages",
                         "ActiveMessages",
+                        "InactiveMessages",
                         "DelayMessages",
-                        "LoggingEnabled");
+                        "LoggingEnabled",
+                        "MessageType",
+                        "EnableSSE");
+        assertThat(shown.body()).startsWith("<?xml version=\"1.0\" ?>");
         assertThat(shown.text("QueueName")).isEqualTo(queue.name());
         assertThat(shown.text("CreateTime")).matches("[0-9]{10}");
         assertThat(shown.number("CreateTime")).isBetween(mns.now() / 1000 - 60, mns.now() / 1000);

@@ -3,9 +3,12 @@ package dev.polyqueue.api.mns.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.mns.conformance.Http.Answer;
+import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testing.Contract;
+import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.TestServer;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,7 +29,7 @@ class SettingsIT {
                 "polyqueue.mns.region=cn-test",
                 "polyqueue.mns.public-base-url=https://mns.example/path/",
                 "polyqueue.mns.strict-retention=true",
-                "polyqueue.mns.strict-handles=true",
+                "polyqueue.mns.strict-handles=false",
                 "polyqueue.mns.batch-send-handles=true"));
         proxied = TestServer.start("polyqueue.mns.forwarded-headers=true");
     }
@@ -72,20 +75,26 @@ class SettingsIT {
                 .is(201);
     }
 
+    /** In its own tests, Alibaba's client for PHP deletes a message with the handle from before the change. */
     @Test
-    @Contract({"3.2", "3.10", "8.10"})
-    void strictHandlesEndTheOldHandleWithAVisibilityChange() {
+    @Contract(
+            value = {"3.10", "8.10"},
+            evidence = Evidence.ASSERTED)
+    void withoutStrictHandlesTheOldHandleRemainsValidAfterAVisibilityChangeUntilItExpires() {
         TestQueue queue = mns.queue();
         queue.put("x");
-        String first = queue.one().getReceiptHandle();
-        String second = queue.sdk().changeMessageVisibilityTimeout(first, 60);
-        queue.assertInvalid(first);
-        String third = queue.sdk().changeMessageVisibilityTimeout(second, 60);
+        queue.put("y");
+        String old = queue.one().getReceiptHandle();
+        String other = queue.one().getReceiptHandle();
+        String now = queue.sdk().changeMessageVisibilityTimeout(old, 18);
+        String otherNow = queue.sdk().changeMessageVisibilityTimeout(other, 60);
 
-        assertThat(third).as("after a change to the same time").isNotEqualTo(second);
-        queue.assertInvalid(second);
-        queue.delete(third);
-        assertThat(queue.counts()).containsExactly(0L, 0L, 0L);
+        queue.sdk().changeMessageVisibilityTimeout(old, 60);
+        queue.delete(old);
+        queue.assertInvalid(now);
+        mns.server().bean(Clocks.class).advance("42", Duration.ofSeconds(30));
+        queue.assertInvalid(other);
+        queue.delete(otherNow);
     }
 
     @Test

@@ -30,11 +30,11 @@ class SubscriptionIT {
         assertThat(http.put(path, subscription(HERE, "<FilterTag>red</FilterTag>"))
                         .is(201)
                         .header("Location"))
-                .isEqualTo(mns.server().url() + path);
+                .isEqualTo(mns.server().url().replace("http://", "") + path);
         assertThat(http.put(path, subscription(HERE, "<FilterTag>red</FilterTag>"))
                         .is(204)
                         .header("Location"))
-                .isEqualTo(mns.server().url() + path);
+                .isEqualTo(mns.server().url().replace("http://", "") + path);
         http.put(path, subscription(HERE, "<FilterTag>blue</FilterTag>")).refused(409, "SubscriptionAlreadyExist");
         http.put(path, subscription(HERE, "")).refused(409, "SubscriptionAlreadyExist");
         http.put(path, subscription(HERE + "/else", "<FilterTag>red</FilterTag>"))

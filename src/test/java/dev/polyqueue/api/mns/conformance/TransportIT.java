@@ -186,7 +186,10 @@ class TransportIT {
                 .contains("\r\nLocation: http://somewhere:99" + path + "\r\n")
                 .contains("\r\nx-mns-request-id: ")
                 .contains("\r\nx-mns-version: 2015-06-06\r\n")
-                .contains("\r\nServer: AliyunMNS\r\n")
+                .contains("\r\nServer: AliyunMQS\r\n")
+                .contains("\r\nx-mns-response-format: xml\r\n", "\r\nx-mns-account-type: \r\n")
+                .containsPattern("\r\nx-mns-netty-total-time: [0-9]+\r\n")
+                .contains("\r\nx-mns-threadpool-wait-time: 0\r\n")
                 .contains("\r\nContent-Length: 0\r\n");
     }
 

@@ -1,0 +1,58 @@
+package dev.polyqueue.api.mns.description;
+
+import dev.polyqueue.api.mns.error.MnsException;
+import dev.polyqueue.api.mns.queue.DlqPolicy;
+import dev.polyqueue.api.mns.queue.QueueType;
+import dev.polyqueue.platform.web.InvalidRequest;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A queue as in a file of queues. What only the management API can set is null if there is nothing about it.
+ *
+ * @param attributes the name, and what the 2015 API can set
+ */
+record DescribedQueue(
+        Map<String, ?> attributes,
+        @Nullable QueueType type,
+        @Nullable DlqPolicy policy,
+        @Nullable Map<String, String> tags) {
+
+    private static final String TAGS = "tags";
+
+    /**
+     * @throws InvalidRequest if the policy or the tags are no objects
+     * @throws MnsException if a value is invalid
+     */
+    static DescribedQueue read(Map<String, ?> fields) {
+        Map<String, ?> attributes = new HashMap<>(fields);
+        Object type = attributes.remove(QueueType.NAME);
+        Object policy = attributes.remove(DlqPolicy.NAME);
+        Object tags = attributes.remove(TAGS);
+        return new DescribedQueue(
+                attributes,
+                type == null ? null : QueueType.parse(type.toString()),
+                fields.containsKey(DlqPolicy.NAME) ? policy(policy) : null,
+                fields.containsKey(TAGS) ? texts(tags, "tags must be like {\"team\": \"shop\"}") : null);
+    }
+
+    private static DlqPolicy policy(@Nullable Object value) {
+        String form = "DlqPolicy must be like {\"DeadLetterTargetQueue\": \"failed\", \"MaxReceiveCount\": 5}";
+        Map<String, String> members = texts(value, form);
+        if (!DlqPolicy.MEMBERS.containsAll(members.keySet())) {
+            throw new InvalidRequest(form);
+        }
+        return DlqPolicy.declared(members);
+    }
+
+    private static Map<String, String> texts(@Nullable Object value, String form) {
+        if (!(value instanceof Map<?, ?> given)) {
+            throw new InvalidRequest(form);
+        }
+        Map<String, String> texts = new HashMap<>();
+        given.forEach((name, text) -> texts.put(String.valueOf(name), Objects.toString(text, "")));
+        return texts;
+    }
+}

@@ -1,0 +1,156 @@
+package dev.polyqueue.api.mns.provisioning;
+
+import dev.polyqueue.api.mns.MnsSettings;
+import dev.polyqueue.api.mns.Names;
+import dev.polyqueue.api.mns.error.MnsErrors;
+import dev.polyqueue.api.mns.error.MnsException;
+import dev.polyqueue.api.mns.queue.DlqPolicy;
+import dev.polyqueue.api.mns.queue.QueueAttributes;
+import dev.polyqueue.api.mns.queue.QueueType;
+import dev.polyqueue.api.mns.xml.RequestReader;
+import dev.polyqueue.api.mns.xml.XmlBinder;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.Queue.QueueDefinition;
+import dev.polyqueue.engine.queue.Queue.QueueDraft;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.platform.yaml.Location;
+import dev.polyqueue.platform.yaml.Problems;
+import dev.polyqueue.platform.yaml.Section;
+import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.provisioning.AccountMapping;
+import dev.polyqueue.provisioning.DialectSection.Declared;
+import dev.polyqueue.provisioning.Report;
+import dev.polyqueue.provisioning.Report.Change;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A queue that a file declares.
+ *
+ * @param type null if the file does not say
+ * @param policy null if the file does not say
+ * @param byKey for each key in the file, how it changes a queue
+ */
+record DeclaredQueue(
+        Location location,
+        Location policyLocation,
+        QueueKey key,
+        @Nullable QueueType type,
+        @Nullable DlqPolicy policy,
+        Map<String, UnaryOperator<QueueDefinition>> byKey)
+        implements Declared {
+
+    private static final String TAGS = "tags";
+    private static final List<String> KEYS = Stream.of(
+                    SectionReader.OWN_KEYS,
+                    XmlBinder.elementNames(QueueAttributes.class),
+                    List.of(QueueType.NAME, DlqPolicy.NAME, TAGS))
+            .flatMap(List::stream)
+            .toList();
+
+    /** Returns null if its account is left out, or it is invalid, and then adds the reasons to the problems. */
+    static @Nullable DeclaredQueue read(
+            Value value, MnsSettings settings, AccountMapping accounts, RequestReader requests, Problems problems) {
+        Section section = new Section(value, "an MNS queue", KEYS, problems);
+        SectionReader<QueueAttributes> reader = new SectionReader<>(section, QueueAttributes.class, requests, problems);
+        int before = problems.count();
+        Map<String, UnaryOperator<QueueDefinition>> byKey =
+                new LinkedHashMap<>(reader.readEach(Map.of(), only -> only::applyTo));
+        DlqPolicy policy = policy(section, problems);
+        if (policy != null) {
+            byKey.put(DlqPolicy.NAME, policy::applyTo);
+        }
+        Map<String, String> tags = section.texts(TAGS);
+        if (tags != null) {
+            byKey.put(TAGS, queue -> withMoreTags(queue, tags));
+        }
+        String typeText = section.text(QueueType.NAME);
+        QueueType type = typeText == null
+                ? null
+                : problems.check(section.location(QueueType.NAME), MnsException.class, () -> QueueType.parse(typeText));
+        String name = reader.name(Names::checkQueue);
+        String account = reader.account(settings, accounts);
+        String region = reader.region(settings);
+        if (name == null || account == null || problems.count() > before) {
+            return null;
+        }
+        QueueKey key = new QueueKey(Dialect.MNS, account, region, name);
+        DeclaredQueue queue =
+                new DeclaredQueue(section.location(), section.location(DlqPolicy.NAME), key, type, policy, byKey);
+        queue.checkPolicy(target -> true, problems);
+        return problems.count() > before ? null : queue;
+    }
+
+    private static @Nullable DlqPolicy policy(Section queue, Problems problems) {
+        Value value = queue.value(DlqPolicy.NAME);
+        if (value == null) {
+            return null;
+        }
+        Section section = new Section(value, DlqPolicy.NAME, DlqPolicy.MEMBERS, problems);
+        Map<String, String> members = new HashMap<>();
+        for (String member : DlqPolicy.MEMBERS) {
+            String text = section.text(member);
+            if (text != null) {
+                members.put(member, text);
+            }
+        }
+        return problems.check(value.location(), MnsException.class, () -> DlqPolicy.declared(members));
+    }
+
+    private static QueueDefinition withMoreTags(QueueDefinition queue, Map<String, String> more) {
+        Map<String, String> all = new HashMap<>(queue.tags());
+        all.putAll(more);
+        return queue.withTags(all);
+    }
+
+    @Override
+    public String title() {
+        return "MNS queue " + key.name();
+    }
+
+    /** @param exists tells whether a queue exists once the declarations are applied */
+    void checkPolicy(Predicate<QueueKey> exists, Problems problems) {
+        if (policy != null) {
+            problems.check(policyLocation, MnsException.class, () -> policy.check(key, exists));
+        }
+    }
+
+    /** The definition of a new queue. */
+    QueueDefinition definition() {
+        return applyTo(QueueAttributes.NONE.definition());
+    }
+
+    QueueDefinition applyTo(QueueDefinition before) {
+        QueueDefinition after = before;
+        for (UnaryOperator<QueueDefinition> change : byKey.values()) {
+            after = change.apply(after);
+        }
+        return after;
+    }
+
+    void apply(QueueService queues, Report report) {
+        QueueType newType = Objects.requireNonNullElse(type, QueueType.NORMAL);
+        Queue queue = report.provision(
+                this,
+                () -> queues.find(key),
+                () -> queues.create(new QueueDraft(key, newType.kind(), definition())),
+                present -> Change.of(present.definition(), byKey, () -> queues.change(key, this::applyTo)),
+                MnsErrors::unavailable);
+        if (type != null && type != QueueType.of(queue)) {
+            report.differs(
+                    location,
+                    this,
+                    "QueueType is " + QueueType.of(queue).text() + " and cannot be changed to " + type.text()
+                            + "; delete the queue and restart the server to create it again");
+        }
+    }
+}
