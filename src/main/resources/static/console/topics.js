@@ -209,7 +209,7 @@ export class TopicScreen extends Component {
   /** @param {Partial<Schemas['SubscriptionView']>} subscription */
   form({ name, attributes, deadLetterQueue }, properties) {
     const { account, region } = this.props.topic;
-    const values = deadLetterQueue ? { ...attributes, DlqPolicy: { Enabled: true, DeadLetterTargetQueue: deadLetterQueue } } : attributes;
+    const values = deadLetterQueue ? { ...attributes, DlqPolicy: { name: deadLetterQueue } } : attributes;
     return h(AttributesForm, {
       format: properties, names: name ? CHANGEABLE : ATTRIBUTES, values, suggestions: { Endpoint: this.state.endpoints },
       siblings: { api: 'MNS', account, region },

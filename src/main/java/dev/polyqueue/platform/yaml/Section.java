@@ -151,6 +151,18 @@ public final class Section {
         return List.of();
     }
 
+    /** The texts of all keys that are present, each of which must have a single value. */
+    public Map<String, String> texts() {
+        Map<String, String> texts = new LinkedHashMap<>();
+        for (String key : entries.keySet()) {
+            String text = text(key);
+            if (text != null) {
+                texts.put(key, text);
+            }
+        }
+        return texts;
+    }
+
     /** The texts in a key's mapping, in file order; null if the key is absent. */
     public @Nullable Map<String, String> texts(String key) {
         Value value = value(key);

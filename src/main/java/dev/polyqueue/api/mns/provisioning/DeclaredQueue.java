@@ -23,7 +23,6 @@ import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.DialectSection.Declared;
 import dev.polyqueue.provisioning.Report;
 import dev.polyqueue.provisioning.Report.Change;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +70,7 @@ record DeclaredQueue(
         }
         Map<String, String> tags = section.texts(TAGS);
         if (tags != null) {
-            byKey.put(TAGS, queue -> withMoreTags(queue, tags));
+            byKey.put(TAGS, queue -> queue.withTags(tags));
         }
         String typeText = section.text(QueueType.NAME);
         QueueType type = typeText == null
@@ -95,21 +94,8 @@ record DeclaredQueue(
         if (value == null) {
             return null;
         }
-        Section section = new Section(value, DlqPolicy.NAME, DlqPolicy.MEMBERS, problems);
-        Map<String, String> members = new HashMap<>();
-        for (String member : DlqPolicy.MEMBERS) {
-            String text = section.text(member);
-            if (text != null) {
-                members.put(member, text);
-            }
-        }
+        Map<String, String> members = new Section(value, DlqPolicy.NAME, DlqPolicy.MEMBERS, problems).texts();
         return problems.check(value.location(), MnsException.class, () -> DlqPolicy.declared(members));
-    }
-
-    private static QueueDefinition withMoreTags(QueueDefinition queue, Map<String, String> more) {
-        Map<String, String> all = new HashMap<>(queue.tags());
-        all.putAll(more);
-        return queue.withTags(all);
     }
 
     @Override
@@ -130,11 +116,7 @@ record DeclaredQueue(
     }
 
     QueueDefinition applyTo(QueueDefinition before) {
-        QueueDefinition after = before;
-        for (UnaryOperator<QueueDefinition> change : byKey.values()) {
-            after = change.apply(after);
-        }
-        return after;
+        return SectionReader.applyAll(byKey, before);
     }
 
     void apply(QueueService queues, Report report) {

@@ -21,7 +21,6 @@ import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.DialectSection.Declared;
 import dev.polyqueue.provisioning.Report;
 import dev.polyqueue.provisioning.Report.Change;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -107,14 +106,8 @@ record DeclaredSubscription(
             return null;
         }
         int before = problems.count();
-        Section policy = new Section(value, "the DlqPolicy of a subscription", SubscriptionDlqPolicy.MEMBERS, problems);
-        Map<String, String> members = new HashMap<>();
-        for (String key : SubscriptionDlqPolicy.MEMBERS) {
-            String text = policy.text(key);
-            if (text != null) {
-                members.put(key, text);
-            }
-        }
+        Map<String, String> members =
+                new Section(value, "the DlqPolicy of a subscription", SubscriptionDlqPolicy.MEMBERS, problems).texts();
         return problems.count() > before
                 ? null
                 : problems.check(

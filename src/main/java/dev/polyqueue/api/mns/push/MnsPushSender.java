@@ -74,16 +74,11 @@ class MnsPushSender implements PushSender {
         NotifyContentFormat format =
                 NotifyContentFormat.valueOf(push.subscription().format());
         Publication.Draft published = push.publication().draft();
-        return new NewMessage(
-                format == NotifyContentFormat.SIMPLIFIED
-                        ? published.body()
-                        : Notification.of(push).body(format),
-                published.attributes(),
-                queue.settings().delay().toMillis(),
-                Limits.DEFAULT_PRIORITY,
-                null,
-                queue.isFifo() ? messageGroup(push) : null,
-                null);
+        byte[] body = format == NotifyContentFormat.SIMPLIFIED
+                ? published.body()
+                : Notification.of(push).body(format);
+        return new MessageContent(body, published.attributes())
+                .toMessage(queue, queue.settings().delay().toMillis(), Limits.DEFAULT_PRIORITY);
     }
 
     private static @Nullable String messageGroup(Push push) {

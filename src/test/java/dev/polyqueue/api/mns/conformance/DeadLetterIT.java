@@ -228,7 +228,7 @@ class DeadLetterIT {
     }
 
     @Test
-    void aQueueFileNeedsItsTargetAndAddsTagsAndRemovesAPolicy() {
+    void aQueueFileNeedsItsTargetAndReplacesTagsAndRemovesAPolicy() {
         try (var account = new DeclaredQueues(source("fifo", 1), "{name: dead, tags: {a: b}}")) {
             String path = "accounts/" + account.tools().number;
             String missing = "mns: {queues: [" + source("fifo", 1).replace("dead", "none") + "]}";
@@ -242,7 +242,7 @@ class DeadLetterIT {
             assertThat(succeeded(account.console("GET", "source", "", "")).body().hasNonNull("deadLetterQueue"))
                     .isFalse();
             assertThat(account.console("GET", "dead", "", "").at("/tags").propertyNames())
-                    .containsExactlyInAnyOrder("a", "c");
+                    .containsExactly("c");
         }
     }
 
