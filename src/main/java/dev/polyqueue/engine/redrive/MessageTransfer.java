@@ -163,7 +163,9 @@ public class MessageTransfer {
             Queue source, List<MoveCandidate> messages, Destinations destinations, long now) {
         List<Message> removed = source.isFifo()
                 ? removeFifo(source, messages, now).stream().map(FifoRow::message).toList()
-                : remove(source, messages).stream().map(DeliveryRow::message).toList();
+                : remove(source, messages).stream()
+                        .map(each -> each.row().message())
+                        .toList();
         return deadLetters.redrive(
                 removed, message -> destinations.find(message.deadLetterSource()).orElseThrow(), now);
     }

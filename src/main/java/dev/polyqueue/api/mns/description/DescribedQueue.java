@@ -1,5 +1,6 @@
 package dev.polyqueue.api.mns.description;
 
+import dev.polyqueue.api.mns.Tags;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.queue.DlqPolicy;
 import dev.polyqueue.api.mns.queue.QueueType;
@@ -35,7 +36,7 @@ record DescribedQueue(
                 attributes,
                 type == null ? null : QueueType.parse(type.toString()),
                 fields.containsKey(DlqPolicy.NAME) ? policy(policy) : null,
-                fields.containsKey(TAGS) ? texts(tags, "tags must be like {\"team\": \"shop\"}") : null);
+                fields.containsKey(TAGS) ? Tags.check(texts(tags, "tags must be like {\"team\": \"shop\"}")) : null);
     }
 
     private static DlqPolicy policy(@Nullable Object value) {

@@ -2,6 +2,7 @@ package dev.polyqueue.api.mns.provisioning;
 
 import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.api.mns.Names;
+import dev.polyqueue.api.mns.Tags;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.queue.DlqPolicy;
@@ -70,6 +71,7 @@ record DeclaredQueue(
         }
         Map<String, String> tags = section.texts(TAGS);
         if (tags != null) {
+            problems.check(section.location(TAGS), MnsException.class, () -> Tags.check(tags));
             byKey.put(TAGS, queue -> queue.withTags(tags));
         }
         String typeText = section.text(QueueType.NAME);

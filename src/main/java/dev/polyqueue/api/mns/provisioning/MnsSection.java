@@ -2,6 +2,7 @@ package dev.polyqueue.api.mns.provisioning;
 
 import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.api.mns.Names;
+import dev.polyqueue.api.mns.Tags;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.subscription.MnsSubscriptionService;
@@ -182,6 +183,7 @@ public final class MnsSection implements DialectSection {
             Map<String, UnaryOperator<TopicDefinition>> byKey = reader.readEach(Map.of(), only -> only::applyTo);
             Map<String, String> tags = section.texts(TAGS);
             if (tags != null) {
+                problems.check(section.location(TAGS), MnsException.class, () -> Tags.check(tags));
                 byKey.put(TAGS, definition -> definition.withTags(tags));
             }
             List<Value> subscriptions = section.items(SUBSCRIPTIONS);
