@@ -140,7 +140,7 @@ class ChannelIT {
     }
 
     private CompletableFuture<List<Delivery>> receiving(@Nullable Channel channel, int limit, long waitMillis) {
-        return engine.messages.receive(
-                new Receive(queue, queue.primary(), channel, limit, 30_000, waitMillis, () -> true, null));
+        return engine.messages.receive(new Receive(
+                queue, queue.primary(), channel, limit, Receive.ANY_SIZE, 30_000, waitMillis, () -> true, null));
     }
 }

@@ -7,6 +7,7 @@ import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
 import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.standard.StandardMessages;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
@@ -211,7 +212,8 @@ class FairQueueCostIT {
 
     private Cost claim(int limit, long visibleSince) {
         ClaimRequest request =
-                new ClaimRequest(queue, queue.primary(), null, new int[] {limit}, HOUR, () -> null, visibleSince);
+                new ClaimRequest(
+                        queue, queue.primary(), null, new int[] {limit}, Receive.ANY_SIZE, HOUR, () -> null, visibleSince);
         return EngineFixture.get(server.bean("shortTransactions", TransactionExecutor.class)
                 .submit(() -> {
                     long[] before = read();

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param channel the only channel to claim from, or null for any
  * @param limits maximum number of deliveries for each receiver, each at least 1; the messages of one FIFO message
  *     group go to one receiver only, and a receiver gets messages of one channel only
+ * @param maxBytes maximum stored size of all deliveries together, see {@link Receive#maxBytes}
  * @param deadLetters tells where to move messages that were received too often, or null to keep delivering them; may block
  * @param visibleSince epoch milliseconds; deliveries that became visible at this time or later may have been committed
  *     after an earlier claim had already passed them. {@link Long#MAX_VALUE} if none is known
@@ -20,6 +21,7 @@ public record ClaimRequest(
         ConsumerGroup consumerGroup,
         @Nullable Channel channel,
         int[] limits,
+        long maxBytes,
         long visibilityTimeoutMillis,
         Supplier<@Nullable DeadLetterTarget> deadLetters,
         long visibleSince) {
@@ -31,6 +33,7 @@ public record ClaimRequest(
                 consumerGroup,
                 channel,
                 limits,
+                maxBytes,
                 visibilityTimeoutMillis,
                 deadLetters,
                 Math.min(time, visibleSince));

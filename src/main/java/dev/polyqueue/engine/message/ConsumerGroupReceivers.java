@@ -266,6 +266,7 @@ final class ConsumerGroupReceivers implements Claim {
                 of,
                 channel,
                 limits,
+                served.get(0).request().maxBytes(),
                 served.get(0).visibilityTimeout(),
                 () -> deadLetters = DeadLetterTarget.of(from, of, queues),
                 since);
@@ -338,6 +339,7 @@ final class ConsumerGroupReceivers implements Claim {
                     sleepUntil(now + receiver.visibilityTimeout());
                 }
             }
+            full = full || mayHaveReachedMaxBytes(shares);
             if (full) {
                 expected = MAX_PER_CLAIM;
             } else {
@@ -354,6 +356,22 @@ final class ConsumerGroupReceivers implements Claim {
         synchronized (this) {
             barrier.delivered();
         }
+    }
+
+    /** Whether the claim may have left visible messages because of their size, which other receivers must then get. */
+    private boolean mayHaveReachedMaxBytes(List<List<Delivery>> shares) {
+        long maxBytes = served.get(0).request().maxBytes();
+        if (maxBytes == Receive.ANY_SIZE) {
+            return false;
+        }
+        long bytes = 0;
+        for (List<Delivery> share : shares) {
+            for (Delivery delivery : share) {
+                byte[] attributes = PackedAttributes.pack(delivery.message().attributes());
+                bytes += delivery.message().body().length + (attributes == null ? 0 : attributes.length);
+            }
+        }
+        return bytes > maxBytes / 2;
     }
 
     /**

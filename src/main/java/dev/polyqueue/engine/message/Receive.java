@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param channel the only channel to receive from, or null for any
  * @param limit maximum number of messages, at least 1
+ * @param maxBytes maximum stored size of their bodies and attributes, on standard queues; at least twice that of the
+ *     largest message, and the same for all receives of a queue
  * @param visibilityTimeoutMillis how long the messages stay hidden from other receivers
  * @param waitMillis how long to wait for the first message; 0 for no wait
  * @param caller who has sent the request; must still be connected before messages are claimed for it after a wait
@@ -20,12 +22,16 @@ public record Receive(
         ConsumerGroup consumerGroup,
         @Nullable Channel channel,
         int limit,
+        long maxBytes,
         long visibilityTimeoutMillis,
         long waitMillis,
         Caller caller,
         @Nullable String attemptId) {
 
-    /** A receive from any channel. */
+    /** For {@code maxBytes}: only the number of messages is limited. */
+    public static final long ANY_SIZE = Long.MAX_VALUE;
+
+    /** A receive from any channel, of any size. */
     public Receive(
             Queue queue,
             ConsumerGroup consumerGroup,
@@ -34,6 +40,6 @@ public record Receive(
             long waitMillis,
             Caller caller,
             @Nullable String attemptId) {
-        this(queue, consumerGroup, null, limit, visibilityTimeoutMillis, waitMillis, caller, attemptId);
+        this(queue, consumerGroup, null, limit, ANY_SIZE, visibilityTimeoutMillis, waitMillis, caller, attemptId);
     }
 }

@@ -147,6 +147,21 @@ class ConsumerGroupReceiversTest {
         }
 
         @Test
+        void messagesThatWereTooLargeForOneWaitingReceiverGoToTheNext() {
+            store.limitClaims(2); // as a limit of 25 bytes does
+            Receive receive = new Receive(queue, queue.primary(), null, 10, 25, TIMEOUT, WAIT, () -> true, null);
+            var first = receivers.add(receive);
+            var second = receivers.add(receive);
+            store.runClaims();
+
+            send("0123456789", "0123456789", "0123456789");
+            store.runClaims();
+
+            assertThat(bodies(first)).hasSize(2);
+            assertThat(bodies(second)).hasSize(1);
+        }
+
+        @Test
         void aNewMessageIsClaimedForOneWaitingReceiverOnly() {
             receive(10, WAIT);
             receive(10, WAIT);
@@ -433,7 +448,8 @@ class ConsumerGroupReceiversTest {
         @Test
         void aLongPollOfAChannelIsWokenByMessagesOfThatChannelOnly() {
             Channel red = Channel.named("red");
-            var poll = receivers.add(new Receive(queue, queue.primary(), red, 1, TIMEOUT, WAIT, () -> true, null));
+            var poll = receivers.add(
+                    new Receive(queue, queue.primary(), red, 1, Receive.ANY_SIZE, TIMEOUT, WAIT, () -> true, null));
             store.runClaims();
 
             messages.send(queue, List.of(NewMessage.inChannel(bytes("a"), Attributes.NONE, Channel.named("blue"))));

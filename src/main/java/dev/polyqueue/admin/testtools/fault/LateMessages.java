@@ -172,6 +172,7 @@ final class LateMessages {
                 request.consumerGroup(),
                 request.channel(),
                 new int[] {1},
+                request.maxBytes(),
                 HIDDEN.toMillis(),
                 request.deadLetters(),
                 request.visibleSince());

@@ -16,6 +16,12 @@ record ReceiveOptions(
         int limit,
         @Nullable String channelFilter) {
 
+    /** The limit of a response (contract section 6.1). Messages that would exceed it stay visible. */
+    private static final int MAX_RESPONSE_BYTES = 2 * 1024 * 1024;
+
+    /** Room for what 20 messages have besides content and attributes, such as receipts and channels. */
+    private static final int MAX_ENVELOPES_BYTES = 20 * 1024;
+
     Receive toReceive(OciConsumerGroup source, OciCaller caller) {
         QueueSettings settings = source.queue().settings();
         return new Receive(
@@ -23,6 +29,7 @@ record ReceiveOptions(
                 source.engineConsumerGroup(),
                 channelFilter == null ? null : Channel.named(channelFilter),
                 limit,
+                MAX_RESPONSE_BYTES - MAX_ENVELOPES_BYTES,
                 millis(visibilityInSeconds, settings.visibilityTimeout()),
                 millis(timeoutInSeconds, settings.receiveWait()),
                 caller,

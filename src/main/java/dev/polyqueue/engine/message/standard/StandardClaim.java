@@ -66,7 +66,7 @@ final class StandardClaim {
         this.request = request;
         this.bucketing = request.queue().settings().bucketing();
         this.now = now;
-        this.maxBytes = maxBytes;
+        this.maxBytes = Math.min(maxBytes, request.maxBytes());
         this.target = request.deadLetters().get();
     }
 

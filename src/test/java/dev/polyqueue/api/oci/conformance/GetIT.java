@@ -194,6 +194,22 @@ class GetIT {
         }
     }
 
+    @Test
+    @Contract({"3.3", "6.1"})
+    void aResponseHasAtMost2MegabytesAndTheOtherMessagesStayVisible() {
+        String content = "x".repeat(125_000);
+        for (int i = 0; i < 5; i++) {
+            queue.put(content, content, content, content);
+        }
+
+        Http.Answer first = oci.http().get("/queues/" + queue.id() + "/messages?limit=20&timeoutInSeconds=0");
+
+        assertThat(first.body().length()).isLessThanOrEqualTo(2 * 1024 * 1024);
+        assertThat(first.at("/messages").size()).isEqualTo(16);
+        assertThat(queue.counts()).containsExactly(4L, 16L, 0L, 0L);
+        assertThat(queue.get()).extracting(GetMessage::getDeliveryCount).containsExactly(1, 1, 1, 1);
+    }
+
     private List<String> getUntilEmpty() {
         List<String> contents = new ArrayList<>();
         List<GetMessage> messages;
