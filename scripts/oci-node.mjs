@@ -141,7 +141,7 @@ expect("purged", (await data.getStats({ queueId })).queueStats.queue.sizeInBytes
 // deletion
 await done(await admin.deleteConsumerGroup({ consumerGroupId }));
 await done(await admin.deleteQueue({ queueId }));
-await expectError("a queue that is gone", 404, "NotAuthorizedOrNotFound", () => admin.getQueue({ queueId }));
+expect("state after the deletion", (await admin.getQueue({ queueId })).queue.lifecycleState, "DELETED");
 await expectError("a deleted queue", 404, "NotAuthorizedOrNotFound", () => contents());
 
 console.log(`All ${checks} checks of the client for Node passed.`);

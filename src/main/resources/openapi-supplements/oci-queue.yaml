@@ -104,6 +104,7 @@ operations:
                   messagesEndpoint: http://localhost:9324
                   freeformTags: {team: finance}
                   definedTags: {}
+                  systemTags: {}
                   capabilities: [CONSUMER_GROUPS]
   GetQueue:
     responses:
@@ -125,6 +126,7 @@ operations:
               deadLetterQueueDeliveryCount: 3
               freeformTags: {team: finance}
               definedTags: {}
+              systemTags: {}
               channelConsumptionLimit: 100
               capabilities: [{type: CONSUMER_GROUPS}]
   UpdateQueue:
@@ -260,6 +262,7 @@ operations:
                   queueId: ocid1.queue.oc1.local.aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa
                   freeformTags: {}
                   definedTags: {}
+                  systemTags: {}
   GetConsumerGroup:
     parameters:
       consumerGroupId: {example: ocid1.queueconsumergroup.oc1.local.bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb}
@@ -279,6 +282,7 @@ operations:
               deadLetterQueueDeliveryCount: 3
               freeformTags: {}
               definedTags: {}
+              systemTags: {}
   UpdateConsumerGroup:
     parameters:
       consumerGroupId: {example: ocid1.queueconsumergroup.oc1.local.bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb}

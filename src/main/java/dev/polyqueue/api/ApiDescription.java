@@ -8,6 +8,7 @@ import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
@@ -88,6 +89,11 @@ public abstract class ApiDescription {
      * @throws InvalidRequest with the text of the API if it refuses them
      */
     public abstract void change(Queue queue, Map<String, ?> attributes);
+
+    /** Deletes a queue at once, with all its messages. APIs that keep a record of deletions override it. */
+    public void delete(Queue queue, QueueService engine) {
+        engine.delete(queue.key());
+    }
 
     /** The id of a message as clients see it. */
     public abstract String messageId(long id);

@@ -261,7 +261,8 @@ class QueuesController {
     @DeleteMapping("/{queue}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void removeQueue(QueueReference reference) {
-        queues.delete(catalog.findToChange(reference).key());
+        Queue queue = catalog.findToChange(reference);
+        apis.of(queue).delete(queue, queues);
         catalog.refresh();
     }
 

@@ -26,6 +26,14 @@ interface WorkRequestRepository extends JpaRepository<WorkRequestEntity, String>
     List<WorkRequestEntity> findPage(
             Dialect dialect, String account, @Nullable String owner, Instant acceptedAt, String id, Limit limit);
 
+    @Query("""
+            select w from WorkRequestEntity w
+            where w.dialect = :dialect and w.account = :account and w.operation in :operations and w.acceptedAt > :after
+            order by w.acceptedAt desc, w.id desc
+            """)
+    List<WorkRequestEntity> findLatest(
+            Dialect dialect, String account, List<String> operations, Instant after, Limit limit);
+
     @Modifying
     @Query(
             "update WorkRequestEntity set fingerprint = :fingerprint where dialect = :dialect and id = :id and retryToken is not null")

@@ -76,6 +76,15 @@ public class WorkRequestService {
                 .toList();
     }
 
+    /** The latest requests for some operations, newest first, that were accepted after a time in epoch milliseconds. */
+    public List<WorkRequest> latest(Dialect dialect, String account, List<String> operations, long after, int limit) {
+        return repository
+                .findLatest(dialect, account, operations, Instant.ofEpochMilli(after), Limit.of(limit))
+                .stream()
+                .map(WorkRequestEntity::toWorkRequest)
+                .toList();
+    }
+
     /** Removes the retry tokens and the requests that were accepted before the given times, in epoch milliseconds; returns how many. */
     public int forget(long tokensBefore, long requestsBefore) {
         return repository.clearTokensAcceptedBefore(Instant.ofEpochMilli(tokensBefore))

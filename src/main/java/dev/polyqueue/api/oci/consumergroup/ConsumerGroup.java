@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param filter empty if there is none
  * @param deadLetterQueueDeliveryCount absent if the queue's value applies
+ * @param systemTags always empty
  */
 record ConsumerGroup(
         String id,
@@ -24,7 +25,8 @@ record ConsumerGroup(
         String queueId,
         @Nullable Integer deadLetterQueueDeliveryCount,
         Map<String, String> freeformTags,
-        DefinedTags definedTags) {
+        DefinedTags definedTags,
+        DefinedTags systemTags) {
 
     static ConsumerGroup of(OciConsumerGroup consumerGroup, long now) {
         return new ConsumerGroup(
@@ -37,6 +39,7 @@ record ConsumerGroup(
                 consumerGroup.queue().id(),
                 consumerGroup.definition().maxReceiveCount(),
                 consumerGroup.definition().tags(),
-                consumerGroup.definedTags());
+                consumerGroup.definedTags(),
+                DefinedTags.NONE);
     }
 }

@@ -76,7 +76,7 @@ class ConsumerGroupController {
         return consumerGroups.list(queueId, filter, listing, caller).toResponse(ConsumerGroupCollection::new);
     }
 
-    /** Gets a consumer group. */
+    /** Gets a consumer group. A deleted one is returned as {@code DELETED} for 24 hours. */
     @GetMapping("/{consumerGroupId}") // contract section 2.4
     ResponseEntity<ConsumerGroup> getConsumerGroup(@PathVariable String consumerGroupId, OciCaller caller) {
         return consumerGroups.get(consumerGroupId, caller).toResponse();

@@ -140,18 +140,18 @@ public class ConsumerGroupService {
 
     private Stream<OciConsumerGroup> candidates(String account, @Nullable String queueId, @Nullable String id) {
         if (queueId != null) {
-            OciQueue queue =
-                    directory.findQueue(account, queueId).orElseThrow(() -> OciErrors.notFound("queue " + queueId));
-            return directory.consumerGroups(queue).stream();
+            return directory
+                    .consumerGroupsAndDeleted(account, queueId)
+                    .orElseThrow(() -> OciErrors.notFound("queue " + queueId));
         }
         return id != null
-                ? directory.findConsumerGroup(account, id).stream()
-                : directory.queues(account).stream().flatMap(queue -> directory.consumerGroups(queue).stream());
+                ? directory.findConsumerGroupOrDeleted(account, id).stream()
+                : directory.consumerGroupsAndDeleted(account);
     }
 
     WithEtag<ConsumerGroup> get(String id, OciCaller caller) {
         long now = clocks.now(caller.account());
-        OciConsumerGroup consumerGroup = directory.consumerGroup(id, caller);
+        OciConsumerGroup consumerGroup = directory.consumerGroupOrDeleted(id, caller);
         return new WithEtag<>(ConsumerGroup.of(consumerGroup, now), consumerGroup.etag(now));
     }
 
@@ -164,7 +164,7 @@ public class ConsumerGroupService {
     public String update(
             OciConsumerGroup consumerGroup, UpdateConsumerGroupDetails details, Precondition precondition) {
         if (consumerGroup.isPrimary()) {
-            checkFitsPrimary(details);
+            checkFitsPrimary(details, consumerGroup);
         }
         Work work = workRequests.accept(consumerGroup.queue().account(), OperationType.UPDATE_CONSUMER_GROUP);
         resources.change(consumerGroup, work, precondition, before -> {
@@ -194,13 +194,17 @@ public class ConsumerGroupService {
         return work.id();
     }
 
-    private static void checkFitsPrimary(UpdateConsumerGroupDetails details) {
+    /** An update may repeat the count that the primary consumer group was created with, or return to the queue's. */
+    private static void checkFitsPrimary(UpdateConsumerGroupDetails details, OciConsumerGroup primary) {
         if (details.filter() != null && !details.filter().isEmpty()) {
             throw OciErrors.invalid("The primary consumer group cannot have a filter");
         }
-        if (details.deadLetterQueueDeliveryCount() != null) {
+        Integer count = details.deadLetterQueueDeliveryCount();
+        if (count != null
+                && count != UpdateConsumerGroupDetails.COUNT_OF_THE_QUEUE
+                && !count.equals(primary.definition().maxReceiveCount())) {
             throw OciErrors.invalid(
-                    "The dead-letter delivery count of the primary consumer group is that of its queue and cannot be set");
+                    "The dead-letter delivery count of the primary consumer group can only be set with the capability");
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.Objects;
  * An entry of ListConsumerGroups.
  *
  * @param filter empty if there is none
+ * @param systemTags always empty
  */
 record ConsumerGroupSummary(
         String id,
@@ -21,7 +22,8 @@ record ConsumerGroupSummary(
         String filter,
         String queueId,
         Map<String, String> freeformTags,
-        DefinedTags definedTags) {
+        DefinedTags definedTags,
+        DefinedTags systemTags) {
 
     static ConsumerGroupSummary of(OciConsumerGroup consumerGroup, long now) {
         return new ConsumerGroupSummary(
@@ -33,6 +35,7 @@ record ConsumerGroupSummary(
                 Objects.requireNonNullElse(consumerGroup.definition().filter(), ""),
                 consumerGroup.queue().id(),
                 consumerGroup.definition().tags(),
-                consumerGroup.definedTags());
+                consumerGroup.definedTags(),
+                DefinedTags.NONE);
     }
 }

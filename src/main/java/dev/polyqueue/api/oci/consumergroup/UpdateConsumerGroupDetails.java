@@ -27,7 +27,7 @@ public record UpdateConsumerGroupDetails(
         @JsonSetter(contentNulls = Nulls.SKIP) @Nullable Map<String, String> freeformTags,
         @Nullable DefinedTags definedTags) {
 
-    private static final int COUNT_OF_THE_QUEUE = -1;
+    static final int COUNT_OF_THE_QUEUE = -1;
 
     /** Returns the definition of a consumer group with these attributes changed. */
     public ConsumerGroupDefinition applyTo(ConsumerGroupDefinition before) {

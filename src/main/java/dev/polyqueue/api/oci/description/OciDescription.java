@@ -31,6 +31,7 @@ import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.platform.web.InvalidRequest;
 import jakarta.validation.Validator;
 import java.util.HashMap;
@@ -137,6 +138,14 @@ final class OciDescription extends ApiDescription implements ConsumerGroupAction
     public void change(Queue queue, Map<String, ?> attributes) {
         answer(() ->
                 queues.update(new OciQueue(queue), read(attributes, UpdateQueueDetails.class), Precondition.NOT_BUSY));
+    }
+
+    @Override
+    public void delete(Queue queue, QueueService engine) {
+        answer(() -> {
+            queues.delete(new OciQueue(queue));
+            return queue;
+        });
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.polyqueue.api.oci.Ocid;
 import dev.polyqueue.api.oci.consumergroup.CreateConsumerGroupDetails;
 import dev.polyqueue.api.oci.consumergroup.UpdateConsumerGroupDetails;
 import dev.polyqueue.api.oci.queue.Capabilities;
+import dev.polyqueue.api.oci.queue.CapabilityDetails;
 import dev.polyqueue.api.oci.queue.CreateQueueDetails;
 import dev.polyqueue.api.oci.resource.QueueCapability;
 import dev.polyqueue.api.oci.resource.ResourceAttributes;
@@ -36,8 +37,7 @@ final class QueueReader {
     private static final List<String> ATTRIBUTES = DetailsReader.fieldNames(CreateQueueDetails.class);
     private static final List<String> KEYS =
             Stream.concat(ATTRIBUTES.stream(), Stream.of(CONSUMER_GROUPS)).toList();
-    private static final List<String> CAPABILITY_KEYS =
-            List.of("type", "isPrimaryConsumerGroupEnabled", "primaryConsumerGroupDisplayName");
+    private static final List<String> CAPABILITY_KEYS = DetailsReader.fieldNames(CapabilityDetails.class);
     private static final List<String> CONSUMER_GROUP_KEYS = DetailsReader.fieldNames(UpdateConsumerGroupDetails.class);
 
     private final DetailsReader reader;

@@ -16,10 +16,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param primaryEnabled whether a new primary consumer group is enabled
  * @param primaryName the display name of a new primary consumer group
+ * @param primaryDeliveryCount the dead-letter delivery count of a new primary consumer group; null for the queue's
  */
-public record Capabilities(Set<QueueCapability> types, boolean primaryEnabled, String primaryName) {
+public record Capabilities(
+        Set<QueueCapability> types,
+        boolean primaryEnabled,
+        String primaryName,
+        @Nullable Integer primaryDeliveryCount) {
 
-    static final Capabilities NONE = new Capabilities(Set.of(), true, "Primary Consumer Group");
+    static final Capabilities NONE = new Capabilities(Set.of(), true, "Primary Consumer Group", null);
 
     private static final int MESSAGE_BYTES = 256 * 1024;
     private static final int LARGE_MESSAGE_BYTES = 512 * 1024;
@@ -37,7 +42,11 @@ public record Capabilities(Set<QueueCapability> types, boolean primaryEnabled, S
         return new Capabilities(
                 types,
                 primary.map(CapabilityDetails::isPrimaryConsumerGroupEnabled).orElse(NONE.primaryEnabled),
-                primary.map(CapabilityDetails::primaryConsumerGroupDisplayName).orElse(NONE.primaryName));
+                primary.map(CapabilityDetails::primaryConsumerGroupDisplayName)
+                        .filter(name -> !name.isEmpty()) // what Terraform sends for a name that is not set
+                        .orElse(NONE.primaryName),
+                primary.map(CapabilityDetails::primaryConsumerGroupDeadLetterQueueDeliveryCount)
+                        .orElse(null));
     }
 
     public boolean supportsConsumerGroups() {
@@ -58,8 +67,8 @@ public record Capabilities(Set<QueueCapability> types, boolean primaryEnabled, S
         if (!supportsConsumerGroups()) {
             return ConsumerGroupDefinition.ALL;
         }
-        return ConsumerGroupDefinition.ALL
-                .withEnabled(primaryEnabled)
-                .withAttributes(ResourceAttributes.created(Map.of(ResourceAttributes.DISPLAY_NAME, primaryName), work));
+        Map<String, String> attributes =
+                ResourceAttributes.created(Map.of(ResourceAttributes.DISPLAY_NAME, primaryName), work);
+        return new ConsumerGroupDefinition(primaryEnabled, null, primaryDeliveryCount, attributes, Map.of());
     }
 }

@@ -1,31 +1,27 @@
 package dev.polyqueue.api.oci.queue;
 
 import dev.polyqueue.api.oci.resource.QueueCapability;
-import dev.polyqueue.api.oci.validation.DisplayName;
-import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.constraints.NotNull;
-import jakarta.validation.constraints.Null;
 import jakarta.validation.constraints.Size;
+import org.hibernate.validator.constraints.CodePointLength;
+import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A capability that a request asks for. The SDKs have fields for a filter and a delivery count,
- * but a primary consumer group supports neither.
+ * A capability that a request asks for. The fields for the primary consumer group apply only when
+ * {@code CONSUMER_GROUPS} is added to a queue, and are never returned.
  *
- * @param isPrimaryConsumerGroupEnabled for {@code CONSUMER_GROUPS}. Default: true
- * @param primaryConsumerGroupDisplayName for {@code CONSUMER_GROUPS}. Default: {@code Primary Consumer Group}
+ * @param isPrimaryConsumerGroupEnabled default: true
+ * @param primaryConsumerGroupDisplayName if absent or empty: {@code Primary Consumer Group}
+ * @param primaryConsumerGroupFilter must be empty
+ * @param primaryConsumerGroupDeadLetterQueueDeliveryCount 0 means no dead letters. Default: the queue's value
  */
 public record CapabilityDetails(
         @NotNull QueueCapability type,
         @Nullable Boolean isPrimaryConsumerGroupEnabled,
-        @DisplayName @Nullable String primaryConsumerGroupDisplayName,
+        @CodePointLength(max = 255) @Nullable String primaryConsumerGroupDisplayName,
 
-        @Schema(hidden = true)
-        @Size(max = 0, message = "must be empty: the primary consumer group cannot have a filter")
-        @Nullable
+        @Size(max = 0, message = "must be empty: the primary consumer group cannot have a filter") @Nullable
         String primaryConsumerGroupFilter,
 
-        @Schema(hidden = true)
-        @Null(message = "cannot be set: the primary consumer group has the count of its queue")
-        @Nullable
-        Integer primaryConsumerGroupDeadLetterQueueDeliveryCount) {}
+        @Range(min = 0, max = 20) @Nullable Integer primaryConsumerGroupDeadLetterQueueDeliveryCount) {}

@@ -58,7 +58,7 @@ class OciQueueController {
         return accepted(queues.create(details, retryToken, caller));
     }
 
-    /** Lists queues. Without parameters, returns all queues, newest first. */
+    /** Lists queues. Without parameters, returns all queues, also recently deleted ones, newest first. */
     @GetMapping // contract section 2.8
     ResponseEntity<QueueCollection> listQueues(
             @RequestParam(required = false) @Identifier @Nullable String compartmentId,
@@ -75,7 +75,7 @@ class OciQueueController {
         return queues.list(compartmentId, filter, listing, caller).toResponse(QueueCollection::new);
     }
 
-    /** Gets a queue. */
+    /** Gets a queue. A deleted one is returned as {@code DELETED} for 24 hours. */
     @GetMapping("/{queueId}") // contract section 2.2
     ResponseEntity<Queue> getQueue(@PathVariable String queueId, OciCaller caller) {
         return queues.get(queueId, caller).toResponse();

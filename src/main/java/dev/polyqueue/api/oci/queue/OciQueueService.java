@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
@@ -96,10 +97,10 @@ public class OciQueueService {
     /** Lists the queues that the caller may use. */
     Page<QueueSummary> list(@Nullable String compartmentId, ResourceFilter filter, Listing listing, OciCaller caller) {
         long now = clocks.now(caller.account());
-        List<OciQueue> candidates = filter.id() == null
-                ? directory.queues(caller.account())
-                : directory.findQueue(caller.account(), filter.id()).stream().toList();
-        List<OciQueue> found = candidates.stream()
+        Stream<OciQueue> candidates = filter.id() == null
+                ? directory.queuesAndDeleted(caller.account())
+                : directory.findQueueOrDeleted(caller.account(), filter.id()).stream();
+        List<OciQueue> found = candidates
                 .filter(queue -> compartmentId == null || compartmentId.equals(queue.compartment()))
                 .filter(queue -> filter.matches(queue, now))
                 .filter(queue -> caller.rights().allowsQueue(queue.displayName()))
@@ -110,7 +111,7 @@ public class OciQueueService {
 
     WithEtag<Queue> get(String queueId, OciCaller caller) {
         long now = clocks.now(caller.account());
-        OciQueue queue = directory.queue(queueId, caller);
+        OciQueue queue = directory.queueOrDeleted(queueId, caller);
         return new WithEtag<>(Queue.of(queue, caller.baseUrl(), now), queue.etag(now));
     }
 
@@ -151,5 +152,16 @@ public class OciQueueService {
             resources.remove(deleting);
         }
         return work.id();
+    }
+
+    /** Deletes a queue at once, whatever is being done with it. */
+    @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
+    public void delete(OciQueue queue) {
+        Work work = workRequests.accept(queue.account(), OperationType.DELETE_QUEUE).immediately();
+        if (queue.lifecycle().isDeleted(work.acceptedAt())) { // but no lookup has removed it yet
+            resources.remove(queue);
+        } else {
+            resources.remove(resources.markBusy(queue, work, Precondition.NONE));
+        }
     }
 }

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The body of GetQueue.
  *
  * @param messagesEndpoint the endpoint for the data client
+ * @param systemTags always empty
  */
 public record Queue(
         String id,
@@ -33,8 +34,9 @@ public record Queue(
         @Nullable String customEncryptionKeyId,
         Map<String, String> freeformTags,
         DefinedTags definedTags,
+        DefinedTags systemTags,
         int channelConsumptionLimit,
-        @Nullable List<Capability> capabilities) {
+        List<Capability> capabilities) {
 
     /** A capability. The other fields that a request can set for it are never returned. */
     public record Capability(QueueCapability type) {}
@@ -61,7 +63,8 @@ public record Queue(
                 queue.attribute(ResourceAttributes.ENCRYPTION_KEY),
                 queue.definition().tags(),
                 queue.definedTags(),
+                DefinedTags.NONE,
                 Integer.parseInt(queue.attributes().getOrDefault(ResourceAttributes.CHANNEL_LIMIT, "100")),
-                capabilities.isEmpty() ? null : capabilities);
+                capabilities);
     }
 }

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * An entry of ListQueues.
  *
  * @param messagesEndpoint the endpoint for the data client
+ * @param systemTags always empty
  */
 record QueueSummary(
         String id,
@@ -25,10 +26,10 @@ record QueueSummary(
         String messagesEndpoint,
         Map<String, String> freeformTags,
         DefinedTags definedTags,
-        @Nullable List<QueueCapability> capabilities) {
+        DefinedTags systemTags,
+        List<QueueCapability> capabilities) {
 
     static QueueSummary of(OciQueue queue, String messagesEndpoint, long now) {
-        List<QueueCapability> capabilities = queue.capabilities();
         return new QueueSummary(
                 queue.id(),
                 queue.displayName(),
@@ -40,6 +41,7 @@ record QueueSummary(
                 messagesEndpoint,
                 queue.definition().tags(),
                 queue.definedTags(),
-                capabilities.isEmpty() ? null : capabilities);
+                DefinedTags.NONE,
+                queue.capabilities());
     }
 }

@@ -16,6 +16,8 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public record DefinedTags(@JsonValue Map<String, Map<String, Object>> namespaces) {
 
+    public static final DefinedTags NONE = new DefinedTags(Map.of());
+
     private static final TypeReference<Map<String, Map<String, Object>>> STORED = new TypeReference<>() {};
 
     /** Reads the tags of a request, in which null counts as absent. */
@@ -44,7 +46,7 @@ public record DefinedTags(@JsonValue Map<String, Map<String, Object>> namespaces
 
     /** Reads what {@link #addTo} has stored; null stands for no tags. */
     static DefinedTags parse(@Nullable String stored) {
-        return new DefinedTags(stored == null ? Map.of() : JsonMapper.shared().readValue(stored, STORED));
+        return stored == null ? NONE : new DefinedTags(JsonMapper.shared().readValue(stored, STORED));
     }
 
     /** Stores the tags among the attributes of a resource. */

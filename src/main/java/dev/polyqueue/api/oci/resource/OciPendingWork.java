@@ -7,8 +7,6 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.Revision;
 import dev.polyqueue.engine.time.Clocks;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
@@ -44,20 +42,13 @@ class OciPendingWork implements PendingWork {
     private static Revision finished(Queue queue) {
         Revision revision = Revision.of(queue)
                 .withDefinition(queue.definition()
-                        .withAttributes(finished(queue.definition().attributes())));
+                        .withAttributes(ResourceAttributes.finished(queue.definition().attributes())));
         for (ConsumerGroup consumerGroup : queue.consumerGroups()) {
             var definition = consumerGroup.definition();
             revision = revision.withConsumerGroup(
-                    consumerGroup.name(), definition.withAttributes(finished(definition.attributes())));
+                    consumerGroup.name(),
+                    definition.withAttributes(ResourceAttributes.finished(definition.attributes())));
         }
         return revision;
-    }
-
-    private static Map<String, String> finished(Map<String, String> attributes) {
-        Map<String, String> changed = new HashMap<>(attributes);
-        changed.computeIfPresent(
-                ResourceAttributes.LIFECYCLE,
-                (name, text) -> Lifecycle.parse(text).finished().text());
-        return changed;
     }
 }

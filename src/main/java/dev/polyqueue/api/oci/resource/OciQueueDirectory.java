@@ -13,6 +13,7 @@ import dev.polyqueue.engine.time.Clocks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -30,12 +31,19 @@ public class OciQueueDirectory {
 
     private final QueueService queues;
     private final OciResourceService resources;
+    private final DeletedResources deleted;
     private final Clocks clocks;
     private final String region;
 
-    OciQueueDirectory(QueueService queues, OciResourceService resources, Clocks clocks, OciSettings settings) {
+    OciQueueDirectory(
+            QueueService queues,
+            OciResourceService resources,
+            DeletedResources deleted,
+            Clocks clocks,
+            OciSettings settings) {
         this.queues = queues;
         this.resources = resources;
+        this.deleted = deleted;
         this.clocks = clocks;
         this.region = settings.region();
     }
@@ -79,17 +87,35 @@ public class OciQueueDirectory {
                 .orElseThrow(() -> OciErrors.notFound("queue " + queueId));
     }
 
-    /** Finds a queue in any lifecycle state. */
+    /** Finds a queue in any lifecycle state but {@code DELETED}. */
     public OciQueue queue(String queueId, OciCaller caller) {
-        OciQueue queue = findQueue(caller.account(), queueId).orElseThrow(() -> OciErrors.notFound("queue " + queueId));
+        return allowedQueue(findQueue(caller.account(), queueId), queueId, caller);
+    }
+
+    /** Finds a queue in any lifecycle state. */
+    public OciQueue queueOrDeleted(String queueId, OciCaller caller) {
+        return allowedQueue(findQueueOrDeleted(caller.account(), queueId), queueId, caller);
+    }
+
+    private static OciQueue allowedQueue(Optional<OciQueue> found, String queueId, OciCaller caller) {
+        OciQueue queue = found.orElseThrow(() -> OciErrors.notFound("queue " + queueId));
         caller.checkMayUseQueue(queue.displayName());
         return queue;
     }
 
+    /** Finds a consumer group in any lifecycle state but {@code DELETED}. */
+    public OciConsumerGroup consumerGroup(String id, OciCaller caller) {
+        return allowedConsumerGroup(findConsumerGroup(caller.account(), id), id, caller);
+    }
+
     /** Finds a consumer group in any lifecycle state. */
-    public OciConsumerGroup consumerGroup(String consumerGroupId, OciCaller caller) {
-        OciConsumerGroup consumerGroup = findConsumerGroup(caller.account(), consumerGroupId)
-                .orElseThrow(() -> OciErrors.notFound("consumer group " + consumerGroupId));
+    public OciConsumerGroup consumerGroupOrDeleted(String id, OciCaller caller) {
+        return allowedConsumerGroup(findConsumerGroupOrDeleted(caller.account(), id), id, caller);
+    }
+
+    private static OciConsumerGroup allowedConsumerGroup(
+            Optional<OciConsumerGroup> found, String id, OciCaller caller) {
+        OciConsumerGroup consumerGroup = found.orElseThrow(() -> OciErrors.notFound("consumer group " + id));
         caller.checkMayUseQueue(consumerGroup.queue().displayName());
         return consumerGroup;
     }
@@ -110,6 +136,46 @@ public class OciQueueDirectory {
                 .flatMap(queue -> consumerGroups(queue).stream()
                         .filter(candidate -> candidate.id().equals(consumerGroupId))
                         .findFirst());
+    }
+
+    public Optional<OciQueue> findQueueOrDeleted(String account, String queueId) {
+        return findQueue(account, queueId)
+                .or(() -> deleted.addToQueues(account, List.of())
+                        .filter(queue -> queue.id().equals(queueId))
+                        .findFirst());
+    }
+
+    public Optional<OciConsumerGroup> findConsumerGroupOrDeleted(String account, String consumerGroupId) {
+        return findConsumerGroup(account, consumerGroupId)
+                .or(() -> deleted.addToConsumerGroups(account, List.of())
+                        .filter(consumerGroup -> consumerGroup.id().equals(consumerGroupId))
+                        .findFirst());
+    }
+
+    /** Like {@link #queues}, with the deleted ones. */
+    public Stream<OciQueue> queuesAndDeleted(String account) {
+        return deleted.addToQueues(account, queues(account)).filter(this::isInRegion);
+    }
+
+    /** The consumer groups of all queues of an account in the server's region, with the deleted ones. */
+    public Stream<OciConsumerGroup> consumerGroupsAndDeleted(String account) {
+        List<OciConsumerGroup> existing = queues(account).stream()
+                .flatMap(queue -> consumerGroups(queue).stream())
+                .toList();
+        return deleted.addToConsumerGroups(account, existing).filter(each -> isInRegion(each.queue()));
+    }
+
+    /** The consumer groups of a queue, with the deleted ones; empty if {@link #findQueueOrDeleted} is. */
+    public Optional<Stream<OciConsumerGroup>> consumerGroupsAndDeleted(String account, String queueId) {
+        return findQueue(account, queueId)
+                .map(this::consumerGroups)
+                .or(() -> findQueueOrDeleted(account, queueId).map(queue -> List.of()))
+                .map(existing -> deleted.addToConsumerGroups(account, existing)
+                        .filter(each -> each.queue().id().equals(queueId)));
+    }
+
+    private boolean isInRegion(OciQueue queue) {
+        return queue.key().region().equals(region);
     }
 
     /** All queues of an account in the server's region. */

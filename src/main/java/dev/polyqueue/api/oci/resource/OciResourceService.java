@@ -20,10 +20,12 @@ public class OciResourceService {
 
     private final QueueService queues;
     private final OciWorkRequestService workRequests;
+    private final DeletedResources deleted;
 
-    OciResourceService(QueueService queues, OciWorkRequestService workRequests) {
+    OciResourceService(QueueService queues, OciWorkRequestService workRequests, DeletedResources deleted) {
         this.queues = queues;
         this.workRequests = workRequests;
+        this.deleted = deleted;
     }
 
     /**
@@ -47,7 +49,7 @@ public class OciResourceService {
                                 }))
                 .map(OciQueue::new)
                 .orElseThrow(() -> OciErrors.notFound("queue " + target.id()));
-        workRequests.record(work, after.compartment(), target.id());
+        record(work, after, target.id());
         return after;
     }
 
@@ -79,7 +81,15 @@ public class OciResourceService {
                                         }))
                 .map(OciQueue::new)
                 .orElseThrow(() -> OciErrors.notFound("consumer group " + target.id()));
-        workRequests.record(work, after.compartment(), target.id());
+        record(work, after, target.id());
+    }
+
+    private void record(Work work, OciQueue after, String resourceId) {
+        if (Lifecycle.during(work).state() == LifecycleState.DELETING) {
+            deleted.record(work, after, resourceId);
+        } else {
+            workRequests.record(work, after.compartment(), resourceId);
+        }
     }
 
     private static Revision revision(OciConsumerGroup before, ConsumerGroupDefinition changed, Work work) {

@@ -41,4 +41,12 @@ public final class ResourceAttributes {
         marked.put(UPDATED, Long.toString(work.acceptedAt()));
         return marked;
     }
+
+    /** The attributes of a resource after the end of the work that is in progress. */
+    static Map<String, String> finished(Map<String, String> attributes) {
+        Map<String, String> marked = new HashMap<>(attributes);
+        marked.computeIfPresent(
+                LIFECYCLE, (name, text) -> Lifecycle.parse(text).finished().text());
+        return marked;
+    }
 }

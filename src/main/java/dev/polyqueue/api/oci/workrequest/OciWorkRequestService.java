@@ -13,6 +13,7 @@ import dev.polyqueue.engine.workrequest.WorkRequest.Retry;
 import dev.polyqueue.engine.workrequest.WorkRequestListing;
 import dev.polyqueue.engine.workrequest.WorkRequestListing.Position;
 import dev.polyqueue.engine.workrequest.WorkRequestService;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Service;
@@ -31,6 +33,9 @@ import org.springframework.transaction.annotation.Transactional;
 public class OciWorkRequestService {
 
     private static final String RESOURCE = "resource";
+    private static final String LAST_STATE = "lastState";
+    private static final List<String> DELETIONS =
+            List.of(OperationType.DELETE_QUEUE.name(), OperationType.DELETE_CONSUMER_GROUP.name());
     private static final String LIST = "work requests";
 
     private final WorkRequestService store;
@@ -54,7 +59,21 @@ public class OciWorkRequestService {
     /** Records the work request of a change to the resource with an OCID. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void record(Work work, String compartment, String resourceId) {
-        add(work, compartment, resourceId, null);
+        add(work, compartment, Map.of(RESOURCE, resourceId), null);
+    }
+
+    /** Records the work request of a deletion, with a text from which the resource can be described afterwards. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void recordDeletion(Work work, String compartment, String resourceId, String lastState) {
+        add(work, compartment, Map.of(RESOURCE, resourceId, LAST_STATE, lastState), null);
+    }
+
+    /** The latest deletions, finished or not, that were accepted within a time before now; newest first. */
+    public List<Deletion> deletions(String account, Duration within, int limit) {
+        return store.latest(Dialect.OCI, account, DELETIONS, clocks.now(account) - within.toMillis(), limit).stream()
+                .flatMap(request -> Stream.ofNullable(request.attributes().get(LAST_STATE))
+                        .map(lastState -> new Deletion(resourceId(request), lastState)))
+                .toList();
     }
 
     /**
@@ -80,7 +99,7 @@ public class OciWorkRequestService {
         }
         Work work = accept(account, operation);
         NewResource planned = resource.get();
-        if (!add(work, planned.compartment(), planned.ocid().toString(), retry)) {
+        if (!add(work, planned.compartment(), Map.of(RESOURCE, planned.ocid().toString()), retry)) {
             return createOnce(account, operation, token, resource, create); // another request with the token was faster
         }
         create.accept(planned.ocid().toString(), work);
@@ -187,14 +206,14 @@ public class OciWorkRequestService {
     }
 
     /** Returns false if there is a work request with the same retry token. */
-    private boolean add(Work work, String compartment, String resourceId, @Nullable Retry retry) {
+    private boolean add(Work work, String compartment, Map<String, String> attributes, @Nullable Retry retry) {
         return store.add(new WorkRequest(
                 work.id(),
                 Dialect.OCI,
                 work.account(),
                 work.operation().name(),
                 compartment,
-                Map.of(RESOURCE, resourceId),
+                attributes,
                 retry,
                 work.acceptedAt(),
                 work.finishedAt()));

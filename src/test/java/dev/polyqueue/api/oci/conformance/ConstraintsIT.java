@@ -55,9 +55,9 @@ class ConstraintsIT {
             PUT /queues/x | {"channelConsumptionLimit":101} | InvalidParameter | channelConsumptionLimit must be from 1 to 100, not 101
             PUT /queues/x | {"customEncryptionKeyId":"LONG"} | InvalidParameter | customEncryptionKeyId must have 0 to 255 characters, not 256
             PUT /queues/x | {"capabilities":[{}]} | MissingParameter | Missing required parameter: type
-            POST /queues | {"capabilities":[{"type":"CONSUMER_GROUPS","primaryConsumerGroupDisplayName":""}]} | InvalidParameter | primaryConsumerGroupDisplayName must have 1 to 255 characters, not 0
+            POST /queues | {"capabilities":[{"type":"CONSUMER_GROUPS","primaryConsumerGroupDisplayName":"LONG"}]} | InvalidParameter | primaryConsumerGroupDisplayName must have 0 to 255 characters, not 256
             POST /queues | {"capabilities":[{"type":"CONSUMER_GROUPS","primaryConsumerGroupFilter":":a"}]} | InvalidParameter | primaryConsumerGroupFilter must be empty
-            POST /queues | {"capabilities":[{"type":"CONSUMER_GROUPS","primaryConsumerGroupDeadLetterQueueDeliveryCount":1}]} | InvalidParameter | primaryConsumerGroupDeadLetterQueueDeliveryCount cannot be set
+            POST /queues | {"capabilities":[{"type":"CONSUMER_GROUPS","primaryConsumerGroupDeadLetterQueueDeliveryCount":21}]} | InvalidParameter | primaryConsumerGroupDeadLetterQueueDeliveryCount must be
             POST /queues/x/actions/changeCompartment | {"compartmentId":null} | MissingParameter | Missing required parameter: compartmentId
             POST /queues/x/actions/changeCompartment | {"compartmentId":""} | InvalidParameter | compartmentId must have 1 to 255 characters, not 0
             POST /queues/x/actions/purge | {"purgeType":null} | MissingParameter | Missing required parameter: purgeType

@@ -226,10 +226,8 @@ class CreateQueueIT {
     void aQueueWithoutCapabilitiesShowsNone() {
         String id = oci.done(http.send(create("\"displayName\":\"x\"")).accepted());
 
-        assertThat(http.get("/queues/" + id).at("/capabilities").isMissingNode())
-                .isTrue();
-        assertThat(http.get("/queues?id=" + id).at("/items/0/capabilities").isMissingNode())
-                .isTrue();
+        assertThat(http.get("/queues/" + id).at("/capabilities")).hasToString("[]");
+        assertThat(http.get("/queues?id=" + id).at("/items/0/capabilities")).hasToString("[]");
     }
 
     @Test

@@ -7,6 +7,7 @@ import com.oracle.bmc.queue.model.GetMessage;
 import com.oracle.bmc.queue.model.MessageMetadata;
 import com.oracle.bmc.queue.model.OperationStatus;
 import com.oracle.bmc.queue.model.PurgeQueueDetails;
+import com.oracle.bmc.queue.model.Queue;
 import com.oracle.bmc.queue.model.QueueSummary;
 import com.oracle.bmc.queue.model.UpdateMessagesDetails;
 import com.oracle.bmc.queue.model.UpdateMessagesDetailsEntry;
@@ -63,7 +64,7 @@ public class EveryOperationIT {
                         .build())
                 .getOpcWorkRequestId());
         oci.remove(queue);
-        Oci.assertError(404, "NotAuthorizedOrNotFound", () -> oci.describe(queue));
+        assertThat(oci.describe(queue).getLifecycleState()).isEqualTo(Queue.LifecycleState.Deleted);
     }
 
     @Test

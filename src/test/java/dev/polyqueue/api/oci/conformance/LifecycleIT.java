@@ -68,7 +68,7 @@ class LifecycleIT {
     @Contract(
             value = {"2.5", "8.4", "A12"},
             evidence = Evidence.ASSUMED)
-    void aDeletedQueueIsNotFound() throws Exception {
+    void aDeletedQueueCanOnlyBeDescribed() throws Exception {
         queue.put("x");
         String receipt = queue.one().getReceipt();
 
@@ -84,14 +84,15 @@ class LifecycleIT {
         assertThat(deleted.getOperationType()).isEqualTo(OperationType.DeleteQueue);
         assertThat(deleted.getResources().get(0).getActionType()).isEqualTo(ActionType.Deleted);
         assertThat(deleted.getResources().get(0).getIdentifier()).isEqualTo(queue.id());
-        Oci.assertError(404, "NotAuthorizedOrNotFound", () -> oci.describe(queue));
+        assertThat(oci.describe(queue).getLifecycleState()).isEqualTo(Queue.LifecycleState.Deleted);
         Oci.assertError(404, "NotAuthorizedOrNotFound", () -> queue.put("y"));
         Oci.assertError(404, "NotAuthorizedOrNotFound", queue::get);
         Oci.assertError(404, "NotAuthorizedOrNotFound", queue::stats);
         Oci.assertError(404, "NotAuthorizedOrNotFound", () -> queue.delete(receipt));
         Oci.assertError(404, "NotAuthorizedOrNotFound", () -> oci.remove(queue));
         Oci.assertError(404, "NotAuthorizedOrNotFound", () -> oci.update(queue, changes -> changes.displayName("n")));
-        assertThat(http.get("/queues?id=" + queue.id()).items()).isEmpty();
+        assertThat(http.get("/queues?id=" + queue.id()).texts("/items", "lifecycleState"))
+                .containsExactly("DELETED");
     }
 
     @Test

@@ -66,7 +66,8 @@ class RetryTokenIT {
         oci.done(http.delete("/queues/" + id).accepted());
 
         send(request(30)).refused(409, "InvalidatedRetryToken");
-        assertThat(http.get("/queues?displayName=" + name).items()).isEmpty();
+        assertThat(http.get("/queues?displayName=" + name).texts("/items", "lifecycleState"))
+                .containsExactly("DELETED");
     }
 
     @Test

@@ -109,7 +109,7 @@ class SlowWorkIT {
                         .at("/resources/0/actionType")
                         .stringValue())
                 .isEqualTo("DELETED");
-        http.get("/queues/" + queue.id()).refused(404, "NotAuthorizedOrNotFound");
+        assertThat(state(queue.id())).isEqualTo("DELETED");
     }
 
     private static String state(String id) {

@@ -68,9 +68,9 @@ class SlowConsumerGroupsIT {
         assertState(path, "DELETING", etags);
         createGroup(queue, "g").refused(409, "Conflict");
         finishWork();
-        http.get(path).refused(404, "NotAuthorizedOrNotFound");
+        assertState(path, "DELETED", etags);
         assertThat(work(delete).at("/resources/0/actionType").stringValue()).isEqualTo("DELETED");
-        assertThat(etags).as("a different etag in every state").hasSize(5);
+        assertThat(etags).as("a different etag in every state").hasSize(6);
         createGroup(queue, "g").accepted();
     }
 
@@ -82,7 +82,8 @@ class SlowConsumerGroupsIT {
         http.delete("/consumerGroups/" + group).accepted();
         finishWork();
 
-        assertThat(http.get("/consumerGroups?queueId=" + queue).items()).hasSize(1);
+        assertThat(http.get("/consumerGroups?queueId=" + queue).texts("/items", "lifecycleState"))
+                .containsExactlyInAnyOrder("ACTIVE", "DELETED");
         assertThat(server.bean(QueueService.class)
                         .find(Ocid.queue(queue).key(Tenancies.DEFAULT_ACCOUNT))
                         .orElseThrow()
@@ -100,10 +101,12 @@ class SlowConsumerGroupsIT {
                 .isPresent();
         finishWork();
 
-        assertThat(http.get("/queues?limit=1000").texts("/items", "id")).doesNotContain(queue);
+        assertThat(http.get("/queues?limit=1000&lifecycleState=DELETED").texts("/items", "id"))
+                .contains(queue);
         assertThat(server.bean(QueueService.class).find(Ocid.queue(queue).key(Tenancies.DEFAULT_ACCOUNT)))
                 .isEmpty();
-        http.get("/consumerGroups/" + queue).refused(404, "NotAuthorizedOrNotFound");
+        assertThat(http.get("/consumerGroups/" + queue).at("/lifecycleState").stringValue())
+                .isEqualTo("DELETED");
     }
 
     @Test

@@ -106,6 +106,20 @@ class QueueRightsIT {
     }
 
     @Test
+    void aKeyDoesNotSeeDeletedQueuesThatItMayNotUse() {
+        String queue = create("/queues", "bills", "");
+        String consumerGroup = create("/consumerGroups", "audit", queue);
+        send("owner", "DELETE", "/queues/" + queue, "").accepted();
+
+        assertForbidden(send("team", "GET", "/queues/" + queue, ""));
+        assertForbidden(send("team", "GET", "/consumerGroups/" + consumerGroup, ""));
+        for (String list : List.of("/queues?lifecycleState=DELETED", "/consumerGroups?queueId=" + queue)) {
+            assertThat(send("owner", "GET", list, "").items()).isNotEmpty();
+            assertThat(send("team", "GET", list, "").items()).isEmpty();
+        }
+    }
+
+    @Test
     void theRightToAnOperationOnOneMessageIncludesItsBatchAndNothingElse() {
         String actions = "/queues/" + bills + "/messages/actions/";
         send("worker", "POST", actions + "deleteMessages", BODY).ok();

@@ -15,6 +15,8 @@ import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The capabilities of queues: consumer groups and large messages. */
 @Contract("2.3")
@@ -83,10 +85,10 @@ class CapabilitiesIT {
     @Contract(
             value = {"2.3", "4.1", "8.4"},
             evidence = Evidence.DOCUMENTED)
-    void thePrimaryGroupCanHaveNeitherFilterNorDeliveryLimit() {
+    void thePrimaryGroupCanHaveNeitherAFilterNorADeliveryLimitAbove20() {
         for (ConsumerGroupsCapabilityDetails.Builder bad : List.of(
                 ConsumerGroupsCapabilityDetails.builder().primaryConsumerGroupFilter(":a"),
-                ConsumerGroupsCapabilityDetails.builder().primaryConsumerGroupDeadLetterQueueDeliveryCount(3))) {
+                ConsumerGroupsCapabilityDetails.builder().primaryConsumerGroupDeadLetterQueueDeliveryCount(21))) {
             Oci.assertError(
                     400, "InvalidParameter", () -> oci.queue(settings -> settings.capabilities(List.of(bad.build()))));
         }
@@ -139,8 +141,7 @@ class CapabilitiesIT {
 
         group.remove();
         oci.update(queue.queue(), changes -> changes.capabilities(List.of()));
-        assertThat(http.get("/queues/" + queue.id()).at("/capabilities").isMissingNode())
-                .isTrue();
+        assertThat(http.get("/queues/" + queue.id()).at("/capabilities")).hasToString("[]");
         assertThat(queue.queue().contents()).containsExactly("x");
     }
 
@@ -159,5 +160,112 @@ class CapabilitiesIT {
 
         oci.update(queue, changes -> changes.capabilities(List.of()));
         Oci.assertError(400, "InvalidParameter", () -> queue.put(large));
+    }
+
+    @Test
+    @Contract(
+            value = {"2.3", "8.4"},
+            evidence = Evidence.REPORTED)
+    void thePrimaryGroupCanBeCreatedWithADeliveryLimitOfItsOwn() {
+        TestQueue queue = oci.queue(settings ->
+                settings.deadLetterQueueDeliveryCount(1).capabilities(List.of(withPrimaryDeliveryCount(2))));
+        TestGroup primary = new TestGroup(oci, queue.id(), queue.id());
+        queue.put("x");
+
+        assertThat(primary.describe().getDeadLetterQueueDeliveryCount()).isEqualTo(2);
+        assertThat(primary.one(request -> request.visibilityInSeconds(0)).getDeliveryCount())
+                .isOne();
+        assertThat(primary.one(request -> request.visibilityInSeconds(0)).getDeliveryCount())
+                .isEqualTo(2);
+        assertThat(primary.get()).isEmpty();
+        assertThat(primary.deadLetters().contents()).containsExactly("x");
+    }
+
+    @Test
+    @Contract(value = "2.3", evidence = Evidence.OBSERVED)
+    void anUpdateMayRepeatACapabilityWithTheEmptyValuesThatTerraformSends() {
+        TestQueue queue = oci.queue(settings -> settings.capabilities(List.of(withPrimaryDeliveryCount(10))));
+        TestGroup primary = new TestGroup(oci, queue.id(), queue.id());
+        ConsumerGroup before = primary.describe();
+
+        oci.update(
+                queue,
+                changes -> changes.visibilityInSeconds(60)
+                        .capabilities(List.of(ConsumerGroupsCapabilityDetails.builder()
+                                .isPrimaryConsumerGroupEnabled(false)
+                                .primaryConsumerGroupDisplayName("")
+                                .primaryConsumerGroupFilter("")
+                                .primaryConsumerGroupDeadLetterQueueDeliveryCount(0)
+                                .build())));
+
+        assertThat(oci.describe(queue).getVisibilityInSeconds()).isEqualTo(60);
+        assertThat(primary.describe()).isEqualTo(before);
+    }
+
+    @Test
+    @Contract(value = "2.3", evidence = Evidence.ASSUMED)
+    void anEmptyNameForThePrimaryGroupStandsForTheDefault() {
+        TestQueue queue = oci.queue(settings -> settings.capabilities(List.of(ConsumerGroupsCapabilityDetails.builder()
+                .primaryConsumerGroupDisplayName("")
+                .build())));
+
+        assertThat(new TestGroup(oci, queue.id(), queue.id()).describe().getDisplayName())
+                .isEqualTo("Primary Consumer Group");
+    }
+
+    @Test
+    @Contract(
+            value = {"2.2", "2.4", "4.1"},
+            evidence = Evidence.ASSUMED)
+    void anUpdateMayRepeatEverythingThatGetHasReturned() {
+        GroupQueue queue = new GroupQueue(
+                oci, oci.queue(settings -> settings.capabilities(List.of(withPrimaryDeliveryCount(10), LARGE))));
+
+        for (String path : List.of(
+                "/queues/" + queue.id(),
+                "/consumerGroups/" + queue.id(),
+                "/consumerGroups/" + queue.group(":a").id())) {
+            ObjectNode before = (ObjectNode) http.get(path).json();
+            http.put(path, before.toString()).accepted();
+            ObjectNode after = (ObjectNode) http.get(path).json();
+            assertThat(after.remove(List.of("timeUpdated"))).isEqualTo(before.remove(List.of("timeUpdated")));
+        }
+    }
+
+    @Test
+    @Contract(value = "4.1", evidence = Evidence.ASSUMED)
+    void thePrimaryGroupCanReturnToTheDeliveryLimitOfItsQueue() {
+        TestQueue queue = oci.queue(settings -> settings.capabilities(List.of(withPrimaryDeliveryCount(10))));
+        TestGroup primary = new TestGroup(oci, queue.id(), queue.id());
+
+        primary.update(changes -> changes.deadLetterQueueDeliveryCount(-1));
+
+        assertThat(primary.describe().getDeadLetterQueueDeliveryCount()).isNull();
+    }
+
+    @Test
+    @Contract(
+            value = {"2.2", "2.4"},
+            evidence = Evidence.REPORTED)
+    void tagsAndCapabilitiesAreEmptyRatherThanAbsent() {
+        TestQueue plain = oci.queue();
+        TestGroup group = GroupQueue.create(oci).group(":a");
+
+        assertThat(oci.describe(plain).getSystemTags()).isEmpty();
+        assertThat(oci.describe(plain).getCapabilities()).isEmpty();
+        assertThat(group.describe().getSystemTags()).isEmpty();
+        JsonNode queueSummary = http.get("/queues?id=" + plain.id()).at("/items/0");
+        JsonNode groupSummary = http.get("/consumerGroups?id=" + group.id()).at("/items/0");
+        assertThat(queueSummary.path("capabilities")).hasToString("[]");
+        for (String tags : List.of("freeformTags", "definedTags", "systemTags")) {
+            assertThat(queueSummary.path(tags)).hasToString("{}");
+            assertThat(groupSummary.path(tags)).hasToString("{}");
+        }
+    }
+
+    private static CapabilityDetails withPrimaryDeliveryCount(int count) {
+        return ConsumerGroupsCapabilityDetails.builder()
+                .primaryConsumerGroupDeadLetterQueueDeliveryCount(count)
+                .build();
     }
 }

@@ -194,7 +194,7 @@ class GroupAdminIT {
     @Contract(
             value = {"2.5", "4.2", "8.4"},
             evidence = Evidence.ASSUMED)
-    void aDeletedConsumerGroupIsNotFound() throws Exception {
+    void aDeletedConsumerGroupCanOnlyBeDescribed() throws Exception {
         TestGroup group = queue.group("");
         TestGroup other = queue.group("");
         queue.queue().put("x");
@@ -214,7 +214,8 @@ class GroupAdminIT {
                         ConsumerGroup.LifecycleState.Deleted)
                 .execute();
         oci.done(work);
-        Oci.assertError(404, "NotAuthorizedOrNotFound", group::describe);
+        assertThat(group.describe().getLifecycleState()).isEqualTo(ConsumerGroup.LifecycleState.Deleted);
+        Oci.assertError(404, "NotAuthorizedOrNotFound", () -> group.enable(true));
         Oci.assertError(404, "NotAuthorizedOrNotFound", group::get);
         Oci.assertError(404, "NotAuthorizedOrNotFound", group::remove);
         assertThat(other.contents()).containsExactly("x");
@@ -228,9 +229,12 @@ class GroupAdminIT {
 
         oci.remove(queue.queue());
 
-        Oci.assertError(404, "NotAuthorizedOrNotFound", group::describe);
-        Oci.assertError(404, "NotAuthorizedOrNotFound", () -> queue.primary().describe());
-        assertThat(http.get("/consumerGroups?id=" + group.id()).items()).isEmpty();
+        assertThat(group.describe().getLifecycleState()).isEqualTo(ConsumerGroup.LifecycleState.Deleted);
+        assertThat(queue.primary().describe().getLifecycleState()).isEqualTo(ConsumerGroup.LifecycleState.Deleted);
+        assertThat(http.get("/consumerGroups?id=" + group.id()).texts("/items", "lifecycleState"))
+                .containsExactly("DELETED");
+        assertThat(http.get("/consumerGroups?queueId=" + queue.id()).texts("/items", "lifecycleState"))
+                .containsExactly("DELETED", "DELETED");
     }
 
     @Test

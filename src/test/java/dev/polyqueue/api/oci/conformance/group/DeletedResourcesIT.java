@@ -1,0 +1,162 @@
+package dev.polyqueue.api.oci.conformance.group;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.oracle.bmc.queue.model.Queue;
+import com.oracle.bmc.queue.requests.DeleteQueueRequest;
+import com.oracle.bmc.queue.requests.GetQueueRequest;
+import com.oracle.bmc.queue.requests.ListConsumerGroupsRequest;
+import com.oracle.bmc.queue.requests.ListQueuesRequest;
+import dev.polyqueue.admin.testtools.CreatedAccount;
+import dev.polyqueue.api.oci.conformance.Oci;
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.testing.Contract;
+import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.TestServer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** How long, and to whom, deleted queues and consumer groups stay visible. */
+@Contract(
+        value = {"2.5", "8.4"},
+        evidence = Evidence.ASSUMED)
+class DeletedResourcesIT {
+
+    private static final String FILE = """
+            oci:
+              queues:
+                - displayName: bills
+                  compartmentId: shop
+                  visibilityInSeconds: 45
+                  freeformTags: {team: shop}
+                  capabilities: [{type: CONSUMER_GROUPS, primaryConsumerGroupDisplayName: all}]
+                  consumerGroups: [{displayName: audit}]
+                - {displayName: orders, compartmentId: shop}
+            """;
+
+    @AutoClose
+    private final CreatedAccount account = CreatedAccount.with(FILE);
+
+    private final String bills = account.ocid("bills");
+
+    @Test
+    @Contract(value = "2.5", evidence = Evidence.REPORTED)
+    void aDeletedQueueIsReturnedAsDeletedWithItsLastAttributes() {
+        delete();
+
+        Queue queue = describe();
+        assertThat(queue.getLifecycleState()).isEqualTo(Queue.LifecycleState.Deleted);
+        assertThat(queue.getDisplayName()).isEqualTo("bills");
+        assertThat(queue.getVisibilityInSeconds()).isEqualTo(45);
+        assertThat(queue.getFreeformTags()).isEqualTo(Map.of("team", "shop"));
+        assertThat(account.queues()).containsExactly("OCI orders");
+        Oci.assertError(404, "NotAuthorizedOrNotFound", () -> Oci.shared() // as another tenancy
+                .admin()
+                .getQueue(GetQueueRequest.builder().queueId(bills).build()));
+    }
+
+    @Test
+    void deletedQueuesAndConsumerGroupsAreListedFor24Hours() {
+        delete();
+        pass(Duration.ofHours(23));
+
+        assertThat(queues(null)).containsExactlyInAnyOrder("bills DELETED", "orders ACTIVE");
+        assertThat(queues(Queue.LifecycleState.Active)).containsExactly("orders ACTIVE");
+        assertThat(queues(Queue.LifecycleState.Deleted)).containsExactly("bills DELETED");
+        assertThat(consumerGroups()).containsExactlyInAnyOrder("all DELETED", "audit DELETED");
+
+        pass(Duration.ofHours(1));
+
+        assertThat(queues(null)).containsExactly("orders ACTIVE");
+        assertThat(consumerGroups()).isEmpty();
+        Oci.assertError(404, "NotAuthorizedOrNotFound", this::describe);
+    }
+
+    @Test
+    void theNameOfADeletedConsumerGroupIsFree() {
+        Oci oci = Oci.shared();
+        GroupQueue queue = GroupQueue.create(oci);
+        queue.group(details -> details.displayName("audit")).remove();
+
+        queue.group(details -> details.displayName("audit"));
+
+        assertThat(oci.http()
+                        .get("/consumerGroups?displayName=audit&queueId=" + queue.id())
+                        .texts("/items", "lifecycleState"))
+                .containsExactlyInAnyOrder("ACTIVE", "DELETED");
+    }
+
+    @Test
+    void aQueueThatIsDeclaredAgainReplacesTheDeletedOne() {
+        delete();
+
+        assertThat(account.tools
+                        .request("PUT", "accounts/" + account.tools.number, CreatedAccount.body(FILE))
+                        .status())
+                .isEqualTo(200);
+
+        assertThat(queues(null)).containsExactlyInAnyOrder("bills ACTIVE", "orders ACTIVE");
+        assertThat(consumerGroups()).containsExactlyInAnyOrder("all ACTIVE", "audit ACTIVE");
+    }
+
+    @Test
+    void aQueueThatIsDeletedInTheConsoleIsReturnedAsDeleted() {
+        assertThat(account.tools.request("DELETE", "queues/bills", "").status()).isEqualTo(204);
+
+        assertThat(describe().getLifecycleState()).isEqualTo(Queue.LifecycleState.Deleted);
+        assertThat(account.tools.get("queues/bills").status()).isEqualTo(404);
+    }
+
+    @Test
+    void aResetForgetsDeletedQueues() {
+        delete();
+
+        assertThat(account.tools
+                        .request("PUT", "accounts/" + account.tools.number, CreatedAccount.body("oci: {}"))
+                        .status())
+                .isEqualTo(200);
+
+        assertThat(queues(null)).isEmpty();
+    }
+
+    private void delete() {
+        account.ociAdmin.deleteQueue(DeleteQueueRequest.builder().queueId(bills).build());
+    }
+
+    private Queue describe() {
+        return account.ociAdmin
+                .getQueue(GetQueueRequest.builder().queueId(bills).build())
+                .getQueue();
+    }
+
+    private void pass(Duration time) {
+        TestServer.shared().bean(Clocks.class).advance(account.tools.number, time);
+    }
+
+    private List<String> queues(Queue.@Nullable LifecycleState state) {
+        ListQueuesRequest request = ListQueuesRequest.builder()
+                .compartmentId("shop")
+                .lifecycleState(state)
+                .build();
+        return account.ociAdmin.listQueues(request).getQueueCollection().getItems().stream()
+                .map(queue ->
+                        queue.getDisplayName() + " " + queue.getLifecycleState().getValue())
+                .toList();
+    }
+
+    private List<String> consumerGroups() {
+        return account
+                .ociAdmin
+                .listConsumerGroups(ListConsumerGroupsRequest.builder().build())
+                .getConsumerGroupCollection()
+                .getItems()
+                .stream()
+                .map(group ->
+                        group.getDisplayName() + " " + group.getLifecycleState().getValue())
+                .toList();
+    }
+}
