@@ -22,11 +22,14 @@ while (($#)); do
     --repeat) [[ ${2-} =~ ^[1-9][0-9]*$ ]] || fail '--repeat needs a number.'; repeat=$2; shift ;;
     --bugs) bugs=true ;;
     --own-server) own_server=true ;;
+    terraform) fail 'scripts/terraform.sh runs that example.' ;;
     *) [[ -d examples/$1 ]] || fail "There is no example or option $1."; examples+=("$1") ;;
   esac
   shift
 done
-((${#examples[@]})) || for directory in examples/*/; do examples+=("$(basename "$directory")"); done
+((${#examples[@]})) || for directory in examples/*/; do
+  [[ $directory == examples/terraform/ ]] || examples+=("$(basename "$directory")")
+done
 [[ -f $cache/polyqueue.jar ]] || fail 'Run scripts/install.sh first.'
 
 quick_start=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC)

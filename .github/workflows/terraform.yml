@@ -1,0 +1,28 @@
+# Runs the newest Terraform providers of Oracle and AWS against the server.
+name: terraform
+on:
+  push:
+    branches: [main]
+  pull_request:
+  schedule:
+    - cron: '41 4 * * 1'
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  providers:
+    runs-on: ubuntu-latest
+    timeout-minutes: 40
+    strategy:
+      fail-fast: false
+      matrix:
+        provider: [oci, aws]
+    steps:
+      - uses: actions/checkout@v4
+      - uses: opentofu/setup-opentofu@v1
+        with:
+          tofu_wrapper: false
+      - run: docker compose -f compose.embedded.yml up --detach --wait
+      - run: scripts/terraform.sh ${{ matrix.provider }}
+      - run: docker compose -f compose.embedded.yml logs
+        if: failure()
