@@ -1,5 +1,7 @@
 # Polyqueue with its bundled PostgreSQL. Needs BuildKit, which Docker uses by default since version 23.
 #   docker build -t polyqueue .
+# The same with the AWS CLI and Python, for the init scripts and health checks of those who come from LocalStack:
+#   docker build -t polyqueue-awscli --target awscli .
 # To use a Maven mirror, add: --secret id=maven-settings,src=$HOME/.m2/settings.xml
 
 # These stages run on the platform of the build machine, whatever that of the image. Goals are called one by one because
@@ -26,7 +28,11 @@ RUN --mount=type=cache,target=/root/.m2/repository,sharing=locked \
 
 # Java 25 needs a third less processor time per request than 17.
 FROM eclipse-temurin:25-jre AS server
-RUN groupadd --gid 10001 polyqueue && useradd --uid 10001 --gid polyqueue --home-dir /var/lib/polyqueue --create-home polyqueue
+# For the health checks in other people's compose files
+RUN apt-get update -q && apt-get install -y -q --no-install-recommends curl wget jq netcat-openbsd && rm -rf /var/lib/apt/lists/*
+# PostgreSQL runs as the owner of the data directory even if root starts the server, so both images can use the same volume
+RUN groupadd --gid 10001 polyqueue && useradd --uid 10001 --gid polyqueue --home-dir /var/lib/polyqueue --create-home polyqueue \
+    && install -d -o polyqueue -g polyqueue /var/lib/polyqueue/data
 COPY --from=layers /build/layers/dependencies/ /opt/polyqueue/
 COPY --from=layers /build/layers/snapshot-dependencies/ /opt/polyqueue/
 COPY --from=layers /build/layers/application/ /opt/polyqueue/
@@ -44,8 +50,12 @@ RUN java -XX:AOTCacheOutput=/opt/training/polyqueue.aot -XX:+UseSerialGC -Xmx1g 
     && mv /tmp/data/bin/postgres-* /opt/training \
     || echo 'The training run has failed, so the server will start more slowly'
 
-FROM server
+FROM server AS common
 COPY --from=training --chown=0:0 /opt/training /opt/polyqueue
+COPY --chmod=755 docker/docker-entrypoint.sh /opt/polyqueue/
+COPY --chmod=755 docker/init-scripts /opt/polyqueue/init-scripts
+RUN ln -s /opt/polyqueue/docker-entrypoint.sh /usr/local/bin/ \
+    && mkdir /opt/polyqueue/legacy-init && ln -s /docker-entrypoint-initaws.d /opt/polyqueue/legacy-init/ready.d
 ARG VERSION=unreleased
 ARG REVISION=unknown
 ARG SOURCE=unknown
@@ -55,20 +65,35 @@ LABEL org.opencontainers.image.title="Polyqueue" \
       org.opencontainers.image.version="$VERSION" \
       org.opencontainers.image.revision="$REVISION" \
       org.opencontainers.image.source="$SOURCE"
-USER 10001:10001
 ENV POLYQUEUE_DATA_DIR=/var/lib/polyqueue/data
 # Where ElasticMQ's image has its configuration, so that its users can keep their mount
 ENV POLYQUEUE_QUEUES=optional:/opt/elasticmq.conf
+# LocalStack's port, its former port for SQS, and that of ElasticMQ's web page
+ENV POLYQUEUE_ADDITIONAL_PORTS=4566,4576,9325
+ENV POLYQUEUE_INIT_SCRIPTS_DIRECTORY=/etc/localstack/init
 # Open only with TLS, when the health check cannot use the main port
 ENV POLYQUEUE_TLS_HEALTH_PORT=9323
 VOLUME /var/lib/polyqueue
-EXPOSE 9324
+EXPOSE 9324 9325 4566
 STOPSIGNAL SIGTERM
-# Uses only the shell, which starts in milliseconds
-HEALTHCHECK --interval=5s --timeout=5s --start-period=60s --retries=6 CMD ["bash", "-c", \
-  "ready() { exec 3<>/dev/tcp/127.0.0.1/$1 && printf 'GET /actuator/health/readiness HTTP/1.0\\r\\n\\r\\n' >&3 && read -r status <&3 && [[ $status == *' 200'* ]]; }; ready ${MANAGEMENT_SERVER_PORT:-${SERVER_PORT:-${POLYQUEUE_PORT:-9324}}} || ready $POLYQUEUE_TLS_HEALTH_PORT"]
-# UseCompressedOops is explicit because Java turns it off for very large heaps, such as half the memory of a large machine,
-# and the AOT cache would then not fit
-ENTRYPOINT ["java", "-XX:AOTCache=/opt/polyqueue/polyqueue.aot", "-Xlog:aot*=off", "-Xlog:cds*=off", \
-  "-XX:+UseSerialGC", "-XX:MaxRAMPercentage=50", "-XX:+UseCompressedOops", "-XX:+ExitOnOutOfMemoryError", \
-  "-jar", "/opt/polyqueue/polyqueue.jar"]
+# Uses only the shell, which starts in milliseconds. The start period leaves time for init scripts. An elasticmq.conf
+# can move the main port
+HEALTHCHECK --interval=5s --timeout=5s --start-period=5m --retries=6 CMD ["bash", "-c", \
+  "ready() { exec 3<>/dev/tcp/127.0.0.1/$1 && printf 'GET /actuator/health/readiness HTTP/1.0\\r\\n\\r\\n' >&3 && read -r status <&3 && [[ $status == *' 200'* ]]; }; ready ${MANAGEMENT_SERVER_PORT:-${SERVER_PORT:-${POLYQUEUE_PORT:-9324}}} || ready ${POLYQUEUE_ADDITIONAL_PORTS%%,*} || ready $POLYQUEUE_TLS_HEALTH_PORT"]
+ENTRYPOINT ["/usr/local/bin/docker-entrypoint.sh"]
+
+# Runs as root, as LocalStack's image does: init scripts install packages, and write to mounted directories
+FROM common AS awscli
+RUN apt-get update -q && apt-get install -y -q --no-install-recommends python3-boto3 python-is-python3 && rm -rf /var/lib/apt/lists/*
+COPY --from=amazon/aws-cli:latest /usr/local/aws-cli /usr/local/aws-cli
+COPY --chmod=755 docker/awslocal /usr/local/bin/
+COPY docker/aws-config /root/.aws/config
+RUN ln -s /usr/local/aws-cli/v2/current/bin/aws /usr/local/bin/ && aws --version
+ENV AWS_PAGER="" AWS_EC2_METADATA_DISABLED=true
+
+# The default, because it is the last. These come last on the path, so that an image built on this one can install the programs
+FROM common
+COPY --chmod=755 docker/not-installed /opt/polyqueue/not-installed/aws
+RUN cd /opt/polyqueue/not-installed && ln -s aws awslocal && ln -s aws python3 && ln -s aws python
+ENV PATH=$PATH:/opt/polyqueue/not-installed
+USER 10001:10001

@@ -210,19 +210,24 @@ paths:
       operationId: localStackHealth
       tags: [LocalStack]
       summary: LocalStack's health check
+      parameters:
+        - name: Polyqueue-Init-Script
+          in: header
+          description: With any value, the server counts as ready while its init scripts run. In the image, curl and wget send it from there.
+          schema: {type: string}
       responses:
         '200':
           description: Ready
           content:
             application/json:
               schema: {$ref: '#/components/schemas/LocalStackHealth'}
-              example: {services: {sqs: running}, edition: community, version: 0.1.0}
+              example: {services: {sqs: running}, features: {sqs: available, initScripts: initialized}, edition: community, version: 0.1.0}
         '503':
           description: Not ready
           content:
             application/json:
               schema: {$ref: '#/components/schemas/LocalStackHealth'}
-              example: {services: {sqs: starting}, edition: community, version: 0.1.0}
+              example: {services: {sqs: starting}, features: {sqs: starting, initScripts: initializing}, edition: community, version: 0.1.0}
     head:
       operationId: localStackHealthHead
       tags: [LocalStack]
@@ -236,11 +241,10 @@ paths:
     get:
       operationId: localStackStages
       tags: [LocalStack]
-      summary: Completed startup stages
-      description: '`scripts` is always empty, because the server does not run startup scripts.'
+      summary: Completed stages, and the state of the init scripts
       responses:
         '200':
-          description: All stages are complete
+          description: Ready
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Stages'}
@@ -250,18 +254,26 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Stages'}
-  /_localstack/init/ready:
+  /_localstack/init/{stage}:
     get:
-      operationId: localStackReady
+      operationId: localStackStage
       tags: [LocalStack]
-      summary: Whether the last startup stage is complete
+      summary: Whether a stage is complete, and the state of its init scripts
+      parameters:
+        - name: stage
+          in: path
+          required: true
+          schema: {type: string, enum: [boot, start, ready, shutdown]}
+          example: ready
       responses:
         '200':
           description: Ready
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Stage'}
-              example: {completed: true, scripts: []}
+              example: {completed: true, scripts: [{stage: READY, name: queues.sh, state: SUCCESSFUL}]}
+        '404':
+          description: There is no such stage
         '503':
           description: Not ready
           content:
@@ -484,13 +496,19 @@ components:
               values: {type: array, items: {type: string}}
     LocalStackHealth:
       type: object
-      required: [services, edition, version]
+      required: [services, features, edition, version]
       properties:
         services:
           type: object
           required: [sqs]
           properties:
             sqs: {type: string, enum: [running, starting]}
+        features:
+          type: object
+          required: [sqs, initScripts]
+          properties:
+            sqs: {type: string, enum: [available, starting], description: For scripts that search the text for this word}
+            initScripts: {type: string, enum: [initialized, initializing]}
         edition: {type: string, enum: [community]}
         version: {type: string, description: Polyqueue's version}
     Stages:
@@ -505,13 +523,22 @@ components:
             START: {type: boolean}
             READY: {type: boolean}
             SHUTDOWN: {type: boolean}
-        scripts: {type: array, maxItems: 0}
+        scripts: {$ref: '#/components/schemas/InitScripts'}
     Stage:
       type: object
       required: [completed, scripts]
       properties:
         completed: {type: boolean}
-        scripts: {type: array, maxItems: 0}
+        scripts: {$ref: '#/components/schemas/InitScripts'}
+    InitScripts:
+      type: array
+      items:
+        type: object
+        required: [stage, name, state]
+        properties:
+          stage: {type: string, enum: [BOOT, START, READY, SHUTDOWN]}
+          name: {type: string}
+          state: {type: string, enum: [UNKNOWN, RUNNING, SUCCESSFUL, ERROR], description: '`UNKNOWN` until the script starts'}
     Peek:
       type: object
       required: [ReceiveMessageResponse]

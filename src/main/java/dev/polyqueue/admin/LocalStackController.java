@@ -1,5 +1,9 @@
 package dev.polyqueue.admin;
 
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.health.actuate.endpoint.HealthDescriptor;
@@ -9,8 +13,12 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.ResponseStatusException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Answers LocalStack's health checks for SQS, so that scripts that wait for LocalStack also work with this server. Many
@@ -22,6 +30,7 @@ import org.springframework.web.bind.annotation.RestController;
 class LocalStackController {
 
     private final ObjectProvider<HealthEndpoint> health;
+    private final InitScripts scripts;
     private final String version;
 
     /**
@@ -29,35 +38,66 @@ class LocalStackController {
      * @param version the version of this server, reported in place of LocalStack's
      */
     LocalStackController(
-            ObjectProvider<HealthEndpoint> health, @Value("${spring.application.version}") String version) {
+            ObjectProvider<HealthEndpoint> health,
+            InitScripts scripts,
+            @Value("${spring.application.version}") String version) {
         this.health = health;
+        this.scripts = scripts;
         this.version = version;
     }
 
+    /**
+     * LocalStack calls a service {@code available} until its first request and then {@code running}. Scripts search for either, so the
+     * answer has both.
+     *
+     * @param initScript sent by curl and wget within the init scripts of the image. Those may wait for SQS, which already answers
+     */
     @GetMapping("/health")
-    ResponseEntity<String> health() {
-        boolean up = isReady();
+    ResponseEntity<String> health(
+            @RequestHeader(name = "Polyqueue-Init-Script", required = false) @Nullable String initScript) {
+        boolean initialized = scripts.isCompleted(InitStage.READY);
+        boolean up = (initScript != null && !initialized) || isReady();
         return answer(
                 up,
-                "{\"services\": {\"sqs\": \"%s\"}, \"edition\": \"community\", \"version\": \"%s\"}"
-                        .formatted(up ? "running" : "starting", version));
+                ("{\"services\": {\"sqs\": \"%s\"}, \"features\": {\"sqs\": \"%s\", \"initScripts\": \"%s\"}, "
+                                + "\"edition\": \"community\", \"version\": \"%s\"}")
+                        .formatted(
+                                up ? "running" : "starting",
+                                up ? "available" : "starting",
+                                initialized ? "initialized" : "initializing",
+                                version));
     }
 
-    /** Reports which stages of the start are complete. There are no init scripts, so their list is always empty. */
+    /** Reports which stages are complete, and the state of all init scripts. */
     @GetMapping("/init")
     ResponseEntity<String> stages() {
         boolean up = isReady();
-        return answer(
-                up,
-                ("{\"completed\": {\"BOOT\": true, \"START\": true, \"READY\": %s, \"SHUTDOWN\": false}, "
-                                + "\"scripts\": []}")
-                        .formatted(up));
+        String completed = Stream.of(InitStage.values())
+                .map(stage -> "\"%s\": %s".formatted(stage, isCompleted(stage, up)))
+                .collect(Collectors.joining(", ", "{", "}"));
+        return answer(up, progress(completed, scripts.all()));
     }
 
-    @GetMapping("/init/ready")
-    ResponseEntity<String> ready() {
+    @GetMapping("/init/{stage}")
+    ResponseEntity<String> stage(@PathVariable("stage") String name) {
+        InitStage stage = Stream.of(InitStage.values())
+                .filter(each -> each.name().equalsIgnoreCase(name))
+                .findFirst()
+                .orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND, "There is no such stage"));
         boolean up = isReady();
-        return answer(up, "{\"completed\": %s, \"scripts\": []}".formatted(up));
+        return answer(up, progress(String.valueOf(isCompleted(stage, up)), scripts.of(stage)));
+    }
+
+    private boolean isCompleted(InitStage stage, boolean up) {
+        return stage == InitStage.READY ? up : scripts.isCompleted(stage);
+    }
+
+    private static String progress(String completed, List<InitScript> scripts) {
+        String list = scripts.stream()
+                .map(script -> "{\"stage\": \"%s\", \"name\": %s, \"state\": \"%s\"}"
+                        .formatted(script.stage(), JsonMapper.shared().writeValueAsString(script.name()), script.state()))
+                .collect(Collectors.joining(", ", "[", "]"));
+        return "{\"completed\": %s, \"scripts\": %s}".formatted(completed, list);
     }
 
     /** Whether the server accepts requests and its database responds, as {@code /actuator/health/readiness} reports it. */

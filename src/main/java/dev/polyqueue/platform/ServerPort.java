@@ -10,15 +10,27 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
 /**
- * The port that the server listens on.
+ * A port that the server listens on.
  *
  * @param number 0 to 65535; 0 picks a free port
  * @param address the local address to listen on; null for all interfaces
+ * @param variable the environment variable that sets the number
  */
-record ServerPort(int number, @Nullable String address) {
+record ServerPort(int number, @Nullable String address, String variable) {
 
+    private static final String MAIN_VARIABLE = "POLYQUEUE_PORT";
     private static final int MAX_PORT = 65_535;
     private static final int FIRST_UNPRIVILEGED = 1_024;
+
+    /** The main port. */
+    ServerPort(int number, @Nullable String address) {
+        this(number, address, MAIN_VARIABLE);
+    }
+
+    /** Another port on the same address. */
+    ServerPort additional(int port) {
+        return new ServerPort(port, address, "POLYQUEUE_ADDITIONAL_PORTS");
+    }
 
     /**
      * Reads the port from the settings.
@@ -59,18 +71,22 @@ record ServerPort(int number, @Nullable String address) {
     String describe(BindException failure) {
         String reason = String.valueOf(failure.getMessage());
         if (reason.toLowerCase(Locale.ROOT).contains("in use")) {
-            return describeTaken(number);
+            return describeTaken(number, variable);
         }
         if (number > 0 && number < FIRST_UNPRIVILEGED && reason.contains("ermission")) {
-            return "Only root can listen on port " + number + " (" + reason + "). Set POLYQUEUE_PORT to "
+            return "Only root can listen on port " + number + " (" + reason + "). Set " + variable + " to "
                     + FIRST_UNPRIVILEGED + " or higher.";
         }
         return "Cannot listen on port " + number + (address == null ? "" : " of " + address) + ": " + reason
-                + ". Check POLYQUEUE_PORT" + (address == null ? "." : " and server.address.");
+                + ". Check " + variable + (address == null ? "." : " and server.address.");
     }
 
     static String describeTaken(int port) {
-        return "Port " + port
-                + " is already in use. Stop the program that uses it, or set POLYQUEUE_PORT to another port.";
+        return describeTaken(port, MAIN_VARIABLE);
+    }
+
+    private static String describeTaken(int port, String variable) {
+        return "Port " + port + " is already in use. Stop the program that uses it, or set " + variable
+                + " to another port.";
     }
 }

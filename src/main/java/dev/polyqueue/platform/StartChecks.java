@@ -9,7 +9,7 @@ import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 
-/** Checks the settings, the certificate and the port before anything is started. */
+/** Checks the settings, the certificate and the ports before anything is started. */
 public final class StartChecks implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
     private static final Logger log = LoggerFactory.getLogger("polyqueue");
@@ -20,15 +20,17 @@ public final class StartChecks implements ApplicationContextInitializer<Configur
         this.settings = settings;
     }
 
-    /** @throws dev.polyqueue.platform.settings.BadSetting if a setting is unknown or invalid, or the port is taken */
+    /** @throws dev.polyqueue.platform.settings.BadSetting if a setting is unknown or invalid, or a port is taken */
     @Override
     public void initialize(ConfigurableApplicationContext context) {
         ConfigurableEnvironment environment = context.getEnvironment();
         ServerPort port = ServerPort.of(environment);
         settings.check(environment).forEach(log::warn);
-        PolyqueueSettings.of(environment).tls().check();
+        PolyqueueSettings polyqueue = PolyqueueSettings.of(environment);
+        polyqueue.tls().check();
         if (context instanceof WebServerApplicationContext) { // not in a test with a mock web environment
             port.checkFree();
+            polyqueue.portsBesides(port.number()).forEach(each -> port.additional(each).checkFree());
         }
     }
 }

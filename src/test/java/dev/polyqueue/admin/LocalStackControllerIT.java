@@ -31,7 +31,7 @@ class LocalStackControllerIT {
                 assertThat(answer.statusCode()).as(path).isEqualTo(503);
                 assertThat(answer.body())
                         .as(path)
-                        .doesNotContain("running")
+                        .doesNotContain("running", "available")
                         .doesNotContain("READY\": true")
                         .doesNotContain("\"completed\": true");
             }

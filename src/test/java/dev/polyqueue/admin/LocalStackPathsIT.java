@@ -27,7 +27,7 @@ class LocalStackPathsIT {
 
         assertThat(answer.statusCode()).isEqualTo(200);
         assertThat(answer.headers().firstValue("Content-Type")).contains("application/json");
-        assertThat(answer.body()).contains("\"sqs\": \"running\"");
+        assertThat(answer.body()).contains("\"sqs\": \"running\"", "\"sqs\": \"available\"");
         JsonNode health = JsonMapper.shared().readTree(answer.body());
         assertThat(health.at("/services/sqs").stringValue()).isEqualTo("running");
         assertThat(health.get("edition").stringValue()).isEqualTo("community");
@@ -57,6 +57,7 @@ class LocalStackPathsIT {
     @Test
     void otherLocalStackPathsAndMethodsAreRefused() throws Exception {
         assertThat(send("GET", "/_localstack/plugins").statusCode()).isEqualTo(404);
+        assertThat(send("GET", "/_localstack/init/other").statusCode()).isEqualTo(404);
         assertThat(send("POST", "/_localstack/health").statusCode()).isEqualTo(405);
     }
 

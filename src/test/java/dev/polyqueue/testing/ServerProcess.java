@@ -137,9 +137,21 @@ public final class ServerProcess implements AutoCloseable {
 
     private static ServerProcess launch(
             List<String> program, Path dataDirectory, int port, Map<String, String> environment) {
+        return run(command(program), dataDirectory, port, environment);
+    }
+
+    /** Starts a command that becomes a server on an existing database, without waiting until it is ready. */
+    public static ServerProcess launch(List<String> command, TestDatabase database, Map<String, String> environment) {
+        Map<String, String> variables = new HashMap<>(on(database));
+        variables.putAll(environment);
+        return run(command, Path.of("target"), freePort(), variables);
+    }
+
+    private static ServerProcess run(
+            List<String> command, Path dataDirectory, int port, Map<String, String> environment) {
         Path output = Path.of("target", "server-process-" + NUMBERS.incrementAndGet() + ".log");
         try {
-            ProcessBuilder builder = new ProcessBuilder(command(program))
+            ProcessBuilder builder = new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile());
             builder.environment().keySet().removeIf(name -> name.startsWith("POLYQUEUE_"));

@@ -23,6 +23,8 @@ import org.springframework.util.unit.DataSize;
  * property or an argument ({@code --polyqueue.data-dir=}).
  *
  * @param port the port for all APIs. {@code 0} picks a free port, which the server logs when it is ready
+ * @param additionalPorts more ports, which answer exactly as the first does and share its limits. The container image sets it to
+ *     {@code 4566,4576,9325}, the ports of LocalStack and of ElasticMQ's web page
  * @param dataDir the directory for the bundled PostgreSQL and its data
  * @param ephemeral whether the server is for one test run. It then takes a free port on the loopback address and a temporary
  *     directory, prints {@code POLYQUEUE_URL=} and its URL when it is ready, and stops and deletes its data when its standard input is closed
@@ -51,6 +53,7 @@ public record PolyqueueSettings(
         @Max(value = 65_535, message = "must be at most {value}")
         int port,
 
+        @DefaultValue List<Integer> additionalPorts,
         @DefaultValue("polyqueue-data") String dataDir,
         @DefaultValue("false") boolean ephemeral,
         @DefaultValue List<String> allowedHosts,
@@ -142,8 +145,12 @@ public record PolyqueueSettings(
         }
     }
 
-    /** @throws BadSetting if the data directory is not a valid path */
+    /** @throws BadSetting if the data directory is not a valid path, or a value is out of range */
     public PolyqueueSettings {
+        if (additionalPorts.stream().anyMatch(each -> each == null || each < 1 || each > 65_535)) {
+            throw new BadSetting(
+                    "polyqueue.additional-ports must be numbers from 1 to 65535, but is " + additionalPorts);
+        }
         if (dataDir.isBlank() || path(dataDir).toString().isEmpty()) {
             throw new BadSetting("polyqueue.data-dir must not be empty");
         }
@@ -155,6 +162,14 @@ public record PolyqueueSettings(
     /** Reads the settings before any beans exist, since the database starts first. */
     public static PolyqueueSettings of(Environment environment) {
         return Binder.get(environment).bindOrCreate(PREFIX, PolyqueueSettings.class);
+    }
+
+    /** The additional ports without repetitions and without the port that the server has anyway. */
+    public List<Integer> portsBesides(int mainPort) {
+        return additionalPorts.stream()
+                .filter(each -> each != mainPort)
+                .distinct()
+                .toList();
     }
 
     public boolean hasTestTools() {

@@ -1,7 +1,9 @@
 package dev.polyqueue.platform.web;
 
+import dev.polyqueue.platform.settings.PolyqueueSettings;
 import java.io.File;
 import java.util.Arrays;
+import java.util.List;
 import org.apache.catalina.Context;
 import org.apache.catalina.connector.Connector;
 import org.apache.catalina.core.StandardContext;
@@ -30,10 +32,12 @@ final class TomcatCustomizer implements WebServerFactoryCustomizer<TomcatServlet
     private static final File TEMP_DIRECTORY = new File(System.getProperty("java.io.tmpdir"));
 
     private final ConnectionLimits limits;
+    private final PolyqueueSettings settings;
     private final Environment environment;
 
-    TomcatCustomizer(ConnectionLimits limits, Environment environment) {
+    TomcatCustomizer(ConnectionLimits limits, PolyqueueSettings settings, Environment environment) {
         this.limits = limits;
+        this.settings = settings;
         this.environment = environment;
     }
 
@@ -52,6 +56,12 @@ final class TomcatCustomizer implements WebServerFactoryCustomizer<TomcatServlet
         factory.addEngineValves(new ConnectionValve());
         factory.addConnectorCustomizers(this::customize);
         factory.addContextCustomizers(TomcatCustomizer::customize);
+        List<Integer> additionalPorts = settings.portsBesides(factory.getPort());
+        if (!additionalPorts.isEmpty()) {
+            factory.setProtocol(MultiPortProtocol.class.getName());
+            factory.addConnectorCustomizers(connector ->
+                    ((MultiPortProtocol) connector.getProtocolHandler()).setAdditionalPorts(additionalPorts));
+        }
     }
 
     private void customize(Connector connector) {

@@ -45,6 +45,7 @@ class TlsIT {
 
     private static TestCertificate certificate;
     private static TestServer server;
+    private static int additionalPort;
 
     private static Path certificateFile() {
         return directory.resolve("tls.crt");
@@ -58,7 +59,11 @@ class TlsIT {
     static void start() throws Exception {
         certificate = TestCertificate.create(directory, "RSA");
         certificate.write(certificateFile(), keyFile());
-        server = TestServer.start("polyqueue.tls.certificate=" + certificateFile(), "polyqueue.tls.key=" + keyFile());
+        additionalPort = ServerProcess.freePort();
+        server = TestServer.start(
+                "polyqueue.tls.certificate=" + certificateFile(),
+                "polyqueue.tls.key=" + keyFile(),
+                "polyqueue.additional-ports=" + additionalPort);
     }
 
     @AfterAll
@@ -68,11 +73,16 @@ class TlsIT {
 
     private static HttpResponse<String> get(SSLContext tls, String scheme, String path)
             throws IOException, InterruptedException {
+        return get(tls, scheme, server.port(), path);
+    }
+
+    private static HttpResponse<String> get(SSLContext tls, String scheme, int port, String path)
+            throws IOException, InterruptedException {
         return HttpClient.newBuilder()
                 .sslContext(tls)
                 .build()
                 .send(
-                        HttpRequest.newBuilder(URI.create(scheme + "://localhost:" + server.port() + path))
+                        HttpRequest.newBuilder(URI.create(scheme + "://localhost:" + port + path))
                                 .build(),
                         BodyHandlers.ofString());
     }
@@ -123,6 +133,16 @@ class TlsIT {
 
         assertThat(refused.statusCode()).isEqualTo(400);
         assertThat(refused.body()).contains("requires TLS");
+    }
+
+    @Test
+    void anAdditionalPortNeedsTlsToo() throws Exception {
+        assertThat(get(certificate.client(), "http", additionalPort, "/?Action=ListQueues")
+                        .body())
+                .contains("requires TLS");
+        assertThat(get(certificate.client(), "https", additionalPort, "/?Action=CreateQueue&QueueName=additional")
+                        .body())
+                .contains("<QueueUrl>https://localhost:" + additionalPort + "/");
     }
 
     @Test

@@ -1,0 +1,152 @@
+package dev.polyqueue.admin;
+
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A shell or Python script, which runs once. It writes to the server's standard output and error. */
+final class InitScript {
+
+    /** As LocalStack names them. {@code UNKNOWN} is a script that has not started. */
+    enum State {
+        UNKNOWN,
+        RUNNING,
+        SUCCESSFUL,
+        ERROR
+    }
+
+    private static final Logger log = LoggerFactory.getLogger(InitScript.class);
+
+    private final InitStage stage;
+    private final Path file;
+    private volatile State state = State.UNKNOWN;
+    private @Nullable Process process;
+    private boolean cancelled;
+
+    private InitScript(InitStage stage, Path file) {
+        this.stage = stage;
+        this.file = file;
+    }
+
+    /** Returns the scripts of a stage in LocalStack's order: a directory's files by name, and then its subdirectories by name. */
+    static List<InitScript> find(Path root, InitStage stage) {
+        Path directory = root.resolve(stage.directoryName()).toAbsolutePath();
+        return Files.isDirectory(directory)
+                ? files(directory).stream()
+                        .map(file -> new InitScript(stage, file))
+                        .toList()
+                : List.of();
+    }
+
+    private static List<Path> files(Path directory) {
+        List<Path> entries;
+        try (Stream<Path> list = Files.list(directory)) {
+            entries = list.sorted().toList();
+        } catch (IOException e) {
+            log.error("Cannot read the init scripts in {}: {}", directory, e.toString());
+            return List.of();
+        }
+        List<Path> files = new ArrayList<>();
+        List<Path> below = new ArrayList<>();
+        for (Path entry : entries) {
+            String name = entry.getFileName().toString();
+            if (Files.isRegularFile(entry) && (name.endsWith(".sh") || name.endsWith(".py"))) {
+                files.add(entry);
+            } else if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS) && !name.startsWith("..")) {
+                below.addAll(files(entry)); // in "..<date>", Kubernetes has the files of a ConfigMap a second time
+            }
+        }
+        files.addAll(below);
+        return files;
+    }
+
+    InitStage stage() {
+        return stage;
+    }
+
+    String name() {
+        return file.getFileName().toString();
+    }
+
+    State state() {
+        return state;
+    }
+
+    /**
+     * Runs the script to its end, unless it was cancelled. A failure is logged, and shows in {@link #state}.
+     *
+     * @param defaults variables that it gets unless the server has them
+     */
+    void run(Map<String, String> defaults, Duration timeout) {
+        try {
+            Process started = start(defaults);
+            if (started == null) {
+                return;
+            }
+            started.getOutputStream().close();
+            if (!started.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+                cancel();
+                fail("was killed after " + timeout.toSeconds() + " s (POLYQUEUE_INIT_SCRIPTS_TIMEOUT)");
+            } else if (started.exitValue() != 0) {
+                fail("has failed with exit status " + started.exitValue());
+            } else {
+                state = State.SUCCESSFUL;
+            }
+        } catch (IOException e) {
+            fail("cannot be started: " + e.getMessage());
+        } catch (InterruptedException e) {
+            cancel();
+            fail("was interrupted");
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private synchronized @Nullable Process start(Map<String, String> defaults) throws IOException {
+        if (cancelled) {
+            return null;
+        }
+        log.info("Running {}", file);
+        state = State.RUNNING;
+        ProcessBuilder builder =
+                new ProcessBuilder(command()).redirectOutput(Redirect.INHERIT).redirectError(Redirect.INHERIT);
+        defaults.forEach(builder.environment()::putIfAbsent);
+        process = builder.start();
+        return process;
+    }
+
+    private List<String> command() {
+        if (name().endsWith(".py")) {
+            return List.of("python3", file.toString());
+        }
+        // Bash follows a line "#!", and runs a script without one itself
+        return Files.isExecutable(file)
+                ? List.of("bash", "-c", "\"$0\"", file.toString())
+                : List.of("bash", file.toString());
+    }
+
+    /** Kills the script and what it has started, or keeps it from starting. Does nothing to one that has ended. */
+    synchronized void cancel() {
+        cancelled = true;
+        if (process != null && process.isAlive()) {
+            List<ProcessHandle> descendants = process.descendants().toList();
+            process.destroyForcibly();
+            descendants.forEach(ProcessHandle::destroyForcibly);
+        }
+    }
+
+    private void fail(String how) {
+        state = State.ERROR;
+        log.error("The init script {} {}", file, how);
+    }
+}
