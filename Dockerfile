@@ -91,8 +91,9 @@ COPY docker/aws-config /root/.aws/config
 RUN ln -s /usr/local/aws-cli/v2/current/bin/aws /usr/local/bin/ && aws --version
 ENV AWS_PAGER="" AWS_EC2_METADATA_DISABLED=true
 
-# The default, because it is the last. These come last on the path, so that an image built on this one can install the programs
-FROM common
+# The default, because it is the last
+FROM common AS default
+# Last on the path, so that an image built on this one can install the programs
 COPY --chmod=755 docker/not-installed /opt/polyqueue/not-installed/aws
 RUN cd /opt/polyqueue/not-installed && ln -s aws awslocal && ln -s aws python3 && ln -s aws python
 ENV PATH=$PATH:/opt/polyqueue/not-installed

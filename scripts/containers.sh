@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds the image and tests it the way users run it, printing one line per check:
+# Builds both images and tests them the way users run them, printing one line per check:
 #   scripts/containers.sh [--all]
 # With --all, it also runs the slowest checks, as GitHub does every night.
 # Uses the running Docker engine. If there is none and this runs as root, installs Debian's packages and starts an engine for
@@ -45,6 +45,7 @@ check() {
 }
 
 source scripts/snippet.sh
+source scripts/containers/drop-in.sh
 source scripts/containers/engine.sh
 source scripts/containers/pages.sh
 source scripts/containers/stand-ins.sh
@@ -109,23 +110,28 @@ tests() {
 
 prepare_engine
 say "ok  an engine: Docker $(docker version --format '{{.Server.Version}}')$engine_remark"
-for image in maven:3-eclipse-temurin-25 eclipse-temurin:25-jre postgres:18; do
+for image in maven:3-eclipse-temurin-25 eclipse-temurin:25-jre postgres:18 amazon/aws-cli:latest; do
   provide_image "$image"
 done
 
 version=$(awk -F '[<>]' '/<version>/ && ++n == 2 { print $3; exit }' pom.xml)
 check "the image is built" build --tag polyqueue
-check "its user, signal, health check and labels are as they should be" properties
+check "the image with the AWS CLI is built" build --target awscli --tag polyqueue-awscli
+check "the default image's user, signal, health check and labels are as they should be" properties
 check "it has a cache for a faster start, which fits" fast_start
 check "the README's command for containers" compose_command
 check "the command in docs/moving-from-localstack.md" from_localstack
 check "the command in docs/moving-from-elasticmq.md, with its queues" from_elasticmq
+check "a compose file for LocalStack: init scripts, awslocal, an init container, a clean stop, a restart" like_localstack
+check "one for LocalStack 1, on the default image, which names the other for awslocal" like_localstack_1
+check "one for ElasticMQ: -Dconfig.file, health checks, the console on 9325" like_elasticmq
 check "the tests are compiled" mvn -q -B test-compile
 # Testcontainers would otherwise pull its helper images, and look for a gateway if it takes this machine for a container
 if [[ -n $own_engine ]]; then
   export TESTCONTAINERS_RYUK_DISABLED=true TESTCONTAINERS_HOST_OVERRIDE=localhost
 fi
 check "PolyqueueContainer is ready for the SDKs of Amazon, Oracle and Alibaba" tests PolyqueueContainerIT
+check "Testcontainers' LocalStackContainer starts the image" tests LocalStackContainerIT
 check "the recipes for JUnit in docs/testing.md" tests PagesIT#javaDoesWhatThePageSays
 check "both compose files: all SDKs, kill -9 of all containers, nothing lost, no delete undone, a clean stop" \
   tests KillContainersIT

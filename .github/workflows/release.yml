@@ -1,5 +1,5 @@
 # Releases a tag such as v1.2.3, whose commit must name that version in both pom.xml files, clients/node/package.json,
-# clients/python/pyproject.toml and CHANGELOG.md. Publishes an image for both architectures with its provenance, the packages for
+# clients/python/pyproject.toml and CHANGELOG.md. Publishes two images for both architectures with their provenance, the packages for
 # Maven Central, npm and PyPI, and a GitHub release with the jars and their software bill of materials (SBOM).
 #
 # The repository needs:
@@ -96,7 +96,11 @@ jobs:
     needs: jar
     strategy:
       matrix:
+        processor: [amd64, arm64]
+        target: [default, awscli]
         include:
+          - target: awscli
+            suffix: -awscli
           - machine: ubuntu-24.04
             processor: amd64
           - machine: ubuntu-24.04-arm
@@ -115,11 +119,12 @@ jobs:
           username: ${{ github.actor }}
           password: ${{ secrets.GITHUB_TOKEN }}
       # image names must be lower case, repository names need not be
-      - run: echo "IMAGE=${{ vars.IMAGE_REGISTRY }}/${GITHUB_REPOSITORY,,}" >> "$GITHUB_ENV"
+      - run: echo "IMAGE=${{ vars.IMAGE_REGISTRY }}/${GITHUB_REPOSITORY,,}${{ matrix.suffix }}" >> "$GITHUB_ENV"
       - uses: docker/build-push-action@v6
         id: build
         with:
           context: .
+          target: ${{ matrix.target }}
           platforms: linux/${{ matrix.processor }}
           build-args: |
             VERSION=${{ needs.jar.outputs.version }}
@@ -135,7 +140,7 @@ jobs:
           DIGEST: ${{ steps.build.outputs.digest }}
       - uses: actions/upload-artifact@v4
         with:
-          name: digest-${{ matrix.processor }}
+          name: digest-${{ matrix.target }}-${{ matrix.processor }}
           path: digests/
 
   # A published version cannot be replaced, so these three wait until everything else is built
@@ -197,23 +202,25 @@ jobs:
           path: dist
       - uses: pypa/gh-action-pypi-publish@release/v1
 
-  publish:
+  image-tags:
     needs: [jar, image]
+    strategy:
+      matrix:
+        include:
+          - target: default
+          - target: awscli
+            suffix: -awscli
     runs-on: ubuntu-latest
     timeout-minutes: 15
     permissions:
-      contents: write
+      contents: read
       packages: write
       id-token: write
       attestations: write
     steps:
       - uses: actions/download-artifact@v4
         with:
-          name: release
-          path: release
-      - uses: actions/download-artifact@v4
-        with:
-          pattern: digest-*
+          pattern: digest-${{ matrix.target }}-*
           merge-multiple: true
           path: digests
       - uses: docker/setup-buildx-action@v3
@@ -222,7 +229,7 @@ jobs:
           registry: ${{ vars.IMAGE_REGISTRY }}
           username: ${{ github.actor }}
           password: ${{ secrets.GITHUB_TOKEN }}
-      - run: echo "IMAGE=${{ vars.IMAGE_REGISTRY }}/${GITHUB_REPOSITORY,,}" >> "$GITHUB_ENV"
+      - run: echo "IMAGE=${{ vars.IMAGE_REGISTRY }}/${GITHUB_REPOSITORY,,}${{ matrix.suffix }}" >> "$GITHUB_ENV"
       # tagged with the version, and with "latest" unless it is a pre-release such as 1.2.3-rc1
       - name: One name for the images of both processors
         id: image
@@ -240,6 +247,20 @@ jobs:
           subject-name: ${{ env.IMAGE }}
           subject-digest: ${{ steps.image.outputs.digest }}
           push-to-registry: true
+
+  publish:
+    needs: image-tags
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    permissions:
+      contents: write
+      id-token: write
+      attestations: write
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          name: release
+          path: release
       - uses: actions/attest-build-provenance@v2
         with:
           subject-path: release/*.jar

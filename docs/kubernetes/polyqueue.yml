@@ -59,6 +59,8 @@ spec:
             - name: http
               containerPort: 9324
           env:
+            - name: POLYQUEUE_ADDITIONAL_PORTS
+              value: ""
             - name: POLYQUEUE_DATABASE_URL
               valueFrom:
                 secretKeyRef:

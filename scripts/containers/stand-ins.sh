@@ -1,4 +1,4 @@
-# Builds stand-ins for images that cannot be pulled, from what is on this machine and from Debian's and Maven's packages.
+# Builds stand-ins for images that cannot be pulled, from what is on this machine and from the packages of Debian, conda-forge and Maven.
 # They have the names of the official images and all that is needed of them here. Sourced by scripts/containers.sh.
 
 stand_in_base=
@@ -12,6 +12,11 @@ provide_image() {
     say "ok  $image is pulled"
   else
     [[ -n $own_engine ]] || skip "$image is neither here nor can be pulled"
+    if [[ $image == amazon/aws-cli:* ]]; then
+      command -v micromamba >/dev/null || skip "images cannot be pulled, and there is no micromamba for a stand-in of the AWS CLI"
+      check "$image has a stand-in" aws_cli_stand_in "$image"
+      return
+    fi
     if [[ -z $stand_in_base ]]; then
       jdk=$(newest_jdk) || skip "images cannot be pulled, and there is no JDK 25 here for a stand-in"
       check "images cannot be pulled: what their stand-ins are made of" make_base "$work/root"
@@ -63,6 +68,14 @@ add_postgres() {
   chroot "$1" useradd --system --uid 999 --home-dir /var/lib/postgresql --create-home postgres
   install scripts/containers/postgres-entry-point.sh "$1/usr/local/bin/docker-entrypoint.sh"
   install scripts/containers/pg_isready "$1/usr/local/bin/pg_isready"
+}
+
+# Version 2 of the AWS CLI from conda-forge, where Amazon's image has it. Debian's is too old to know AWS_ENDPOINT_URL
+aws_cli_stand_in() {
+  local prefix=/usr/local/aws-cli/v2/current
+  micromamba create -q -y -p "$work/aws-cli$prefix" --relocate-prefix "$prefix" -c conda-forge 'awscli>=2.13'
+  tar -C "$work/aws-cli" -c . | docker import - "$1"
+  rm -rf "$work/aws-cli"
 }
 
 stand_in() {

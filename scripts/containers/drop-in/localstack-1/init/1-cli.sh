@@ -1,0 +1,1 @@
+awslocal sqs create-queue --queue-name needs-the-cli

@@ -1,0 +1,1 @@
+curl -fsS 'http://localhost:4567/?Action=CreateQueue&QueueName=from-curl'
