@@ -4,14 +4,14 @@
 project() {
   local compose=(docker-compose)
   ! docker compose version >/dev/null 2>&1 || compose=(docker compose)
-  "${compose[@]}" --project-name polyqueue-drop-in --file "$work/drop-in/compose.yml" "$@"
+  "${compose[@]}" --project-name "polyqueue-$project" --file "$work/drop-in-$project/compose.yml" "$@"
 }
 
 # switch_to <image> <directory> <service>: starts a copy of the project, which is removed when the check ends
 switch_to() {
-  rm -rf "$work/drop-in"
-  cp -r "scripts/containers/drop-in/$2" "$work/drop-in"
-  sed "s/image: .*/image: $1/" "scripts/containers/drop-in/$2/compose.yml" >"$work/drop-in/compose.yml"
+  project=$2
+  cp -r "scripts/containers/drop-in/$2" "$work/drop-in-$2"
+  sed "s/image: .*/image: $1/" "scripts/containers/drop-in/$2/compose.yml" >"$work/drop-in-$2/compose.yml"
   trap 'project logs --no-color --tail 30; project down --volumes' EXIT
   project up --detach
   container=$(project ps -q "$3")
@@ -38,7 +38,7 @@ ask() {
 like_localstack() {
   local peek=/_aws/sqs/messages/eu-west-1/000000000000
   switch_to polyqueue-awscli localstack localstack
-  [[ $(docker wait "$(docker ps -aq --filter name=polyqueue-drop-in.setup)") == 0 ]]
+  [[ $(docker wait "$(docker ps -aq --filter name=polyqueue-localstack.setup)") == 0 ]]
   ask 4566 $peek/from-setup
   ask 4566 $peek/from-python
   ask 4566 $peek/orders | grep '<Body>first</Body>'

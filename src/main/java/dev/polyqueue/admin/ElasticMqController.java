@@ -56,7 +56,7 @@ class ElasticMqController {
     /** Older versions of LocalStack have their health check at the same path, so who calls their port gets their answer. */
     @GetMapping("/health")
     ResponseEntity<String> health(HttpServletRequest request) {
-        ResponseEntity<String> health = localStack.health();
+        ResponseEntity<String> health = localStack.health(request);
         if (request.getServerPort() == LOCALSTACK_PORT) {
             return health;
         }

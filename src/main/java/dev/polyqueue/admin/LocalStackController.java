@@ -1,9 +1,9 @@
 package dev.polyqueue.admin;
 
+import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.health.actuate.endpoint.HealthDescriptor;
@@ -14,7 +14,6 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ResponseStatusException;
@@ -28,6 +27,9 @@ import tools.jackson.databind.json.JsonMapper;
 @RestController
 @RequestMapping(path = "/_localstack", produces = MediaType.APPLICATION_JSON_VALUE)
 class LocalStackController {
+
+    /** Sent by curl and wget within the init scripts of the image. */
+    private static final String INIT_SCRIPT_HEADER = "Polyqueue-Init-Script";
 
     private final ObjectProvider<HealthEndpoint> health;
     private final InitScripts scripts;
@@ -48,15 +50,12 @@ class LocalStackController {
 
     /**
      * LocalStack calls a service {@code available} until its first request and then {@code running}. Scripts search for either, so the
-     * answer has both.
-     *
-     * @param initScript sent by curl and wget within the init scripts of the image. Those may wait for SQS, which already answers
+     * answer has both. Init scripts may wait for SQS, which already answers while they run.
      */
     @GetMapping("/health")
-    ResponseEntity<String> health(
-            @RequestHeader(name = "Polyqueue-Init-Script", required = false) @Nullable String initScript) {
+    ResponseEntity<String> health(HttpServletRequest request) {
         boolean initialized = scripts.isCompleted(InitStage.READY);
-        boolean up = (initScript != null && !initialized) || isReady();
+        boolean up = (request.getHeader(INIT_SCRIPT_HEADER) != null && !initialized) || isReady();
         return answer(
                 up,
                 ("{\"services\": {\"sqs\": \"%s\"}, \"features\": {\"sqs\": \"%s\", \"initScripts\": \"%s\"}, "
