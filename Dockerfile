@@ -54,7 +54,7 @@ FROM server AS common
 COPY --from=training --chown=0:0 /opt/training /opt/polyqueue
 COPY --chmod=755 docker/docker-entrypoint.sh /opt/polyqueue/
 COPY --chmod=755 docker/init-scripts /opt/polyqueue/init-scripts
-RUN ln -s /opt/polyqueue/docker-entrypoint.sh /usr/local/bin/ \
+RUN ln -sf /opt/polyqueue/docker-entrypoint.sh /usr/local/bin/ \
     && mkdir /opt/polyqueue/legacy-init && ln -s /docker-entrypoint-initaws.d /opt/polyqueue/legacy-init/ready.d
 ARG VERSION=unreleased
 ARG REVISION=unknown
