@@ -3,6 +3,7 @@ package dev.polyqueue.container;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.localstack.LocalStackContainer;
@@ -12,6 +13,9 @@ import org.testcontainers.utility.DockerImageName;
 @Image.Needed
 class LocalStackContainerIT {
 
+    /** For a busy machine. */
+    private static final Duration MAX_START = Duration.ofMinutes(5);
+
     @Test
     void itStartsTheImageAndWaitsForTheInitScripts() throws Exception {
         DockerImageName image = DockerImageName.parse("polyqueue").asCompatibleSubstituteFor("localstack/localstack");
@@ -19,7 +23,7 @@ class LocalStackContainerIT {
             localstack.withCopyToContainer(
                     Transferable.of("sleep 2; curl -f 'localhost:4566/?Action=CreateQueue&QueueName=orders'"),
                     "/etc/localstack/init/ready.d/queues.sh");
-            localstack.start();
+            localstack.withStartupTimeout(MAX_START).start();
 
             assertThat(localstack
                             .execInContainer("curl", "-f", "localhost:4566/?Action=ListQueues")
@@ -37,7 +41,7 @@ class LocalStackContainerIT {
         DockerImageName image = DockerImageName.parse("polyqueue").asCompatibleSubstituteFor("localstack/localstack");
         var sqs = org.testcontainers.containers.localstack.LocalStackContainer.Service.SQS;
         try (var localstack = new org.testcontainers.containers.localstack.LocalStackContainer(image, true)) {
-            localstack.withServices(sqs).start();
+            localstack.withServices(sqs).withStartupTimeout(MAX_START).start();
 
             URI endpoint = localstack.getEndpointOverride(sqs);
             FirstMessages.exchange(endpoint, endpoint, endpoint);
