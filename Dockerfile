@@ -78,7 +78,7 @@ EXPOSE 9324 9325 4566
 STOPSIGNAL SIGTERM
 # Uses only the shell, which starts in milliseconds. The start period leaves time for init scripts. An elasticmq.conf
 # can move the main port
-HEALTHCHECK --interval=5s --timeout=5s --start-period=5m --retries=6 CMD ["bash", "-c", \
+HEALTHCHECK --interval=5s --timeout=30s --start-period=5m --retries=6 CMD ["bash", "-c", \
   "ready() { exec 3<>/dev/tcp/127.0.0.1/$1 && printf 'GET /actuator/health/readiness HTTP/1.0\\r\\n\\r\\n' >&3 && read -r status <&3 && [[ $status == *' 200'* ]]; }; ready ${MANAGEMENT_SERVER_PORT:-${SERVER_PORT:-${POLYQUEUE_PORT:-9324}}} || ready ${POLYQUEUE_ADDITIONAL_PORTS%%,*} || ready $POLYQUEUE_TLS_HEALTH_PORT"]
 ENTRYPOINT ["/usr/local/bin/docker-entrypoint.sh"]
 
