@@ -52,6 +52,19 @@ class QueueMetricsIT {
     }
 
     @Test
+    void metricsCountNoisyMessageGroups() {
+        requests.sqs("CreateQueue", "{'QueueName':'fair','Attributes':{'VisibilityTimeout':'3600'}}");
+        for (int i = 0; i < 30; i++) {
+            requests.sqs("SendMessage", "{'QueueUrl':'fair','MessageBody':'x','MessageGroupId':'noisy'}");
+        }
+        for (int i = 0; i < 3; i++) {
+            requests.sqs("ReceiveMessage", "{'QueueUrl':'fair','MaxNumberOfMessages':10}");
+        }
+
+        eventually(1, "polyqueue_queue_noisy_message_groups", "queue=\"fair\"");
+    }
+
+    @Test
     void metricsCountDuplicateFifoMessagesOnce() {
         requests.sqs("CreateQueue", "{'QueueName':'depth.fifo','Attributes':{'FifoQueue':'true'}}");
         String sent = "{'QueueUrl':'depth.fifo','MessageBody':'x','MessageGroupId':'g','MessageDeduplicationId':'d'}";
