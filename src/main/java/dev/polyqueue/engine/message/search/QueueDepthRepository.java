@@ -2,7 +2,7 @@ package dev.polyqueue.engine.message.search;
 
 import dev.polyqueue.engine.database.AccountTimes;
 import dev.polyqueue.engine.database.DatabaseTimeouts;
-import dev.polyqueue.engine.message.standard.InFlightCounts;
+import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.time.Clocks;
@@ -79,8 +79,8 @@ class QueueDepthRepository implements QueueDepths {
     public List<Depth> depths() {
         return jdbc.sql(DEPTHS)
                 .params(AccountTimes.parameters(clocks.times()))
-                .param("noisyMessages", InFlightCounts.NOISY_MESSAGES)
-                .param("noisyOneIn", InFlightCounts.NOISY_ONE_IN)
+                .param("noisyMessages", MessageCounts.NOISY_MESSAGES)
+                .param("noisyOneIn", MessageCounts.NOISY_ONE_IN)
                 .query((row, n) -> depth(row))
                 .list();
     }

@@ -1,5 +1,8 @@
 package dev.polyqueue.engine.message.standard;
 
+import static dev.polyqueue.engine.message.MessageCounts.NOISY_MESSAGES;
+import static dev.polyqueue.engine.message.MessageCounts.NOISY_ONE_IN;
+
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -9,13 +12,7 @@ import java.util.Map;
  * How many messages of a queue are in flight, in all and of its largest message groups, which are known by their hashes. Tells which
  * groups are noisy (SQS contract section 5.11).
  */
-public final class InFlightCounts {
-
-    /** A noisy group has at least so many messages in flight. */
-    public static final int NOISY_MESSAGES = 30;
-
-    /** Those of a noisy group are more than one in so many. */
-    public static final int NOISY_ONE_IN = 10;
+final class InFlightCounts {
 
     /** Leaves room for all groups of one claim beside those that were counted. */
     private static final int MAX_GROUPS = 512;
