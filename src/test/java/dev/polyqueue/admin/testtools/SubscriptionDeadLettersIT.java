@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.aliyun.mns.model.Message;
 import com.aliyun.mns.model.RawTopicMessage;
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
+import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.mns.conformance.Receiver;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,7 @@ class SubscriptionDeadLettersIT {
         try (Receiver receiver = new Receiver();
                 CreatedAccount test = CreatedAccount.with(file(receiver.url(), "JSON"))) {
             receiver.answering(500);
+            Mns.shared().createPushKey();
             publish(test, "x", null);
             advance(test, "10m");
 
