@@ -25,10 +25,10 @@ final class MessageMover {
     private static final long MAX_BYTES = 4 << 20;
     private static final long MAX_CLOCK_SKEW_MILLIS = 1_000;
 
-    // Messages that were received before are in separate buckets. As a receive also raises visible_at, it cannot put a
-    // message before the cursor, where the task would miss it.
+    // Messages that were received before, and those of each priority, are in separate buckets. As a receive also raises
+    // visible_at, it cannot put a message before the cursor, where the task would miss it.
     private static final String NEXT = """
-            SELECT message.* FROM (VALUES (-3), (-2), (-1), (0)) AS part(bucket)
+            SELECT message.* FROM generate_series(-3, 16) AS part(bucket)
             CROSS JOIN LATERAL (
               SELECT '', visible_at, id, sent_at, source,
                      coalesce(octet_length(attributes), 0) + coalesce(octet_length(body), 0), bucket
