@@ -38,7 +38,7 @@ paths:
       tags:
       - Queues
       summary: Lists queues
-      description: "Without parameters, returns all queues, newest first."
+      description: "Without parameters, returns all queues, also recently deleted ones, newest first."
       operationId: ListQueues
       parameters:
       - name: compartmentId
@@ -145,6 +145,7 @@ paths:
                   freeformTags:
                     team: finance
                   definedTags: {}
+                  systemTags: {}
                   capabilities:
                   - CONSUMER_GROUPS
         "400":
@@ -231,6 +232,7 @@ paths:
       tags:
       - Queues
       summary: Gets a queue
+      description: A deleted one is returned as `DELETED` for 24 hours.
       operationId: GetQueue
       parameters:
       - name: queueId
@@ -268,6 +270,7 @@ paths:
                 freeformTags:
                   team: finance
                 definedTags: {}
+                systemTags: {}
                 channelConsumptionLimit: 100
                 capabilities:
                 - type: CONSUMER_GROUPS
@@ -804,6 +807,7 @@ paths:
                   queueId: ocid1.queue.oc1.local.aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa
                   freeformTags: {}
                   definedTags: {}
+                  systemTags: {}
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -875,6 +879,7 @@ paths:
       tags:
       - Consumer groups
       summary: Gets a consumer group
+      description: A deleted one is returned as `DELETED` for 24 hours.
       operationId: GetConsumerGroup
       parameters:
       - name: consumerGroupId
@@ -908,6 +913,7 @@ paths:
                 deadLetterQueueDeliveryCount: 3
                 freeformTags: {}
                 definedTags: {}
+                systemTags: {}
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -1651,7 +1657,7 @@ components:
       - type
     CapabilityDetails:
       type: object
-      description: "A capability that a request asks for. The SDKs have fields for a filter and a delivery count, but a primary consumer group supports neither."
+      description: "A capability that a request asks for. The fields for the primary consumer group apply only when `CONSUMER_GROUPS` is added to a queue, and are never returned."
       properties:
         type:
           type: string
@@ -1660,12 +1666,23 @@ components:
           - LARGE_MESSAGES
         isPrimaryConsumerGroupEnabled:
           type: boolean
-          description: "For `CONSUMER_GROUPS`. Default: true"
+          description: "Default: true"
         primaryConsumerGroupDisplayName:
           type: string
-          description: "For `CONSUMER_GROUPS`. Default: `Primary Consumer Group`"
+          description: "If absent or empty: `Primary Consumer Group`"
           maxLength: 255
-          minLength: 1
+          minLength: 0
+        primaryConsumerGroupFilter:
+          type: string
+          description: Must be empty
+          maxLength: 0
+          minLength: 0
+        primaryConsumerGroupDeadLetterQueueDeliveryCount:
+          type: integer
+          format: int32
+          description: "0 means no dead letters. Default: the queue's value"
+          maximum: 20
+          minimum: 0
       required:
       - type
     ChangeQueueCompartmentDetails:
@@ -1731,6 +1748,12 @@ components:
           additionalProperties:
             type: object
             additionalProperties: {}
+        systemTags:
+          type: object
+          additionalProperties:
+            type: object
+            additionalProperties: {}
+          description: Always empty
       required:
       - definedTags
       - displayName
@@ -1739,6 +1762,7 @@ components:
       - id
       - lifecycleState
       - queueId
+      - systemTags
       - timeCreated
       - timeUpdated
     ConsumerGroupCollection:
@@ -1789,6 +1813,12 @@ components:
           additionalProperties:
             type: object
             additionalProperties: {}
+        systemTags:
+          type: object
+          additionalProperties:
+            type: object
+            additionalProperties: {}
+          description: Always empty
       required:
       - definedTags
       - displayName
@@ -1797,6 +1827,7 @@ components:
       - id
       - lifecycleState
       - queueId
+      - systemTags
       - timeCreated
       - timeUpdated
     CreateConsumerGroupDetails:
@@ -2147,6 +2178,12 @@ components:
           additionalProperties:
             type: object
             additionalProperties: {}
+        systemTags:
+          type: object
+          additionalProperties:
+            type: object
+            additionalProperties: {}
+          description: Always empty
         channelConsumptionLimit:
           type: integer
           format: int32
@@ -2155,6 +2192,7 @@ components:
           items:
             $ref: "#/components/schemas/Capability"
       required:
+      - capabilities
       - channelConsumptionLimit
       - compartmentId
       - deadLetterQueueDeliveryCount
@@ -2165,6 +2203,7 @@ components:
       - lifecycleState
       - messagesEndpoint
       - retentionInSeconds
+      - systemTags
       - timeCreated
       - timeUpdated
       - timeoutInSeconds
@@ -2234,6 +2273,12 @@ components:
           additionalProperties:
             type: object
             additionalProperties: {}
+        systemTags:
+          type: object
+          additionalProperties:
+            type: object
+            additionalProperties: {}
+          description: Always empty
         capabilities:
           type: array
           items:
@@ -2242,6 +2287,7 @@ components:
             - CONSUMER_GROUPS
             - LARGE_MESSAGES
       required:
+      - capabilities
       - compartmentId
       - definedTags
       - displayName
@@ -2249,6 +2295,7 @@ components:
       - id
       - lifecycleState
       - messagesEndpoint
+      - systemTags
       - timeCreated
       - timeUpdated
     Stats:
