@@ -224,6 +224,18 @@ class GroupAdminIT {
 
     @Test
     @Contract(value = "2.5", evidence = Evidence.ASSUMED)
+    void theNameOfADeletedConsumerGroupIsFree() {
+        queue.group(details -> details.displayName("audit")).remove();
+
+        queue.group(details -> details.displayName("audit"));
+
+        assertThat(http.get("/consumerGroups?displayName=audit&queueId=" + queue.id())
+                        .texts("/items", "lifecycleState"))
+                .containsExactlyInAnyOrder("ACTIVE", "DELETED");
+    }
+
+    @Test
+    @Contract(value = "2.5", evidence = Evidence.ASSUMED)
     void deletingAQueueDeletesItsConsumerGroups() {
         TestGroup group = queue.group("");
 

@@ -1,14 +1,12 @@
-package dev.polyqueue.api.oci.conformance.group;
+package dev.polyqueue.api.oci.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.oracle.bmc.queue.model.Queue;
 import com.oracle.bmc.queue.requests.DeleteQueueRequest;
 import com.oracle.bmc.queue.requests.GetQueueRequest;
-import com.oracle.bmc.queue.requests.ListConsumerGroupsRequest;
 import com.oracle.bmc.queue.requests.ListQueuesRequest;
 import dev.polyqueue.admin.testtools.CreatedAccount;
-import dev.polyqueue.api.oci.conformance.Oci;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
@@ -77,20 +75,6 @@ class DeletedResourcesIT {
     }
 
     @Test
-    void theNameOfADeletedConsumerGroupIsFree() {
-        Oci oci = Oci.shared();
-        GroupQueue queue = GroupQueue.create(oci);
-        queue.group(details -> details.displayName("audit")).remove();
-
-        queue.group(details -> details.displayName("audit"));
-
-        assertThat(oci.http()
-                        .get("/consumerGroups?displayName=audit&queueId=" + queue.id())
-                        .texts("/items", "lifecycleState"))
-                .containsExactlyInAnyOrder("ACTIVE", "DELETED");
-    }
-
-    @Test
     void aQueueThatIsDeclaredAgainReplacesTheDeletedOne() {
         delete();
 
@@ -148,15 +132,17 @@ class DeletedResourcesIT {
                 .toList();
     }
 
+    /** The SDK on this class path is older than consumer groups. */
     private List<String> consumerGroups() {
-        return account
-                .ociAdmin
-                .listConsumerGroups(ListConsumerGroupsRequest.builder().build())
-                .getConsumerGroupCollection()
-                .getItems()
-                .stream()
-                .map(group ->
-                        group.getDisplayName() + " " + group.getLifecycleState().getValue())
+        Http http = Oci.shared().http();
+        String authorization = """
+                Signature version="1",keyId="ocid1.tenancy.oc1..%s/u/f",algorithm="rsa-sha256",headers="date",\
+                signature="AA==\"""".formatted(account.tools.number);
+        return http.send(http.request("/consumerGroups").header("Authorization", authorization))
+                .items()
+                .valueStream()
+                .map(group -> group.path("displayName").stringValue() + " "
+                        + group.path("lifecycleState").stringValue())
                 .toList();
     }
 }
