@@ -3,6 +3,7 @@ package dev.polyqueue.api.mns.management;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import com.aliyun.mns.client.CloudQueue;
 import com.aliyun.mns.client.MNSClient;
 import com.aliyun.mns.common.auth.SignVersion;
 import com.aliyun.mns.model.Message;
@@ -291,6 +292,42 @@ class ManagementIT {
     }
 
     // What only this API can set up
+
+    @Test
+    @Contract("M7")
+    void aFifoQueueDeliversOneMessageOfAGroupAtATime() throws Exception {
+        api.call("CreateQueue", "QueueName=q", "QueueType=fifo");
+        CloudQueue queue = sdk.getQueueRef("q");
+        for (String body : List.of("first", "second")) {
+            Message message = new Message(body);
+            message.setMessageGroupId("group");
+            queue.putMessage(message);
+        }
+
+        Message first = queue.popMessage();
+        assertThat(first.getMessageBody()).isEqualTo("first");
+        assertThat(queue.popMessage()).isNull();
+        queue.deleteMessage(first.getReceiptHandle());
+        assertThat(queue.popMessage().getMessageBody()).isEqualTo("second");
+        has(api.call("GetQueueAttributes", "QueueName=q"), "{'QueueType':'fifo','InactiveMessages':1}");
+    }
+
+    @Test
+    @Contract("M6")
+    void aMessageThatWasReceivedTooOftenGoesToTheDeadLetterQueue() throws Exception {
+        api.call("CreateQueue", "QueueName=dead");
+        api.call("CreateQueue", "QueueName=q", policy("dead", "2"));
+        CloudQueue queue = sdk.getQueueRef("q");
+        queue.putMessage(new Message("one"));
+
+        for (int count = 1; count <= 2; count++) {
+            assertThat(queue.popMessage().getDequeueCount()).isEqualTo(count);
+            advanceClock("1m");
+        }
+
+        assertThat(queue.popMessage()).isNull();
+        assertThat(sdk.getQueueRef("dead").popMessage(10).getMessageBody()).isEqualTo("one");
+    }
 
     @Test
     @Contract("M6")
