@@ -10,7 +10,7 @@ public interface ApiError {
     String message();
 
     /** Whether the caller is unknown or not allowed, although the status is neither 401 nor 403. */
-    default boolean isDenial() {
+    default boolean deniesAccess() {
         return false;
     }
 }

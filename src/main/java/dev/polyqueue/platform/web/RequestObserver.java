@@ -68,7 +68,7 @@ public final class RequestObserver implements MeterBinder {
     }
 
     void failed(ObservedRequest request, Throwable failure) {
-        int outcome = failure instanceof ApiError error && error.isDenial() ? DENIED : outcome(request.status);
+        int outcome = failure instanceof ApiError error && error.deniesAccess() ? DENIED : outcome(request.status);
         record(request, outcome);
         if (outcome == DENIED) {
             refusals.refused(request.action, request.request.remoteHost(), String.valueOf(failure.getMessage()));

@@ -39,7 +39,7 @@ public final class ManagementException extends RuntimeException implements ApiEr
     }
 
     @Override
-    public boolean isDenial() {
+    public boolean deniesAccess() {
         return denial;
     }
 
