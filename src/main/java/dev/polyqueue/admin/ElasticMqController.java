@@ -70,7 +70,8 @@ class ElasticMqController {
     List<QueueStatistics> statistics() {
         return ofDefaultAccount()
                 .map(queue -> {
-                    MessageCounts counts = messages.counts(queue, queue.primary()).join();
+                    MessageCounts counts =
+                            messages.counts(queue, queue.primary()).join();
                     return new QueueStatistics(
                             queue.key().name(), new Counts(counts.visible(), counts.inFlight(), counts.delayed()));
                 })

@@ -94,7 +94,8 @@ class LocalStackController {
     private static String progress(String completed, List<InitScript> scripts) {
         String list = scripts.stream()
                 .map(script -> "{\"stage\": \"%s\", \"name\": %s, \"state\": \"%s\"}"
-                        .formatted(script.stage(), JsonMapper.shared().writeValueAsString(script.name()), script.state()))
+                        .formatted(
+                                script.stage(), JsonMapper.shared().writeValueAsString(script.name()), script.state()))
                 .collect(Collectors.joining(", ", "[", "]"));
         return "{\"completed\": %s, \"scripts\": %s}".formatted(completed, list);
     }

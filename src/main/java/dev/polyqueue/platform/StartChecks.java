@@ -30,7 +30,9 @@ public final class StartChecks implements ApplicationContextInitializer<Configur
         polyqueue.tls().check();
         if (context instanceof WebServerApplicationContext) { // not in a test with a mock web environment
             port.checkFree();
-            polyqueue.portsBesides(port.number()).forEach(each -> port.additional(each).checkFree());
+            polyqueue
+                    .portsBesides(port.number())
+                    .forEach(each -> port.additional(each).checkFree());
         }
     }
 }

@@ -52,16 +52,26 @@ class EntryPointIT {
         installJava();
 
         try (ServerProcess server = ServerProcess.launch(
-                List.of("docker/docker-entrypoint.sh", "-Dpolyqueue.sqs.account=123456789012", "--management.server.port=0"),
+                List.of(
+                        "docker/docker-entrypoint.sh",
+                        "-Dpolyqueue.sqs.account=123456789012",
+                        "--management.server.port=0"),
                 TestPostgres.newDatabase(),
                 Map.of(
-                        "PATH", directory.resolve("bin") + ":" + System.getenv("PATH"),
-                        "DIRECTORY", directory.toString(),
-                        "POLYQUEUE_INIT_SCRIPTS_DIRECTORY", directory.resolve("init").toString(),
-                        "POLYQUEUE_ADDITIONAL_PORTS", String.valueOf(additional),
-                        "GATEWAY_LISTEN", "0.0.0.0:" + gateway + ",:" + additional,
-                        "SQS_ENDPOINT_STRATEGY", "path",
-                        "JAVA_OPTS", "-Xss1m -Dpolyqueue.sqs.region=eu-west-1"))) {
+                        "PATH",
+                        directory.resolve("bin") + ":" + System.getenv("PATH"),
+                        "DIRECTORY",
+                        directory.toString(),
+                        "POLYQUEUE_INIT_SCRIPTS_DIRECTORY",
+                        directory.resolve("init").toString(),
+                        "POLYQUEUE_ADDITIONAL_PORTS",
+                        String.valueOf(additional),
+                        "GATEWAY_LISTEN",
+                        "0.0.0.0:" + gateway + ",:" + additional,
+                        "SQS_ENDPOINT_STRATEGY",
+                        "path",
+                        "JAVA_OPTS",
+                        "-Xss1m -Dpolyqueue.sqs.region=eu-west-1"))) {
             await().atMost(Duration.ofMinutes(4))
                     .failFast(() -> !server.isAlive())
                     .until(() -> server.output().contains("3-waits.sh"));
@@ -82,8 +92,7 @@ class EntryPointIT {
             for (int port : List.of(URI.create(server.url()).getPort(), additional, gateway)) {
                 assertThat(get(port, "/?Action=ListQueues").body())
                         .contains("http://localhost:" + port + "/queue/eu-west-1/123456789012/orders");
-                assertThat(get(port, "/").headers().firstValue("Location"))
-                        .hasValue("/console/");
+                assertThat(get(port, "/").headers().firstValue("Location")).hasValue("/console/");
             }
 
             server.stop();
@@ -106,8 +115,7 @@ class EntryPointIT {
                 done
                 exec '%s' "${options[@]}" %s "${@:3}"
                 """.formatted(
-                        command.get(0),
-                        command.stream().skip(1).collect(Collectors.joining("' '", "'", "'"))));
+                        command.get(0), command.stream().skip(1).collect(Collectors.joining("' '", "'", "'"))));
     }
 
     private Path write(String name, String text) throws IOException {

@@ -196,12 +196,23 @@ class FairQueueCostIT {
      */
     private void generate(int messages, int bucket, String hash, long first, long span) {
         long now = now();
-        server.database().jdbc().update("""
+        server.database()
+                .jdbc()
+                .update(
+                        """
                 INSERT INTO delivery (consumer_group_id, bucket, visible_at, id, sent_at, receive_count, message_group_hash, body)
                 SELECT ?, ?, ? + n * ? / ?, ? + n, ?, ?, %s, ? FROM generate_series(1::int8, ?) AS n
                 """.formatted(hash),
-                queue.primary().id(), bucket, now + first, span, messages, generated, now,
-                bucket == RECEIVED ? 1 : 0, EngineFixture.bytes(hash), messages);
+                        queue.primary().id(),
+                        bucket,
+                        now + first,
+                        span,
+                        messages,
+                        generated,
+                        now,
+                        bucket == RECEIVED ? 1 : 0,
+                        EngineFixture.bytes(hash),
+                        messages);
         generated += messages;
     }
 
@@ -211,9 +222,8 @@ class FairQueueCostIT {
     }
 
     private Cost claim(int limit, long visibleSince) {
-        ClaimRequest request =
-                new ClaimRequest(
-                        queue, queue.primary(), null, new int[] {limit}, Receive.ANY_SIZE, HOUR, () -> null, visibleSince);
+        ClaimRequest request = new ClaimRequest(
+                queue, queue.primary(), null, new int[] {limit}, Receive.ANY_SIZE, HOUR, () -> null, visibleSince);
         return EngineFixture.get(server.bean("shortTransactions", TransactionExecutor.class)
                 .submit(() -> {
                     long[] before = read();

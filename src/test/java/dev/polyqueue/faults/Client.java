@@ -102,8 +102,8 @@ final class Client {
         history.add(
                 exchange.request,
                 IntStream.range(0, receipts.size())
-                        .mapToObj(i ->
-                                new Delete(exchange.request, receipts.get(i).delivery(), handles.get(i), exchange.results.get(i)))
+                        .mapToObj(i -> new Delete(
+                                exchange.request, receipts.get(i).delivery(), handles.get(i), exchange.results.get(i)))
                         .toList());
     }
 

@@ -28,7 +28,10 @@ final class QueueFileFixture {
                 .map(property -> property.split("=", 2))
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
         context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("test", properties));
-        new QueueFiles(List.of(new SqsSection(), new OciSection(), new MnsSection()), ElasticMqConfiguration.apply(context)).initialize(context);
+        new QueueFiles(
+                        List.of(new SqsSection(), new OciSection(), new MnsSection()),
+                        ElasticMqConfiguration.apply(context))
+                .initialize(context);
         return context;
     }
 

@@ -43,7 +43,8 @@ class SchemaTest {
             Map.entry("/$defs/ociCapability/properties", "oci: {queues: [{capabilities: [{...}]}]}"),
             Map.entry("/$defs/ociConsumerGroup/properties", "oci: {queues: [{consumerGroups: [{...}]}]}"),
             Map.entry("/$defs/mnsQueue/properties", "mns: {queues: [{...}]}"),
-            Map.entry("/$defs/mnsQueue/properties/DlqPolicy/properties", "mns: {queues: [{name: a, DlqPolicy: {...}}]}"),
+            Map.entry(
+                    "/$defs/mnsQueue/properties/DlqPolicy/properties", "mns: {queues: [{name: a, DlqPolicy: {...}}]}"),
             Map.entry("/$defs/mnsTopic/properties", "mns: {topics: [{...}]}"),
             Map.entry("/$defs/mnsSubscription/properties", "mns: {topics: [{subscriptions: [{...}]}]}"),
             Map.entry(

@@ -34,9 +34,9 @@ final class Signatures {
             case SQS -> sqs(key, request, uri);
             case OCI -> oci(key, request, uri);
             case MNS ->
-                        request.headers().containsKey("x-acs-version")
-                                ? Acs3.sign(request.method(), uri, request.headers(), request.body(), key, SECRET)
-                                : mns(key, request, server);
+                request.headers().containsKey("x-acs-version")
+                        ? Acs3.sign(request.method(), uri, request.headers(), request.body(), key, SECRET)
+                        : mns(key, request, server);
         };
         RawRequest signed = request;
         for (Map.Entry<String, String> header : headers.entrySet()) {

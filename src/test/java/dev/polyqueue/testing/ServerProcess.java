@@ -151,9 +151,8 @@ public final class ServerProcess implements AutoCloseable {
             List<String> command, Path dataDirectory, int port, Map<String, String> environment) {
         Path output = Path.of("target", "server-process-" + NUMBERS.incrementAndGet() + ".log");
         try {
-            ProcessBuilder builder = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(output.toFile());
+            ProcessBuilder builder =
+                    new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
             builder.environment().keySet().removeIf(name -> name.startsWith("POLYQUEUE_"));
             builder.environment().put("POLYQUEUE_PORT", Integer.toString(port));
             builder.environment().put("POLYQUEUE_DATA_DIR", dataDirectory.toString());

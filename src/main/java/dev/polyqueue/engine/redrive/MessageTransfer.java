@@ -162,12 +162,16 @@ public class MessageTransfer {
     private List<Moved> moveToEitherKind(
             Queue source, List<MoveCandidate> messages, Destinations destinations, long now) {
         List<Message> removed = source.isFifo()
-                ? removeFifo(source, messages, now).stream().map(FifoRow::message).toList()
+                ? removeFifo(source, messages, now).stream()
+                        .map(FifoRow::message)
+                        .toList()
                 : remove(source, messages).stream()
                         .map(each -> each.row().message())
                         .toList();
         return deadLetters.redrive(
-                removed, message -> destinations.find(message.deadLetterSource()).orElseThrow(), now);
+                removed,
+                message -> destinations.find(message.deadLetterSource()).orElseThrow(),
+                now);
     }
 
     private List<Moved> moveStandard(Queue source, List<MoveCandidate> messages, Destinations destinations, long now) {

@@ -153,7 +153,8 @@ final class PushAttempts {
         Executor executor = result.outcome() == Outcome.DEAD_LETTERED ? lookups : Runnable::run;
         return READY.thenComposeAsync(ready -> messages.onCurrentQueue(() -> endIn(queue, attempt, result)), executor)
                 .exceptionallyCompose(failure -> {
-                    // Not the subscriber's fault, so it uses up no retry. If it was committed after all, the lease is gone.
+                    // Not the subscriber's fault, so it uses up no retry. If it was committed after all, the lease is
+                    // gone.
                     log.debug("Cannot push a message to the queue {}: {}", queue, failure.toString());
                     return store.postpone(attempt.lease(), push.failures(), now(push) + UNAVAILABLE_MILLIS);
                 });

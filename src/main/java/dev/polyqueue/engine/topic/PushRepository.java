@@ -145,10 +145,13 @@ class PushRepository {
                 .param("expiresAt", longs(all, Publication::expiresAt))
                 .param("tag", texts(all, each -> each.draft().tag()))
                 .param("origin", texts(all, each -> each.draft().origin()))
-                .param("attributes", bytes(all, each -> PackedAttributes.pack(each.draft().attributes())))
+                .param(
+                        "attributes",
+                        bytes(all, each -> PackedAttributes.pack(each.draft().attributes())))
                 .param("body", bytes(all, each -> each.draft().body()))
                 .update();
-        List<NewPush> pushes = adds.stream().flatMap(add -> add.pushes().stream()).toList();
+        List<NewPush> pushes =
+                adds.stream().flatMap(add -> add.pushes().stream()).toList();
         withLeases(PUSHES, pushes.stream().map(NewPush::lease).toList())
                 .param("failures", ints(pushes, NewPush::failures))
                 .update();

@@ -23,8 +23,8 @@ public final class ForeignVariables {
             "POLYQUEUE_RESET_TIMEOUT");
 
     /** What Kubernetes and Docker's links set for a service whose name begins with polyqueue. */
-    private static final Pattern SERVICE_LINK =
-            Pattern.compile("POLYQUEUE_((.+_)?(SERVICE_(HOST|PORT)|PORT_\\d+_(TCP|UDP|SCTP))(_.+)?|(\\d+_)?(NAME|ENV_.+))");
+    private static final Pattern SERVICE_LINK = Pattern.compile(
+            "POLYQUEUE_((.+_)?(SERVICE_(HOST|PORT)|PORT_\\d+_(TCP|UDP|SCTP))(_.+)?|(\\d+_)?(NAME|ENV_.+))");
 
     private static final Pattern SERVICE_ADDRESS = Pattern.compile("(tcp|udp|sctp)://.*");
 

@@ -82,9 +82,13 @@ class SubscriptionDeadLettersIT {
             TestAccount tools = test.tools;
             assertThat(tools.post("snapshots/before", "").status()).isBetween(200, 299);
             assertThat(tools.get("diagram").at("/edges/0/kind").asString()).isEqualTo("deadLetters");
-            assertThat(setPolicy(tools, "{\"DeadLetterTargetQueue\":\"missing\"}").body().toString())
+            assertThat(setPolicy(tools, "{\"DeadLetterTargetQueue\":\"missing\"}")
+                            .body()
+                            .toString())
                     .contains("must not be the subscribed queue");
-            assertThat(setPolicy(tools, "{\"DeadLetterTargetQueue\":\"other\"}").body().toString())
+            assertThat(setPolicy(tools, "{\"DeadLetterTargetQueue\":\"other\"}")
+                            .body()
+                            .toString())
                     .contains("does not exist");
             assertThat(setPolicy(tools, "{\"Enabled\":false}").status()).isEqualTo(204);
             assertThat(tools.get("topics/news").at("/subscriptions/0").has("deadLetterQueue"))
@@ -130,9 +134,8 @@ class SubscriptionDeadLettersIT {
     }
 
     private static String abandoned(CreatedAccount test) {
-        JsonNode events = test.tools
-                .get("events?topic=news&type=pushAbandoned&atLeast=1")
-                .body();
+        JsonNode events =
+                test.tools.get("events?topic=news&type=pushAbandoned&atLeast=1").body();
         return events.toString();
     }
 }

@@ -90,7 +90,9 @@ class PushIT {
 
         whileInsertsFail("publication", "topic_id", topic.id(), () -> engine.publish(topic, "x", null));
 
-        assertThat(writers(topic, first, second, fifo)).hasSize(4).containsOnly(writers(topic, fifo).get(0));
+        assertThat(writers(topic, first, second, fifo))
+                .hasSize(4)
+                .containsOnly(writers(topic, fifo).get(0));
         assertThat(engine.receive(first)).containsExactly("x", "x");
         assertThat(engine.receive(second)).containsExactly("x");
         assertThat(engine.receive(fifo)).containsExactly("x");
@@ -109,7 +111,10 @@ class PushIT {
 
         List<String> writers = writers(topic, queue);
         answer.complete(true);
-        assertThat(writers).as("a message, a publication, two pushes").hasSize(4).containsOnly(writers.get(0));
+        assertThat(writers)
+                .as("a message, a publication, two pushes")
+                .hasSize(4)
+                .containsOnly(writers.get(0));
     }
 
     @Test
@@ -119,12 +124,13 @@ class PushIT {
         Queue standard = engine.subscribed(topic, "half-a", QueueKind.STANDARD);
         Queue writtenLast = engine.subscribed(topic, "half-b", QueueKind.FIFO);
 
-        whileInsertsFail("fifo_delivery", "consumer_group_id", writtenLast.primary().id(), () -> {
-            for (int i = 0; i < 5; i++) { // more than the endpoint has room for, should a failure keep it
-                assertThatThrownBy(() -> engine.publish(topic, "failed", null))
-                        .hasStackTraceContaining("StoreUnavailable");
-            }
-        });
+        whileInsertsFail(
+                "fifo_delivery", "consumer_group_id", writtenLast.primary().id(), () -> {
+                    for (int i = 0; i < 5; i++) { // more than the endpoint has room for, should a failure keep it
+                        assertThatThrownBy(() -> engine.publish(topic, "failed", null))
+                                .hasStackTraceContaining("StoreUnavailable");
+                    }
+                });
 
         assertThat(writers(topic, standard, writtenLast)).isEmpty();
         assertThat(PUSH_SENDER.outcomes("half-a")).isEmpty();
@@ -183,7 +189,9 @@ class PushIT {
         String body = "x".repeat(500_000);
 
         engine.publish(topic, body, "raw");
-        assertThat(writers(topic, raw)).hasSize(20).containsOnly(writers(topic, raw).get(0));
+        assertThat(writers(topic, raw))
+                .hasSize(20)
+                .containsOnly(writers(topic, raw).get(0));
 
         engine.publish(topic, body, "enveloped");
         await().until(() -> PUSH_SENDER.outcomes(TestPushSender.ENVELOPED).size() == 20);

@@ -85,9 +85,7 @@ final class TopicFixture {
     private Queue queue(Topic topic, String name, QueueKind kind) {
         return server.bean(QueueService.class)
                 .create(new QueueDraft(
-                        topic.key().queue(name),
-                        kind,
-                        new QueueDefinition(PlainQueue.SETTINGS, Map.of(), Map.of())))
+                        topic.key().queue(name), kind, new QueueDefinition(PlainQueue.SETTINGS, Map.of(), Map.of())))
                 .orElseThrow();
     }
 

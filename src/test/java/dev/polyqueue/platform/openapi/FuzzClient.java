@@ -74,7 +74,8 @@ final class FuzzClient {
             switch (parameter.where()) {
                 case "path" -> path = path.replace("{" + parameter.name() + "}", parameter.value());
                 case "query" ->
-                    query.add(parameter.name() + "=" + UriUtils.encodeQueryParam(parameter.value(), StandardCharsets.UTF_8));
+                    query.add(parameter.name() + "="
+                            + UriUtils.encodeQueryParam(parameter.value(), StandardCharsets.UTF_8));
                 default -> headers.append(parameter.name() + ": " + parameter.value() + "\n");
             }
         }

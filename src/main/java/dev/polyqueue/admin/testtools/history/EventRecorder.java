@@ -149,7 +149,8 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
         List<LoggedEvent> events = new ArrayList<>();
         for (int i = 0; i < ids.size(); i++) {
             long id = ids.get(i);
-            LoggedMessage arrived = new LoggedMessage(newIds.get(i), 0, target.onTimeout() ? id : 0, "", null, List.of());
+            LoggedMessage arrived =
+                    new LoggedMessage(newIds.get(i), 0, target.onTimeout() ? id : 0, "", null, List.of());
             events.add(new LoggedEvent(EventType.DEAD_LETTERED, now, source, new LoggedMessage(id)));
             events.add(new LoggedEvent(EventType.SENT, now, destination, arrived, now, 0, ""));
         }

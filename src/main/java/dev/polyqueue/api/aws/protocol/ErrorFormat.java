@@ -34,8 +34,8 @@ public enum ErrorFormat {
         } else if (type.contains("cbor") || request.header(SMITHY_PROTOCOL) != null) {
             return CBOR;
         }
-        boolean isQuery = type.startsWith("application/x-www-form-urlencoded")
-                || ("&" + request.query()).contains("&Action=");
+        boolean isQuery =
+                type.startsWith("application/x-www-form-urlencoded") || ("&" + request.query()).contains("&Action=");
         return isQuery || REST_XML.contains(service) ? QUERY : JSON;
     }
 
@@ -54,7 +54,11 @@ public enum ErrorFormat {
                 response.contentType(QueryProtocol.CONTENT_TYPE).body(new QueryProtocol("").error(error, requestId));
             case EC2 ->
                 response.contentType(QueryProtocol.CONTENT_TYPE)
-                        .body(codeAndMessage(new XmlWriter("Response", "").open("Errors").open("Error"), error)
+                        .body(codeAndMessage(
+                                        new XmlWriter("Response", "")
+                                                .open("Errors")
+                                                .open("Error"),
+                                        error)
                                 .close("Error")
                                 .close("Errors")
                                 .element("RequestID", requestId)

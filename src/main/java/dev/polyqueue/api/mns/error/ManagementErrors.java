@@ -32,7 +32,8 @@ public final class ManagementErrors {
 
     /** The address of a subscription does not fit its {@code PushType}. */
     public static MnsException endpointOfOtherType(String pushType, String address) {
-        return new MnsException(ErrorCode.ENDPOINT_INVALID, "Not an Endpoint for the PushType " + pushType + ": " + address);
+        return new MnsException(
+                ErrorCode.ENDPOINT_INVALID, "Not an Endpoint for the PushType " + pushType + ": " + address);
     }
 
     public static MnsException fifoTopic() {
@@ -63,6 +64,10 @@ public final class ManagementErrors {
     /** @param stringToSign the text that the signature should cover */
     public static ManagementException wrongSignature(String stringToSign) {
         return new ManagementException(
-                400, "SignatureDoesNotMatch", "Specified signature does not match our calculation.", true, stringToSign);
+                400,
+                "SignatureDoesNotMatch",
+                "Specified signature does not match our calculation.",
+                true,
+                stringToSign);
     }
 }

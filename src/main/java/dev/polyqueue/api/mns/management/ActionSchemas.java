@@ -51,7 +51,9 @@ final class ActionSchemas implements OperationCustomizer, OpenApiCustomizer {
                 parameters("", argument.getParameterType()).forEach(operation::addParametersItem);
             }
         }
-        for (MediaType json : operation.getResponses().get("200").getContent().values()) {
+        for (MediaType json : Objects.requireNonNull(operation.getResponses().get("200"))
+                .getContent()
+                .values()) {
             Schema<?> result = new JsonSchema().typesItem("object").addProperty("Data", json.getSchema());
             json.setSchema(new JsonSchema()
                     .addAllOfItem(new JsonSchema().$ref(Components.COMPONENTS_SCHEMAS_REF + SUCCESS))
@@ -105,7 +107,8 @@ final class ActionSchemas implements OperationCustomizer, OpenApiCustomizer {
                 schema.getProperties().forEach((name, member) -> members.put(StringUtils.capitalize(name), member));
                 List<String> required = Objects.requireNonNullElse(schema.getRequired(), List.of());
                 schema.setProperties(members);
-                schema.setRequired(required.stream().map(StringUtils::capitalize).toList());
+                schema.setRequired(
+                        required.stream().map(StringUtils::capitalize).toList());
             }
         }
     }

@@ -43,13 +43,14 @@ class TagService {
             return Tags.check(after);
         };
         for (String name : new TreeSet<>(resources.resourceId())) { // all requests lock in the same order
-            switch (resources.resourceType()) {
-                case QUEUE ->
-                    queues.change(caller.queueKey(name), queue -> queue.withTags(change.apply(queue.tags())))
-                            .orElseThrow(MnsErrors::noQueue);
-                case TOPIC ->
-                    topics.change(caller.topicKey(name), topic -> topic.withTags(change.apply(topic.tags())))
-                            .orElseThrow(MnsErrors::noTopic);
+            if (resources.resourceType() == ResourceType.QUEUE) {
+                if (queues.change(caller.queueKey(name), queue -> queue.withTags(change.apply(queue.tags())))
+                        .isEmpty()) {
+                    throw MnsErrors.noQueue();
+                }
+            } else if (topics.change(caller.topicKey(name), topic -> topic.withTags(change.apply(topic.tags())))
+                    .isEmpty()) {
+                throw MnsErrors.noTopic();
             }
         }
     }

@@ -46,8 +46,8 @@ class MnsDeadLetterFormat implements DeadLetterFormat {
     private static NewMessage moved(Message message, Map<String, String> system, Queue queue) {
         MessageContent content = new MessageContent(
                 message.body(), new Attributes(message.attributes().user(), system));
-        String group =
-                Objects.requireNonNullElse(MessageContent.messageGroupId(message.attributes()), Ids.ofMessage(message.id()));
+        String group = Objects.requireNonNullElse(
+                MessageContent.messageGroupId(message.attributes()), Ids.ofMessage(message.id()));
         return content.toMessage(0, MessageContent.priority(message), queue.isFifo() ? group : null);
     }
 }

@@ -140,7 +140,8 @@ record DeclaredSubscription(
                 existing -> Change.of(
                         existing.definition(),
                         byKey,
-                        () -> topics.changeSubscription(topic, draft.name(), before -> SectionReader.applyAll(byKey, before))
+                        () -> topics.changeSubscription(
+                                        topic, draft.name(), before -> SectionReader.applyAll(byKey, before))
                                 .flatMap(this::in)),
                 MnsErrors::unavailable);
         if (!isSame(present.endpoint(), draft.endpoint())) {

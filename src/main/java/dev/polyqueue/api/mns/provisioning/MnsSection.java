@@ -96,7 +96,9 @@ public final class MnsSection implements DialectSection {
         public void check(EngineServices engine, Problems problems) {
             for (DeclaredQueue queue : queues.values()) {
                 queue.checkPolicy(
-                        key -> queues.containsKey(key) || engine.queues().find(key).isPresent(), problems);
+                        key -> queues.containsKey(key)
+                                || engine.queues().find(key).isPresent(),
+                        problems);
             }
             checkSizes(
                     key -> engine.queues().find(key).map(Queue::definition),
@@ -105,7 +107,9 @@ public final class MnsSection implements DialectSection {
             topics.values().stream()
                     .flatMap(topic -> topic.subscriptions.stream())
                     .forEach(subscription -> subscription.checkDeadLetterQueue(
-                            key -> queues.containsKey(key) || engine.queues().find(key).isPresent(), problems));
+                            key -> queues.containsKey(key)
+                                    || engine.queues().find(key).isPresent(),
+                            problems));
         }
 
         /**
@@ -169,7 +173,9 @@ public final class MnsSection implements DialectSection {
         private static final String TAGS = "tags";
         private static final String SUBSCRIPTIONS = "subscriptions";
         private static final List<String> KEYS = Stream.of(
-                        SectionReader.OWN_KEYS, XmlBinder.elementNames(TopicAttributes.class), List.of(TAGS, SUBSCRIPTIONS))
+                        SectionReader.OWN_KEYS,
+                        XmlBinder.elementNames(TopicAttributes.class),
+                        List.of(TAGS, SUBSCRIPTIONS))
                 .flatMap(List::stream)
                 .toList();
 

@@ -31,7 +31,9 @@ public record QueueAttributes(
         @Range(min = Limits.MIN_MESSAGE_BYTES, max = Limits.MAX_MESSAGE_BYTES) @Nullable
         Integer maximumMessageSize,
 
-        @Range(min = Limits.MIN_RETENTION, max = 1_296_000) @Range(min = Limits.MIN_RETENTION, max = Limits.MAX_RETENTION, groups = StrictRetention.class) @Nullable
+        @Range(min = Limits.MIN_RETENTION, max = 1_296_000)
+        @Range(min = Limits.MIN_RETENTION, max = Limits.MAX_RETENTION, groups = StrictRetention.class)
+        @Nullable
         Integer messageRetentionPeriod,
 
         @Range(min = 1, max = Limits.MAX_VISIBILITY_TIMEOUT) @Nullable

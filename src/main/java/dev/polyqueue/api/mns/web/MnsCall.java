@@ -145,7 +145,9 @@ final class MnsCall extends AlibabaCall {
                 .header("Server", "AliyunMQS")
                 .header("x-mns-response-format", "xml")
                 .header("x-mns-account-type", "")
-                .header("x-mns-netty-total-time", Long.toString(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun)))
+                .header(
+                        "x-mns-netty-total-time",
+                        Long.toString(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun)))
                 .header("x-mns-threadpool-wait-time", "0");
         if (body instanceof SigningCertificate certificate) {
             response.contentType(SigningCertificate.CONTENT_TYPE)

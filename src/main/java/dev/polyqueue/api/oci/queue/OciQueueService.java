@@ -157,7 +157,8 @@ public class OciQueueService {
     /** Deletes a queue at once, whatever is being done with it. */
     @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
     public void delete(OciQueue queue) {
-        Work work = workRequests.accept(queue.account(), OperationType.DELETE_QUEUE).immediately();
+        Work work =
+                workRequests.accept(queue.account(), OperationType.DELETE_QUEUE).immediately();
         if (queue.lifecycle().isDeleted(work.acceptedAt())) { // but no lookup has removed it yet
             resources.remove(queue);
         } else {

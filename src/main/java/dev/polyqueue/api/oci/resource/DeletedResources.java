@@ -73,24 +73,20 @@ class DeletedResources {
 
     /** The given queues, followed by the deleted ones of the account that have other OCIDs. */
     Stream<OciQueue> addToQueues(String account, List<OciQueue> existing) {
-        return distinct(
-                existing,
-                deletions(account).flatMap(deletion -> {
-                    OciQueue queue = lastState(deletion);
-                    return queue.id().equals(deletion.resourceId()) ? Stream.of(queue) : Stream.empty();
-                }));
+        return distinct(existing, deletions(account).flatMap(deletion -> {
+            OciQueue queue = lastState(deletion);
+            return queue.id().equals(deletion.resourceId()) ? Stream.of(queue) : Stream.empty();
+        }));
     }
 
     /** Like {@link #addToQueues}. Consumer groups are deleted by themselves or with their queue. */
     Stream<OciConsumerGroup> addToConsumerGroups(String account, List<OciConsumerGroup> existing) {
-        return distinct(
-                existing,
-                deletions(account).flatMap(deletion -> {
-                    OciQueue queue = lastState(deletion);
-                    return queue.allConsumerGroups().stream()
-                            .filter(consumerGroup -> queue.id().equals(deletion.resourceId())
-                                    || consumerGroup.id().equals(deletion.resourceId()));
-                }));
+        return distinct(existing, deletions(account).flatMap(deletion -> {
+            OciQueue queue = lastState(deletion);
+            return queue.allConsumerGroups().stream()
+                    .filter(consumerGroup -> queue.id().equals(deletion.resourceId())
+                            || consumerGroup.id().equals(deletion.resourceId()));
+        }));
     }
 
     private Stream<Deletion> deletions(String account) {

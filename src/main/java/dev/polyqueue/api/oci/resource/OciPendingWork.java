@@ -42,7 +42,8 @@ class OciPendingWork implements PendingWork {
     private static Revision finished(Queue queue) {
         Revision revision = Revision.of(queue)
                 .withDefinition(queue.definition()
-                        .withAttributes(ResourceAttributes.finished(queue.definition().attributes())));
+                        .withAttributes(
+                                ResourceAttributes.finished(queue.definition().attributes())));
         for (ConsumerGroup consumerGroup : queue.consumerGroups()) {
             var definition = consumerGroup.definition();
             revision = revision.withConsumerGroup(

@@ -21,7 +21,8 @@ import org.springframework.stereotype.Repository;
 @Repository
 class DeadLetterRepository {
 
-    // Of a message group, only the first message is ever received. Unless last_sequence has reached it, it has not been.
+    // Of a message group, only the first message is ever received. Unless last_sequence has reached it, it has not
+    // been.
     private static final String ANY_DUE = """
             SELECT source.position
             FROM unnest(:consumerGroupId::int4[], :kind::text[], :receives::int4[], :retention::int8[], :now::int8[])
@@ -90,7 +91,9 @@ class DeadLetterRepository {
     /** The routes on which a dead letter is due. Of a FIFO queue, it may read all message groups that are ready. */
     List<DeadLetterRoute> withDue(List<DeadLetterRoute> routes, Times times) {
         return jdbc.sql(ANY_DUE)
-                .param("consumerGroupId", ints(routes, route -> route.source().primary().id()))
+                .param(
+                        "consumerGroupId",
+                        ints(routes, route -> route.source().primary().id()))
                 .param("kind", texts(routes, route -> route.source().kind().name()))
                 .param("receives", ints(routes, route -> route.target().maxReceiveCount()))
                 .param("retention", longs(routes, DeadLetterRepository::retention))
@@ -130,12 +133,16 @@ class DeadLetterRepository {
     /** Adds messages to standard queues, where they are visible at once. */
     void insert(List<Arrival> rows, long now) {
         jdbc.sql(INSERT)
-                .param("consumerGroupId", ints(rows, row -> row.queue().primary().id()))
+                .param(
+                        "consumerGroupId",
+                        ints(rows, row -> row.queue().primary().id()))
                 .param("bucket", ints(rows, row -> row.message().bucket()))
                 .param("id", longs(rows, Arrival::id))
                 .param("sentAt", longs(rows, Arrival::sentAt))
                 .param("source", texts(rows, Arrival::source))
-                .param("attributes", bytes(rows, row -> PackedAttributes.pack(row.message().attributes())))
+                .param(
+                        "attributes",
+                        bytes(rows, row -> PackedAttributes.pack(row.message().attributes())))
                 .param("body", bytes(rows, row -> row.message().body()))
                 .param("now", now)
                 .update();

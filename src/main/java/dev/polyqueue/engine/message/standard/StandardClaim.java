@@ -127,7 +127,9 @@ final class StandardClaim {
         }
         List<DeliveryKey> keys = choose(locked, wanted);
         return bucketing == Bucketing.NONE
-                ? keys.stream().sorted(Comparator.comparingLong(DeliveryKey::id)).toList()
+                ? keys.stream()
+                        .sorted(Comparator.comparingLong(DeliveryKey::id))
+                        .toList()
                 : keys;
     }
 

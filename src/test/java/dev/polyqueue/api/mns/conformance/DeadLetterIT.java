@@ -120,7 +120,8 @@ class DeadLetterIT {
             succeeded(account.tools().post("clock/resume", "{}"));
             account.send("source", null, "x");
             String handle = account.receiveOne("source").getReceiptHandle();
-            FutureTask<Message> poll = new FutureTask<>(() -> account.sdk("dead").popMessage(30));
+            FutureTask<Message> poll =
+                    new FutureTask<>(() -> account.sdk("dead").popMessage(30));
             new Thread(poll).start();
             account.tools().awaitWaitingReceive(TestServer.shared());
 
@@ -239,7 +240,9 @@ class DeadLetterIT {
 
             assertThat(refused.status()).isEqualTo(400);
             assertThat(refused.at("/message").stringValue()).contains("The DeadLetterTargetQueue none does not exist");
-            assertThat(succeeded(account.console("GET", "source", "", "")).body().hasNonNull("deadLetterQueue"))
+            assertThat(succeeded(account.console("GET", "source", "", ""))
+                            .body()
+                            .hasNonNull("deadLetterQueue"))
                     .isFalse();
             assertThat(account.console("GET", "dead", "", "").at("/tags").propertyNames())
                     .containsExactly("c");

@@ -57,13 +57,15 @@ class FifoIT {
 
         assertThat(List.of(peeked, first))
                 .allSatisfy(messages -> assertThat(messages)
-                        .extracting(Message::getMessageGroupId, Message::getMessageBodyAsRawString, Message::getPriority)
+                        .extracting(
+                                Message::getMessageGroupId, Message::getMessageBodyAsRawString, Message::getPriority)
                         .containsExactly(tuple("a", "same", 8), tuple("b", "other", 8)));
         assertThat(account.peek("q")).isEmpty();
         assertThat(account.receive("q")).isEmpty();
         assertThat(account.counts("q")).containsExactly(1L, 2L, 0L);
         queue.batchDeleteMessage(first.stream().map(Message::getReceiptHandle).toList());
-        assertThat(account.receiveOne("q").getMessageId()).isNotEqualTo(first.get(0).getMessageId());
+        assertThat(account.receiveOne("q").getMessageId())
+                .isNotEqualTo(first.get(0).getMessageId());
     }
 
     @Test

@@ -125,7 +125,8 @@ public record Management(Style style, String url, String keyId, String secret) {
         values.forEach(style == Style.CORE_GET ? request::putQueryParameter : request::putBodyParameter);
         DefaultAcsClient client = new DefaultAcsClient(DefaultProfile.getProfile("cn-hangzhou", keyId, secret));
         try {
-            return JsonMapper.shared().readTree(client.getCommonResponse(request).getData());
+            return JsonMapper.shared()
+                    .readTree(client.getCommonResponse(request).getData());
         } finally {
             client.shutdown();
         }

@@ -82,11 +82,16 @@ class ManagementAccessIT {
         Instant now = Instant.now();
 
         Map.of(
-                        list, "MissingAccessKeyId",
-                        signed + "yesterday", "InvalidTimeStamp.Format",
-                        signed + now.minus(Duration.ofMinutes(16)), "InvalidTimeStamp.Expired",
-                        signed + now.plus(Duration.ofMinutes(20)), "InvalidTimeStamp.Expired",
-                        signed + now.minus(Duration.ofMinutes(10)), "SignatureDoesNotMatch")
+                        list,
+                        "MissingAccessKeyId",
+                        signed + "yesterday",
+                        "InvalidTimeStamp.Format",
+                        signed + now.minus(Duration.ofMinutes(16)),
+                        "InvalidTimeStamp.Expired",
+                        signed + now.plus(Duration.ofMinutes(20)),
+                        "InvalidTimeStamp.Expired",
+                        signed + now.minus(Duration.ofMinutes(10)),
+                        "SignatureDoesNotMatch")
                 .forEach((target, code) ->
                         assertThat(http.send(http.bare(target)).body()).contains("\"Code\":\"" + code + "\""));
     }
@@ -158,7 +163,14 @@ class ManagementAccessIT {
         String topic = "TopicName=team-dead";
         as("TEAM").refuses(403, "AccessDenied", "Subscribe", topic, subscription, "PushType=queue", "Endpoint=bills");
         as("OWNER")
-                .refuses(403, "AccessDenied", "Subscribe", topic, subscription, "PushType=http", "Endpoint=http://[::1]/");
+                .refuses(
+                        403,
+                        "AccessDenied",
+                        "Subscribe",
+                        topic,
+                        subscription,
+                        "PushType=http",
+                        "Endpoint=http://[::1]/");
     }
 
     @Test
@@ -186,7 +198,8 @@ class ManagementAccessIT {
     }
 
     private static String[] withPolicy(List<String> parameters, String target) {
-        String policy = "DlqPolicy={\"Enabled\":true,\"MaxReceiveCount\":1,\"DeadLetterTargetQueue\":\"" + target + "\"}";
+        String policy =
+                "DlqPolicy={\"Enabled\":true,\"MaxReceiveCount\":1,\"DeadLetterTargetQueue\":\"" + target + "\"}";
         return Stream.concat(parameters.stream(), Stream.of(policy)).toArray(String[]::new);
     }
 

@@ -130,7 +130,8 @@ class ManagementIT {
                  'MessageRetentionPeriod':345600,'VisibilityTimeout':45,'PollingWaitSeconds':0,'ActiveMessages':0,
                  'InactiveMessages':0,'DelayMessages':0,'LoggingEnabled':false,'DlqPolicy':{'Enabled':false},'Tags':[]}""");
         assertThat(queue.get("CreateTime").longValue() * 1000)
-                .isEqualTo(sdk.getQueueRef("old").getAttributes().getCreateTime().getTime());
+                .isEqualTo(
+                        sdk.getQueueRef("old").getAttributes().getCreateTime().getTime());
 
         api.call("SetQueueAttributes", "QueueName=old", "DelaySeconds=7");
         assertThat(sdk.getQueueRef("old").getAttributes().getDelaySeconds()).isEqualTo(7);
@@ -260,8 +261,10 @@ class ManagementIT {
                 "Subscribe", "TopicName=b", "SubscriptionName=" + type, "PushType=" + type, "Endpoint=" + endpoint));
 
         assertThat(subscriptions()).hasSize(9).startsWith("old", "alisms");
-        endpoints.keySet().forEach(type -> assertThat(subscriptions("EndpointType=" + type))
-                .containsExactly(type));
+        endpoints
+                .keySet()
+                .forEach(type ->
+                        assertThat(subscriptions("EndpointType=" + type)).containsExactly(type));
         assertThat(subscriptions("TopicName=b", "SubscriptionName=e")).containsExactly("email", "eventbus");
         assertThat(subscriptions("EndpointType=queue", "EndpointValue=q")).containsExactly("old");
         assertThat(subscriptions("EndpointValue=app-key")).containsExactly("mpush");
@@ -424,7 +427,9 @@ class ManagementIT {
         assertThat(sdk.getTopicRef("t").getAttribute().getMaxMessageSize()).isEqualTo(4096);
 
         String[] names = {topic, "SubscriptionName=s"};
-        String[] endpoint = {"PushType=http", "Endpoint=http://localhost:1/x", "MessageTag=tf", "NotifyContentFormat=JSON"};
+        String[] endpoint = {
+            "PushType=http", "Endpoint=http://localhost:1/x", "MessageTag=tf", "NotifyContentFormat=JSON"
+        };
         terraform.call("Subscribe", with(with(names, endpoint), policy("dead", "null")));
         String kept = "{'Endpoint':'http://localhost:1/x','FilterTag':'tf','NotifyContentFormat':'JSON','TopicOwner':'"
                 + account.number + "'}";

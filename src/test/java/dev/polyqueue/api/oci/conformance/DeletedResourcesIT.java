@@ -52,9 +52,12 @@ class DeletedResourcesIT {
         assertThat(queue.getVisibilityInSeconds()).isEqualTo(45);
         assertThat(queue.getFreeformTags()).isEqualTo(Map.of("team", "shop"));
         assertThat(account.queues()).containsExactly("OCI orders");
-        Oci.assertError(404, "NotAuthorizedOrNotFound", () -> Oci.shared() // as another tenancy
-                .admin()
-                .getQueue(GetQueueRequest.builder().queueId(bills).build()));
+        Oci.assertError(
+                404,
+                "NotAuthorizedOrNotFound",
+                () -> Oci.shared() // as another tenancy
+                        .admin()
+                        .getQueue(GetQueueRequest.builder().queueId(bills).build()));
     }
 
     @Test

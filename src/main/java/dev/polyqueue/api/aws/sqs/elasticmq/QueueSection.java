@@ -79,7 +79,8 @@ record QueueSection(Config config, Findings findings) {
             String reason = written.matches("[\\d.]+") && seconds == time.toSeconds()
                     ? "has no unit, and so is in milliseconds, as in ElasticMQ"
                     : "is not a whole number of seconds from 0 to " + max;
-            findings.warn(config.getValue(key), "%s = %s %s; using %d seconds".formatted(key, written, reason, seconds));
+            findings.warn(
+                    config.getValue(key), "%s = %s %s; using %d seconds".formatted(key, written, reason, seconds));
         }
         return seconds;
     }

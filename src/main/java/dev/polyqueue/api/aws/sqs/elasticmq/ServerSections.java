@@ -74,7 +74,8 @@ final class ServerSections {
             return value;
         }
         String used = defaults.getString(key);
-        findings.warn(config.getValue(key), "%s must be %s, not \"%s\"; using %s".formatted(key, description, value, used));
+        findings.warn(
+                config.getValue(key), "%s must be %s, not \"%s\"; using %s".formatted(key, description, value, used));
         return used;
     }
 
@@ -82,7 +83,8 @@ final class ServerSections {
         warnIfChanged("rest-sqs.enabled", "SQS is always served");
         warnIfChanged("rest-stats.bind-port", "statistics are on every port; see POLYQUEUE_ADDITIONAL_PORTS");
         warnIfChanged("queues-storage.enabled", "queues are always in PostgreSQL, and ElasticMQ's data is not read");
-        warnIfChanged("messages-storage.enabled", "messages are always in PostgreSQL, and ElasticMQ's data is not read");
+        warnIfChanged(
+                "messages-storage.enabled", "messages are always in PostgreSQL, and ElasticMQ's data is not read");
         warnIfChanged("messages-storage.prune-data-on-init", "messages survive a restart");
         warnIfChanged("rest-sqs.sqs-limits", "Amazon's limits always apply");
     }

@@ -51,7 +51,8 @@ record MessageAttribute(
                     value.dataType(),
                     value.stringValue() == null ? null : Utf8Text.of(value.stringValue()),
                     value.binaryValue(),
-                    !value.stringListValues().isEmpty() || !value.binaryListValues().isEmpty());
+                    !value.stringListValues().isEmpty()
+                            || !value.binaryListValues().isEmpty());
             attributes.add(attribute);
             if (QueryMap.repeats(values, name)) {
                 attributes.add(attribute);

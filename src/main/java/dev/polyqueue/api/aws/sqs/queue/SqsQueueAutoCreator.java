@@ -39,7 +39,9 @@ class SqsQueueAutoCreator {
      * @throws AwsException that the queue does not exist, if this is switched off or the caller could not create it itself
      */
     Queue create(QueueKey key, AwsCaller caller) {
-        if (!enabled || !QueueNames.isValid(key.name(), QueueNames.kindOf(key.name())) || !access.mayCreate(caller, key)) {
+        if (!enabled
+                || !QueueNames.isValid(key.name(), QueueNames.kindOf(key.name()))
+                || !access.mayCreate(caller, key)) {
             throw SqsError.QUEUE_DOES_NOT_EXIST.exception();
         }
         return create(key, template);

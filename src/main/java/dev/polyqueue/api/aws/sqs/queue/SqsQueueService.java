@@ -225,7 +225,8 @@ public class SqsQueueService {
 
     CompletableFuture<GetQueueAttributesResult> getAttributes(GetQueueAttributesRequest request, AwsCaller caller) {
         Queue queue = finder.find(request, caller);
-        return attributes(queue, QueueAttribute.named(request.attributeNames())).thenApply(GetQueueAttributesResult::new);
+        return attributes(queue, QueueAttribute.named(request.attributeNames()))
+                .thenApply(GetQueueAttributesResult::new);
     }
 
     /** All attributes of a queue, as GetQueueAttributes returns them. Checks nobody's rights. */

@@ -44,7 +44,8 @@ final class ServiceSignals {
      */
     static @Nullable String otherService(ApiRequest request) {
         String authorization = request.header("Authorization");
-        if (authorization != null && (!authorization.startsWith("AWS") || authorization.contains("/sqs/aws4_request"))) {
+        if (authorization != null
+                && (!authorization.startsWith("AWS") || authorization.contains("/sqs/aws4_request"))) {
             return null; // nearly all requests end here
         }
         String signed = group(SCOPE, authorization != null ? authorization : request.query());

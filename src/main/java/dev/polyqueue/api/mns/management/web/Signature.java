@@ -65,7 +65,8 @@ sealed interface Signature {
         }
 
         private String stringToSign(boolean withEmptyValues) {
-            SortedMap<String, String> signed = new TreeMap<>(request.parameters().all());
+            SortedMap<String, String> signed =
+                    new TreeMap<>(request.parameters().all());
             signed.remove(SIGNATURE);
             signed.values().removeIf(value -> value.isEmpty() && !withEmptyValues);
             return request.method() + "&%2F&" + encode(canonical(signed));
@@ -95,10 +96,11 @@ sealed interface Signature {
         static Acs3 of(SignedRequest request) {
             Matcher header = FORM.matcher(request.header(HttpHeaders.AUTHORIZATION));
             if (!header.matches()) {
-                throw ManagementErrors.incompleteSignature(
-                        "The Authorization header must have " + ALGORITHM + ", Credential, SignedHeaders and Signature");
+                throw ManagementErrors.incompleteSignature("The Authorization header must have " + ALGORITHM
+                        + ", Credential, SignedHeaders and Signature");
             }
-            List<String> signed = Stream.of(header.group(2).split(";")).distinct().toList();
+            List<String> signed =
+                    Stream.of(header.group(2).split(";")).distinct().toList();
             for (String name : List.of("host", ManagementCall.ACTION_HEADER, DATE, ManagementCall.VERSION_HEADER)) {
                 if (!signed.contains(name) || request.header(name).isEmpty()) {
                     throw ManagementErrors.incompleteSignature("The header " + name + " must be present and signed");

@@ -171,7 +171,9 @@ class ElasticMqConfigurationTest {
     @Test
     void includesAndSubstitutionsWorkInAnyEncoding() throws IOException {
         Files.writeString(
-                folder.resolve("more.conf"), "# für alle\nqueues.included.delay = ${wait}", StandardCharsets.ISO_8859_1);
+                folder.resolve("more.conf"),
+                "# für alle\nqueues.included.delay = ${wait}",
+                StandardCharsets.ISO_8859_1);
         JsonNode queues = start("include \"more.conf\"\nwait = 2m\nqueues.own = ${queues.included}");
         assertThat(queues.findValuesAsString("name")).containsExactlyInAnyOrder("included", "own");
         assertThat(queues.findValuesAsString("DelaySeconds")).containsExactly("120", "120");

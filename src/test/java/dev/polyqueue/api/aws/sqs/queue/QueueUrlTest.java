@@ -105,6 +105,16 @@ class QueueUrlTest {
 
     private static SqsSettings settings(UrlStyle style, boolean forwarded, @Nullable String base) {
         return new SqsSettings(
-                "us-east-1", false, "000000000000", base, style, forwarded, List.of("*"), List.of(), 120_000, false, false);
+                "us-east-1",
+                false,
+                "000000000000",
+                base,
+                style,
+                forwarded,
+                List.of("*"),
+                List.of(),
+                120_000,
+                false,
+                false);
     }
 }

@@ -100,7 +100,17 @@ class SqsCallTest {
         assertThat(call().region()).isEqualTo("elasticmq");
 
         settings = new SqsSettings(
-                "eu-west-1", true, "000000000000", null, UrlStyle.PATH, false, List.of("*"), List.of(), 120_000, false, false);
+                "eu-west-1",
+                true,
+                "000000000000",
+                null,
+                UrlStyle.PATH,
+                false,
+                List.of("*"),
+                List.of(),
+                120_000,
+                false,
+                false);
         assertThat(call().region()).isEqualTo("eu-west-1");
     }
 
