@@ -35,7 +35,12 @@ export CURL_HOME=${CURL_HOME:-$home/init-scripts} WGETRC=${WGETRC:-$home/init-sc
 read -rd '' -a options <<<"${JAVA_OPTS:-}" || true
 settings=()
 if (($# > 0)) && [[ $1 != -* ]]; then
-  echo "Ignoring the command \"$1 ...\", as LocalStack does. To run it in place of the server, make it the entry point." >&2
+  # Without its keys file, for example, the server would be open
+  if [[ " $*" =~ [[:space:]](--|-D)?((polyqueue|server|spring|management)\.[^[:space:]=]+)= ]]; then
+    echo "The command must consist only of options, such as --${BASH_REMATCH[2]}=..., but begins with \"${1%%[ =]*}\"." >&2
+    exit 1
+  fi
+  echo "Ignoring the command \"${1%% *} ...\", as LocalStack does. To run it in place of the server, make it the entry point." >&2
   set --
 fi
 for argument; do

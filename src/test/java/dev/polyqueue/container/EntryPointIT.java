@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The image's entry point, ports and init scripts as plain processes, for machines without Docker. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the entry point is for the image")
@@ -102,6 +104,27 @@ class EntryPointIT {
             assertThat(server.output().substring(server.output().indexOf("\nReady.\n")))
                     .doesNotContain("ERROR", "WARN");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            start                                             | 0 | Ignoring the command
+            curl,http://polyqueue.test/?a=b                   | 0 | Ignoring the command
+            java,-jar,app.jar,--polyqueue.keys-file=secret    | 1 | --polyqueue.keys-file=...
+            sh,-c,java -Dpolyqueue.tls.key=secret -jar app.jar | 1 | --polyqueue.tls.key=...
+            polyqueue.database.password=secret                | 1 | --polyqueue.database.password=...
+            serve,--server.address=secret                     | 1 | --server.address=...
+            """)
+    void aCommandIsIgnoredUnlessItHasASetting(String arguments, int status, String message) throws Exception {
+        executable("bin/java", "#!/bin/sh");
+        ProcessBuilder builder =
+                new ProcessBuilder(("docker/docker-entrypoint.sh," + arguments).split(",")).redirectErrorStream(true);
+        builder.environment().put("PATH", directory.resolve("bin") + ":" + System.getenv("PATH"));
+
+        Process process = builder.start();
+
+        assertThat(process.inputReader().readLine()).contains(message).doesNotContain("secret");
+        assertThat(process.waitFor()).isEqualTo(status);
     }
 
     /** A {@code java} that runs the compiled classes in place of the jar, and without the cache that only the image has. */

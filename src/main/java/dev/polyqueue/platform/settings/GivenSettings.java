@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.text.similarity.LevenshteinDistance;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -23,6 +24,9 @@ final class GivenSettings {
             List.of("server.", "spring.", "logging.", "management.", "springdoc.", "info.");
 
     private static final Set<String> SWITCHES = Set.of("debug", "trace");
+
+    /** Spares most variables the comparisons. A misspelled prefix still has one of its halves. */
+    private static final Pattern RESEMBLES_OURS = Pattern.compile("^POL|QU", Pattern.CASE_INSENSITIVE);
 
     private final Supplier<List<KnownSetting>> known;
 
@@ -57,7 +61,7 @@ final class GivenSettings {
         for (String name : new TreeSet<>(names)) {
             if (isOurs(name)) { // Docker allows dots in names
                 refuseUnknown(name, () -> VARIABLE, "");
-            } else if (name.toUpperCase(Locale.ROOT).contains("QU") // spares most variables the comparisons
+            } else if (RESEMBLES_OURS.matcher(name).find()
                     && known.get().stream().noneMatch(setting -> setting.matchesVariable(name))) {
                 refuseNearMiss(name);
                 if (isOurs(name, '_')) {
@@ -70,7 +74,7 @@ final class GivenSettings {
     }
 
     private void refuseNearMiss(String name) {
-        String upper = name.toUpperCase(Locale.ROOT);
+        String upper = name.toUpperCase(Locale.ROOT).replace('-', '_');
         List<String> candidates = known.get().stream()
                 .flatMap(KnownSetting::variables)
                 .filter(variable -> NearMisses.isAboutSecurity(upper) || NearMisses.isNear(upper, variable))

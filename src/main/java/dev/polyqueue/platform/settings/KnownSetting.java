@@ -100,9 +100,12 @@ record KnownSetting(String key, RecordComponent component, Parameter parameter) 
         return matches;
     }
 
-    /** Whether the environment variable denotes this setting, ignoring case as Spring Boot does. */
+    /** Whether the environment variable denotes this setting. In mixed case, Spring Boot would not always read it. */
     boolean matchesVariable(String variable) {
         String upper = variable.toUpperCase(Locale.ROOT);
+        if (!variable.equals(upper) && !variable.equals(variable.toLowerCase(Locale.ROOT))) {
+            return false;
+        }
         if (kind() == Kind.ONE && !key.contains(ANY_INDEX)) {
             return variables().anyMatch(upper::equals);
         }

@@ -11,14 +11,17 @@ final class NearMisses {
     private static final String PREFIX = "POLYQUEUE";
 
     /** What restricts access. A server that ignored it would be open, although its operator believes it is not. */
-    private static final Pattern SECURITY = Pattern.compile(
-            PREFIX + "_(((SQS|OCI|MNS)_)?KEY.*|(TLS|SSL|OIDC|AUTH|USERS|CONSOLE_PASSWORD|CONSOLE_USER)(_.*)?)");
+    private static final Pattern SECURITY = Pattern.compile(PREFIX + "_(((SQS|OCI|MNS)_)?KEY.*"
+            + "|(TLS|SSL|OIDC|OAUTH2?|AUTH|AUTHENTICATION|LOGINS?|USERS|CONSOLE_PASSWORD|CONSOLE_USER)(_.*)?)");
+
+    /** Words that people add to a name to turn something on or off, as in {@code POLYQUEUE_CONSOLE_ENABLED}. */
+    private static final Pattern SWITCH = Pattern.compile("_(ENABLED?|DISABLED?|REQUIRED?|NO|MODE|READ_?ONLY)(?=_|$)");
 
     private NearMisses() {}
 
     /** Whether the variable is about access, however far it is from any setting. */
     static boolean isAboutSecurity(String variable) {
-        return SECURITY.matcher(variable).matches();
+        return SECURITY.matcher(withoutSwitches(variable)).matches();
     }
 
     /** @param setting the variable of a setting */
@@ -26,9 +29,15 @@ final class NearMisses {
         String given = variable.replace("_", "");
         String meant = setting.replace("_", "").substring(PREFIX.length());
         if (variable.startsWith(PREFIX + "_")) {
-            return isMisspelled(given.substring(PREFIX.length()), meant) || hasOnlyWordsOf(variable, setting);
+            return isMisspelled(given.substring(PREFIX.length()), meant)
+                    || hasOnlyWordsOf(variable, setting)
+                    || withoutSwitches(variable).equals(setting);
         }
         return given.endsWith(meant) && distance(given.substring(0, given.length() - meant.length()), PREFIX) <= 2;
+    }
+
+    private static String withoutSwitches(String variable) {
+        return SWITCH.matcher(variable).replaceAll("");
     }
 
     /** One mistake for every five letters, but at least one, or two letters that are swapped. */

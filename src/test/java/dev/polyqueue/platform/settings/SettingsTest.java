@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.polyqueue.PolyqueueApplication;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +42,12 @@ class SettingsTest {
         "POLYQUEUE_CORS_ORIGINS, POLYQUEUE_SQS_CORS_ORIGINS",
         "POLYQUE_KEYS_FILE, POLYQUEUE_KEYS_FILE",
         "POLY_QUEUE_KEYS_FILE, POLYQUEUE_KEYS_FILE",
+        "POLYQEUE_KEYS_FILE, POLYQUEUE_KEYS_FILE",
+        "POLYQUEUE-KEYS-FILE, POLYQUEUE_KEYS_FILE",
+        "POLYQUEUE_Keys_File, POLYQUEUE_KEYS_FILE",
+        "POLYQUEUE_CONSOLE_ENABLED, POLYQUEUE_CONSOLE",
+        "POLYQUEUE_CONSOLE_READ_ONLY, POLYQUEUE_CONSOLE",
+        "POLYQUEUE_DISABLE_TEST_TOOLS, POLYQUEUE_TEST_TOOLS",
     })
     void aNearMissIsRefusedWithTheMostSimilarOne(String variable, String meant) {
         assertThatThrownBy(() -> settings.check(variables(Map.of(variable, "1"))))
@@ -49,7 +57,17 @@ class SettingsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"POLYQUEUE_FOO", "POLYQUEUE_SQS_FOO", "POLYQUEUE_SQS", "POLYQUEUE_", "POLYQUEUE_HOST"})
+    @ValueSource(
+            strings = {
+                "POLYQUEUE_FOO",
+                "POLYQUEUE_SQS_FOO",
+                "POLYQUEUE_SQS",
+                "POLYQUEUE_",
+                "POLYQUEUE_HOST",
+                "POLYQUEUE_ENABLED",
+                "POLYQUEUE_ACCESS_KEY",
+                "POLYQUEUE_CONSOLE_URL"
+            })
     void anyOtherUnknownVariableIsAWarning(String variable) {
         assertThat(settings.check(variables(Map.of(variable, "secret", "MY_QUEUE_PORT", "1"))))
                 .containsExactly("Ignoring the environment variable " + variable
@@ -64,6 +82,9 @@ class SettingsTest {
                 "POLYQUEUE_SQS_KEY_ID",
                 "POLYQUEUE_TLS_CERT",
                 "POLYQUEUE_SSL",
+                "POLYQUEUE_AUTHENTICATION",
+                "POLYQUEUE_REQUIRE_AUTH",
+                "POLYQUEUE_OAUTH2_CLIENT_ID",
                 "POLYQUEUE_CONSOLE_PASSWORD"
             })
     void anUnknownVariableAboutAccessIsAlwaysRefused(String variable) {
@@ -116,7 +137,8 @@ class SettingsTest {
     @Test
     void everySpellingThatSpringBootReadsIsAccepted() {
         for (KnownSetting known : all()) {
-            known.variables().forEach(variable -> {
+            Stream<String> lowerCase = known.variables().map(variable -> variable.toLowerCase(Locale.ROOT));
+            Stream.concat(known.variables(), lowerCase).forEach(variable -> {
                 StandardEnvironment environment = variables(Map.of(variable, "x"));
                 assertThat(Binder.get(environment)
                                 .bind(known.key(), String.class)
