@@ -17,6 +17,9 @@ final class ServiceSignals {
     /** The end of a credential scope, in a header or a query string. */
     private static final Pattern SCOPE = Pattern.compile("(?:/|%2[Ff])([A-Za-z0-9.-]{1,63})(?:/|%2[Ff])aws4_request");
 
+    /** That of a presigned URL. Other parameters, such as the body of a message, may quote one. */
+    private static final Pattern CREDENTIAL = Pattern.compile("(?:^|&)X-Amz-Credential=([^&]*)");
+
     /** Such as {@code DynamoDB_20120810.GetItem}. */
     private static final Pattern TARGET = Pattern.compile("([A-Za-z0-9]{1,63})(?:_\\d+)?\\.\\w+");
 
@@ -48,7 +51,7 @@ final class ServiceSignals {
                 && (!authorization.startsWith("AWS") || authorization.contains("/sqs/aws4_request"))) {
             return null; // nearly all requests end here
         }
-        String signed = group(SCOPE, authorization != null ? authorization : request.query());
+        String signed = group(SCOPE, authorization != null ? authorization : group(CREDENTIAL, request.query()));
         String named = named(request);
         if (SQS.equals(named) || SQS.equals(signed)) {
             return null;

@@ -62,6 +62,8 @@ class OtherServicesIT {
             GET /?Action=ListQueues                      | sns/aws4_request                 | service sns,
             GET /?Action=ListQueues&Version=2012-11-05   | execute-api/aws4_request         | <ListQueuesResponse
             GET /?Action=ListQueues&Version=2011-10-01   | Accept: */*                      | <ListQueuesResponse
+            GET /key?X-Amz-Credential=x%2Fs3%2Faws4_request | Accept: */*                   | service s3,
+            GET /?Action=ListQueues&QueueNamePrefix=x%2Fs3%2Faws4_request | Accept: */*     | <ListQueuesResponse
             DELETE /console/                             | s3/aws4_request                  | service s3,
             GET /health                                  | Host: localhost:4566             | "sqs": "running"
             """)
