@@ -81,6 +81,8 @@ final class ServerSections {
 
     private void warnOfWhatHasNoEffect() {
         warnIfChanged("rest-sqs.enabled", "SQS is always served");
+        warnIfChanged("rest-stats.enabled", "statistics and the console are on every port; see POLYQUEUE_CONSOLE");
+        warnIfChanged("rest-stats.bind-hostname", "statistics and the console are on the same address as SQS");
         warnIfChanged("rest-stats.bind-port", "statistics are on every port; see POLYQUEUE_ADDITIONAL_PORTS");
         warnIfChanged("queues-storage.enabled", "queues are always in PostgreSQL, and ElasticMQ's data is not read");
         warnIfChanged(

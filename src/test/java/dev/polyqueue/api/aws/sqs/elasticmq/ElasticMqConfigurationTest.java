@@ -144,7 +144,8 @@ class ElasticMqConfigurationTest {
             node-address.port = 1, generate-node-address = true | polyqueue.sqs.public-base-url | |
             rest-sqs.sqs-limits = relaxed              | polyqueue.port | 9324 | limits always apply
             rest-sqs.enabled = false                   | polyqueue.port | 9324 | SQS is always served
-            rest-stats { enabled = false }             | polyqueue.port | 9324 |
+            rest-stats { enabled = false }             | polyqueue.port | 9324 | POLYQUEUE_CONSOLE
+            rest-stats.bind-hostname = localhost       | server.address | | on the same address as SQS
             rest-stats.bind-port = 1                   | polyqueue.port | 9324 | POLYQUEUE_ADDITIONAL_PORTS
             queues-storage { enabled = true, path = q } | polyqueue.port | 9324 | data is not read
             messages-storage.enabled = true            | polyqueue.port | 9324 | data is not read
