@@ -32,7 +32,7 @@ final class InitScript {
     private final Path file;
     private volatile State state = State.UNKNOWN;
     private @Nullable Process process;
-    private boolean cancelled;
+    private volatile boolean cancelled;
 
     private InitScript(InitStage stage, Path file) {
         this.stage = stage;
@@ -98,10 +98,13 @@ final class InitScript {
             if (!started.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
                 cancel();
                 fail("was killed after " + timeout.toSeconds() + " s (POLYQUEUE_INIT_SCRIPTS_TIMEOUT)");
-            } else if (started.exitValue() != 0) {
-                fail("has failed with exit status " + started.exitValue());
-            } else {
+            } else if (started.exitValue() == 0) {
                 state = State.SUCCESSFUL;
+            } else if (cancelled) {
+                state = State.ERROR;
+                log.warn("The init script {} was killed, because the server is stopping", file);
+            } else {
+                fail("has failed with exit status " + started.exitValue());
             }
         } catch (IOException e) {
             fail("cannot be started: " + e.getMessage());

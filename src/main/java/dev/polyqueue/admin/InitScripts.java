@@ -76,7 +76,9 @@ class InitScripts implements ApplicationRunner, DisposableBean {
         String url = (Ssl.isEnabled(server.getSsl()) ? "https" : "http") + "://localhost:"
                 + context.getEnvironment().getProperty("local.server.port");
         of(stage).forEach(script -> script.run(Map.of("AWS_ENDPOINT_URL", url), settings.timeout()));
-        completed.add(stage);
+        if (!stopping || stage == InitStage.SHUTDOWN) { // otherwise its scripts were cancelled
+            completed.add(stage);
+        }
     }
 
     /** Prints the line that Testcontainers and many scripts wait for in LocalStack's output, unless all output must be JSON. */
