@@ -27,7 +27,8 @@ class SettingsTest {
 
     private static final String UNKNOWN = "polyqueue.unknown-on-purpose";
 
-    private final Settings settings = new Settings(PolyqueueApplication.class);
+    /** Shared, because finding the settings scans the class path. */
+    private static final Settings SETTINGS = new Settings(PolyqueueApplication.class);
 
     @ParameterizedTest
     @CsvSource({
@@ -50,7 +51,7 @@ class SettingsTest {
         "POLYQUEUE_DISABLE_TEST_TOOLS, POLYQUEUE_TEST_TOOLS",
     })
     void aNearMissIsRefusedWithTheMostSimilarOne(String variable, String meant) {
-        assertThatThrownBy(() -> settings.check(variables(Map.of(variable, "1"))))
+        assertThatThrownBy(() -> SETTINGS.check(variables(Map.of(variable, "1"))))
                 .isInstanceOf(BadSetting.class)
                 .hasMessage("Unknown setting " + variable + " (environment variable). Did you mean " + meant
                         + "? --help lists all settings.");
@@ -69,7 +70,7 @@ class SettingsTest {
                 "POLYQUEUE_CONSOLE_URL"
             })
     void anyOtherUnknownVariableIsAWarning(String variable) {
-        assertThat(settings.check(variables(Map.of(variable, "secret", "MY_QUEUE_PORT", "1"))))
+        assertThat(SETTINGS.check(variables(Map.of(variable, "secret", "MY_QUEUE_PORT", "1"))))
                 .containsExactly("Ignoring the environment variable " + variable
                         + ", which is no setting. --help lists all settings.");
     }
@@ -88,7 +89,7 @@ class SettingsTest {
                 "POLYQUEUE_CONSOLE_PASSWORD"
             })
     void anUnknownVariableAboutAccessIsAlwaysRefused(String variable) {
-        assertThatThrownBy(() -> settings.check(variables(Map.of(variable, ""))))
+        assertThatThrownBy(() -> SETTINGS.check(variables(Map.of(variable, ""))))
                 .isInstanceOf(BadSetting.class)
                 .hasMessageStartingWith("Unknown setting " + variable + " (environment variable). Did you mean POL");
     }
@@ -105,7 +106,7 @@ class SettingsTest {
         "-port=1, Unknown argument: -port=1.",
     })
     void anUnknownArgumentIsRefused(String argument, String message) {
-        assertThatThrownBy(() -> settings.check(arguments(argument)))
+        assertThatThrownBy(() -> SETTINGS.check(arguments(argument)))
                 .isInstanceOf(BadSetting.class)
                 .hasMessageContaining(message);
     }
@@ -117,10 +118,10 @@ class SettingsTest {
                 .getPropertySources()
                 .addLast(new PropertiesPropertySource(
                         StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME, System.getProperties()));
-        assertThatCode(() -> settings.check(environment)).doesNotThrowAnyException();
+        assertThatCode(() -> SETTINGS.check(environment)).doesNotThrowAnyException();
         System.setProperty(UNKNOWN, "1");
         try {
-            assertThatThrownBy(() -> settings.check(environment)).hasMessageContaining(UNKNOWN + " (system property)");
+            assertThatThrownBy(() -> SETTINGS.check(environment)).hasMessageContaining(UNKNOWN + " (system property)");
         } finally {
             System.clearProperty(UNKNOWN);
         }
@@ -130,7 +131,7 @@ class SettingsTest {
     void anUnknownSettingInAFileIsRefused() {
         StandardEnvironment environment = empty();
         environment.getPropertySources().addLast(new MapPropertySource("some file", Map.of("polyqueue.foo", "1")));
-        assertThatThrownBy(() -> settings.check(environment)).hasMessageContaining("polyqueue.foo (some file)");
+        assertThatThrownBy(() -> SETTINGS.check(environment)).hasMessageContaining("polyqueue.foo (some file)");
     }
 
     /** Checks every spelling, so that no setting that works is refused as unknown. */
@@ -172,7 +173,7 @@ class SettingsTest {
     @ParameterizedTest
     @CsvSource({"URL", "JAR", "IMAGE", "TIMEOUT", "RESET_TIMEOUT"})
     void variablesOfTheClientsAreIgnored(String name) {
-        assertThat(settings.check(variables(Map.of("POLYQUEUE_" + name, "any value"))))
+        assertThat(SETTINGS.check(variables(Map.of("POLYQUEUE_" + name, "any value"))))
                 .isEmpty();
     }
 
@@ -189,7 +190,7 @@ class SettingsTest {
                 "POLYQUEUE_CONSOLE_PORT", "tcp://10.0.0.2:80",
                 "POLYQUEUE_CONSOLE_SERVICE_HOST", "10.0.0.2",
                 "POLYQUEUER", "somebody else");
-        assertThat(settings.check(variables(told))).isEmpty();
+        assertThat(SETTINGS.check(variables(told))).isEmpty();
     }
 
     @ParameterizedTest
@@ -225,14 +226,14 @@ class SettingsTest {
         "polyqueue.oci.keys[0].key, /nope.pem, polyqueue.oci.keys[0].id is missing",
     })
     void invalidValuesAreRefusedWithAReason(String key, String value, String message) {
-        assertThatThrownBy(() -> settings.check(arguments("--" + key + "=" + value)))
+        assertThatThrownBy(() -> SETTINGS.check(arguments("--" + key + "=" + value)))
                 .isInstanceOf(BadSetting.class)
                 .hasMessageContaining(message);
     }
 
     @Test
     void valuesWithinTheirRangesAreAccepted() {
-        assertThatCode(() -> settings.check(arguments(
+        assertThatCode(() -> SETTINGS.check(arguments(
                         "--polyqueue.port=0",
                         "--polyqueue.sqs.account=123456789012",
                         "--polyqueue.mns.push.timeout=20s",
@@ -246,7 +247,7 @@ class SettingsTest {
     void theDefaultsAreWithinTheirRanges() {
         for (KnownSetting known : all()) {
             if (!known.constraints().isEmpty() && !known.defaultValue().isEmpty()) {
-                assertThatCode(() -> settings.check(arguments("--" + known.key() + "=" + known.defaultValue())))
+                assertThatCode(() -> SETTINGS.check(arguments("--" + known.key() + "=" + known.defaultValue())))
                         .doesNotThrowAnyException();
             }
         }
@@ -254,7 +255,7 @@ class SettingsTest {
 
     @Test
     void theErrorForAnUnreadableKeyNamesItsFile() {
-        assertThatThrownBy(() -> settings.check(
+        assertThatThrownBy(() -> SETTINGS.check(
                         arguments("--polyqueue.oci.keys[0].id=a/b/c", "--polyqueue.oci.keys[0].key=/nope.pem")))
                 .isInstanceOf(BadSetting.class)
                 .hasMessage("polyqueue.oci.keys[0].key is neither a key in PEM format nor a readable file: /nope.pem.");
@@ -279,7 +280,7 @@ class SettingsTest {
     /** Checks the names only: the values are invalid for most settings. */
     private void requireKnownName(StandardEnvironment environment) {
         try {
-            settings.check(environment);
+            SETTINGS.check(environment);
         } catch (BadSetting refused) {
             assertThat(refused).hasMessageNotContaining("Unknown");
         }
