@@ -89,13 +89,19 @@ final class PushAttempts {
     /** A queue that can take a message, or else the reason why it cannot. */
     record Target(@Nullable Queue queue, @Nullable String refusal) {}
 
-    /** Finds a queue for a push. Blocks for a database round trip if it is not cached. */
+    /** Finds the subscribed queue of a push. Blocks for a database round trip if it is not cached. */
     Target target(Push push, String name) {
-        Optional<Queue> queue = queues.find(push.topic().key().queue(name));
-        String refusal = queue.isEmpty()
-                ? "the queue " + name + " does not exist"
-                : pushSender(push).refusal(push, queue.get()).orElse(null);
-        return new Target(refusal == null ? queue.get() : null, refusal);
+        Target found = find(push, name);
+        Queue queue = found.queue();
+        Optional<String> refusal =
+                queue == null ? Optional.empty() : pushSender(push).refusal(push, queue);
+        return refusal.map(reason -> new Target(null, reason)).orElse(found);
+    }
+
+    private Target find(Push push, String name) {
+        return queues.find(push.topic().key().queue(name))
+                .map(queue -> new Target(queue, null))
+                .orElseGet(() -> new Target(null, "the queue " + name + " does not exist"));
     }
 
     NewMessage write(Push push, Queue queue) {
@@ -162,7 +168,7 @@ final class PushAttempts {
 
     private CompletableFuture<Boolean> endIn(String name, InFlightPush attempt, Result result) {
         Push push = attempt.push();
-        Target target = target(push, name);
+        Target target = result.outcome() == Outcome.DEAD_LETTERED ? find(push, name) : target(push, name);
         Queue queue = target.queue();
         if (queue != null) {
             return reported(push, result, store.end(attempt.lease(), queue, write(push, queue)));

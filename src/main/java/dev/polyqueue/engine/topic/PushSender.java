@@ -13,14 +13,14 @@ public interface PushSender {
 
     Dialect dialect();
 
-    /** Why a queue cannot take a message, for people; empty if it can. */
+    /** Why a subscribed queue cannot take a message, for people; empty if it can. */
     default Optional<String> refusal(Push push, Queue queue) {
         return Optional.empty();
     }
 
     /**
-     * The message for a subscribed queue or a dead-letter queue that does not refuse it. If its body is the one that was
-     * published, it should be the same array, which then counts only once against the memory budget.
+     * The message for a subscribed queue that does not refuse it, or for any dead-letter queue. If its body is the one
+     * that was published, it should be the same array, which then counts only once against the memory budget.
      */
     NewMessage write(Push push, Queue queue);
 

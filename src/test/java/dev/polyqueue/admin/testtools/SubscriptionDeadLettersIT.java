@@ -10,6 +10,8 @@ import dev.polyqueue.api.mns.conformance.Receiver;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** What cannot be delivered to a subscription goes to its dead-letter queue (management contract, sections 6 and 7). */
@@ -49,10 +51,11 @@ class SubscriptionDeadLettersIT {
         }
     }
 
-    @Test
-    void aFifoQueueGetsMessagesWithAGroupAndTheOthersBecomeDeadLetters() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"normal", "fifo"})
+    void aFifoQueueGetsMessagesWithAGroupAndTheOthersBecomeDeadLetters(String type) throws Exception {
         String file = file("acs:mns:cn-local:1:queues/ordered", "SIMPLIFIED")
-                .replace("{name: dead}", "{name: dead}, {name: ordered, QueueType: fifo}");
+                .replace("{name: dead}", "{name: dead, QueueType: " + type + "}, {name: ordered, QueueType: fifo}");
         try (CreatedAccount test = CreatedAccount.with(file)) {
             publish(test, "without", null);
             publish(test, "with", "g");

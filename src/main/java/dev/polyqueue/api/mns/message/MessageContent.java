@@ -1,6 +1,7 @@
 package dev.polyqueue.api.mns.message;
 
 import dev.polyqueue.api.mns.Digest;
+import dev.polyqueue.api.mns.Ids;
 import dev.polyqueue.api.mns.Limits;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.engine.message.Attributes;
@@ -12,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
@@ -75,8 +77,19 @@ public record MessageContent(byte[] body, Attributes attributes) {
         return toMessage(delayMillis, priority, queue.isFifo() ? group : null);
     }
 
+    /**
+     * The message for a queue that must not refuse it, such as a dead-letter queue. In a FIFO queue, a message without a group gets one
+     * of its own, which clients do not see.
+     *
+     * @param id the ID that it had before, or that of its publication
+     */
+    public NewMessage toForwardedMessage(Queue queue, long delayMillis, int priority, long id) {
+        String group = Objects.requireNonNullElseGet(messageGroupId(attributes), () -> Ids.ofMessage(id));
+        return toMessage(delayMillis, priority, queue.isFifo() ? group : null);
+    }
+
     /** @param group null unless the message is for a FIFO queue */
-    NewMessage toMessage(long delayMillis, int priority, @Nullable String group) {
+    private NewMessage toMessage(long delayMillis, int priority, @Nullable String group) {
         Map<String, String> system = new HashMap<>(attributes.system());
         system.remove(PRIORITY);
         if (group == null) {

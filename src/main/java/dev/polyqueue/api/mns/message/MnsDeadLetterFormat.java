@@ -10,7 +10,6 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import org.springframework.stereotype.Component;
 
 /** A dead letter keeps its body, properties, priority and group, and says where it comes from (management contract section 6). */
@@ -42,12 +41,9 @@ class MnsDeadLetterFormat implements DeadLetterFormat {
         return moved(message, system, destination);
     }
 
-    /** In a FIFO queue, a message without a group gets one of its own, which clients do not see. */
     private static NewMessage moved(Message message, Map<String, String> system, Queue queue) {
         MessageContent content = new MessageContent(
                 message.body(), new Attributes(message.attributes().user(), system));
-        String group = Objects.requireNonNullElse(
-                MessageContent.messageGroupId(message.attributes()), Ids.ofMessage(message.id()));
-        return content.toMessage(0, MessageContent.priority(message), queue.isFifo() ? group : null);
+        return content.toForwardedMessage(queue, 0, MessageContent.priority(message), message.id());
     }
 }

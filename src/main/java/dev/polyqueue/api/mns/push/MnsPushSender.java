@@ -77,8 +77,10 @@ class MnsPushSender implements PushSender {
         byte[] body = format == NotifyContentFormat.SIMPLIFIED
                 ? published.body()
                 : Notification.of(push).body(format);
+        long delayMillis = queue.settings().delay().toMillis();
+        long id = push.publication().id();
         return new MessageContent(body, published.attributes())
-                .toMessage(queue, queue.settings().delay().toMillis(), Limits.DEFAULT_PRIORITY);
+                .toForwardedMessage(queue, delayMillis, Limits.DEFAULT_PRIORITY, id);
     }
 
     private static @Nullable String messageGroup(Push push) {
