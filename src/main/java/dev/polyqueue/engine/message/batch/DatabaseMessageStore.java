@@ -95,7 +95,7 @@ class DatabaseMessageStore implements MessageStore {
         if (source != null && queue.maxReceiveCount(source) > 0) {
             claimAfter(deadLetterSome(queue, source, consumerGroup, queue.maxReceiveCount(source)), claim);
         } else if (queue.key().dialect().deadLettersOnTimeout()) {
-            claimAfter(dueDeadLetters.moveTo(queue), claim);
+            claimAfter(dueDeadLetters.moveSomeTo(queue), claim);
         } else {
             writer.claim(claim);
         }

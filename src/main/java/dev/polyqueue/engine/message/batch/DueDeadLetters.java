@@ -66,43 +66,44 @@ class DueDeadLetters {
 
     @Scheduled(fixedDelay = 500, initialDelay = 500)
     void moveAll() {
-        Pacing.inBackground(() -> {
-            move(route -> true).join();
-            return 0;
-        });
+        Pacing.inBackground(() -> move(route -> true, false).join());
     }
 
     /** Moves the dead letters that are due to leave a queue or to arrive in it; completes with their number. */
     CompletableFuture<Integer> moveFromAndTo(Queue queue) {
-        return queue.key().dialect().deadLettersOnTimeout() ? move(route -> route.touches(queue.key())) : NONE;
+        return queue.key().dialect().deadLettersOnTimeout() ? move(route -> route.touches(queue.key()), true) : NONE;
     }
 
-    /** Moves the dead letters that are due to arrive in a queue; completes with their number. */
-    CompletableFuture<Integer> moveTo(Queue queue) {
-        return move(route -> route.target().queue().key().equals(queue.key()));
+    /** Moves enough of the dead letters that are due to arrive in a queue for a receive; completes with their number. */
+    CompletableFuture<Integer> moveSomeTo(Queue queue) {
+        return move(route -> route.target().queue().key().equals(queue.key()), false);
     }
 
-    /** Needs no database if no queue has changed, and none of the routes is wanted. */
-    private CompletableFuture<Integer> move(Predicate<DeadLetterRoute> wanted) {
+    /**
+     * Needs no database if no queue has changed, and none of the routes is wanted.
+     *
+     * @param untilDone false for one step on each route
+     */
+    private CompletableFuture<Integer> move(Predicate<DeadLetterRoute> wanted, boolean untilDone) {
         return routes().thenCompose(all -> {
             List<DeadLetterRoute> routes = all.stream().filter(wanted).toList();
             return routes.isEmpty()
                     ? NONE
                     : shortTransactions
                             .submit(() -> mover.withDue(routes, clocks.times()))
-                            .thenCompose(this::moveInTurn);
+                            .thenCompose(due -> moveInTurn(due, untilDone));
         });
     }
 
-    private CompletableFuture<Integer> moveInTurn(List<DeadLetterRoute> routes) {
+    private CompletableFuture<Integer> moveInTurn(List<DeadLetterRoute> routes, boolean untilDone) {
         CompletableFuture<Integer> total = NONE;
         for (DeadLetterRoute route : routes) {
-            total = total.thenCompose(before -> moveUntilDone(route, before));
+            total = total.thenCompose(before -> moveOn(route, before, untilDone));
         }
         return total;
     }
 
-    private CompletableFuture<Integer> moveUntilDone(DeadLetterRoute route, int before) {
+    private CompletableFuture<Integer> moveOn(DeadLetterRoute route, int before, boolean untilDone) {
         String account = route.source().account();
         long startedAt = clocks.now(account);
         return writer.submit(new DeadLetterJob(route, () -> mover.moveSome(route, clocks.now(account)), observer))
@@ -115,7 +116,9 @@ class DueDeadLetters {
                         receivers.getObject().wake(route.source().primary().id(), startedAt);
                     }
                     int total = before + moved.ids().size();
-                    return moved.more() ? moveUntilDone(route, total) : CompletableFuture.completedFuture(total);
+                    return untilDone && moved.more()
+                            ? moveOn(route, total, true)
+                            : CompletableFuture.completedFuture(total);
                 });
     }
 
