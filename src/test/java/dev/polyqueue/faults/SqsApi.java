@@ -104,6 +104,8 @@ record SqsApi(Queue queue, String path) implements QueueApi {
     private static ObjectNode write(Message message, ObjectNode target) {
         if (message.messageGroup() != null) {
             target.put("MessageGroupId", message.messageGroup()).put("MessageDeduplicationId", message.body());
+        } else if (message.number() % 2 == 0) { // a fair queue, with messages of two groups and without any
+            target.put("MessageGroupId", message.number() % 8 == 0 ? "small" : "large");
         }
         return target.put("MessageBody", message.body());
     }
