@@ -67,4 +67,19 @@ public record ClaimRequest(
                 message.messageGroup());
         return new Delivery(message, receipt, firstReceivedAt);
     }
+
+    /**
+     * Whether a claim must delete a message because of its age. One whose last visibility timeout has ended in time is a dead letter
+     * since then, however late it moves. All times are epoch milliseconds.
+     *
+     * @param target as given by {@link #deadLetters}
+     * @param receives how often it was received from this queue
+     */
+    public boolean isExpired(@Nullable DeadLetterTarget target, long sentAt, long visibleAt, int receives, long now) {
+        boolean deadLetter = target != null
+                && target.onTimeout()
+                && receives >= target.maxReceiveCount()
+                && sentAt > queue.expiredUntil(visibleAt);
+        return sentAt <= queue.expiredUntil(now) && !deadLetter;
+    }
 }

@@ -43,11 +43,13 @@ class DeadLetterRepository {
                ORDER BY ready_at, first_sequence LIMIT 1)) AS due
             """;
 
+    // Here and in the next statement: if the consumer group does not exist, its messages were purged or deleted.
     private static final String LOCK_DUE = """
             SELECT bucket, visible_at, id, receive_count, first_received_at, sent_at, source, channel, attributes, body
             FROM delivery
             WHERE consumer_group_id = :consumerGroupId AND receive_count > 0 AND bucket > 0 AND channel IS NULL
               AND receive_count >= :receives AND visible_at <= :now AND visible_at < sent_at + :retention
+              AND EXISTS (SELECT 1 FROM consumer_group WHERE consumer_group_id = :consumerGroupId)
             ORDER BY receive_count, visible_at LIMIT :limit FOR UPDATE SKIP LOCKED
             """;
 
@@ -61,6 +63,7 @@ class DeadLetterRepository {
               AND (SELECT receive_count >= :receives AND visible_at < sent_at + :retention FROM fifo_delivery
                    WHERE consumer_group_id = ready.consumer_group_id AND message_group = ready.message_group
                      AND sequence = ready.first_sequence)
+              AND EXISTS (SELECT 1 FROM consumer_group WHERE consumer_group_id = :consumerGroupId)
             ORDER BY ready_at, first_sequence LIMIT :limit FOR UPDATE SKIP LOCKED
             """;
 

@@ -128,7 +128,7 @@ final class FifoClaim {
     }
 
     private boolean isExpired(Head head) {
-        return head.sentAt() <= request.queue().expiredUntil(now);
+        return request.isExpired(target, head.sentAt(), head.visibleAt(), head.receives(), now);
     }
 
     private boolean isExhausted(Head head) {

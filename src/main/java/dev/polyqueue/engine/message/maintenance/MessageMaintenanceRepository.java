@@ -16,7 +16,10 @@ class MessageMaintenanceRepository {
     private static final int ROWS = 1_000;
     private static final int MESSAGE_GROUPS = 100;
 
-    /** Deletes messages that have been visible for longer than the retention period, whenever they were sent. */
+    /**
+     * Deletes messages that have been visible for longer than the retention period, whenever they were sent. Leaves those of MNS that
+     * became dead letters before they expired, and have not moved yet, as after an outage.
+     */
     private static final String EXPIRED = """
             WITH gone AS (
               DELETE FROM delivery WHERE ctid = ANY (ARRAY(
@@ -39,6 +42,10 @@ class MessageMaintenanceRepository {
                   SELECT ctid AS row_id FROM delivery
                   WHERE consumer_group_id = consumer_group.consumer_group_id AND bucket = used.bucket
                     AND visible_at <= coalesce(own.time, :now) - queue.retention_ms
+                    AND (queue.dialect = 'MNS' AND receive_count >= queue.max_receive_count AND visible_at < sent_at + queue.retention_ms
+                         AND EXISTS (SELECT 1 FROM queue AS target
+                                     WHERE (target.dialect, target.account, target.region, target.name)
+                                         = (queue.dialect, queue.account, queue.region, queue.dead_letter_queue))) IS NOT TRUE
                   ORDER BY visible_at, id LIMIT :limit FOR UPDATE SKIP LOCKED) AS expired
                 WHERE queue.kind = 'STANDARD'))
               RETURNING consumer_group_id, id)
@@ -79,7 +86,7 @@ class MessageMaintenanceRepository {
             ORDER BY fifo_message_group.consumer_group_id, fifo_message_group.message_group LIMIT :limit FOR UPDATE OF fifo_message_group SKIP LOCKED
             """;
 
-    /** Deletes the expired messages of a locked message group. */
+    /** Deletes the expired messages of a locked message group, except dead letters as in {@link #EXPIRED}. */
     private static final String EXPIRED_FIFO = """
             WITH gone AS (
               DELETE FROM fifo_delivery
@@ -87,6 +94,10 @@ class MessageMaintenanceRepository {
               WHERE fifo_delivery.consumer_group_id = :consumerGroupId AND fifo_delivery.message_group = :messageGroup
                 AND consumer_group.consumer_group_id = :consumerGroupId AND queue.id = consumer_group.queue_id
                 AND fifo_delivery.sent_at <= :now - queue.retention_ms
+                AND (queue.dialect = 'MNS' AND receive_count >= queue.max_receive_count AND visible_at < sent_at + queue.retention_ms
+                     AND EXISTS (SELECT 1 FROM queue AS target
+                                 WHERE (target.dialect, target.account, target.region, target.name)
+                                     = (queue.dialect, queue.account, queue.region, queue.dead_letter_queue))) IS NOT TRUE
               RETURNING queue.id AS queue_id, fifo_delivery.id)
             SELECT queue_id, array_agg(id) FROM gone GROUP BY queue_id
             """;

@@ -225,7 +225,7 @@ final class StandardClaim {
     }
 
     private boolean isExpired(Locked row) {
-        return row.sentAt() <= request.queue().expiredUntil(now);
+        return request.isExpired(target, row.sentAt(), row.key().visibleAt(), row.receives(), now);
     }
 
     private boolean isExhausted(Locked row) {

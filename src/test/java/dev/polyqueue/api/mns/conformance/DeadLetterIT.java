@@ -14,10 +14,18 @@ import com.aliyun.mns.model.MessagePropertyValue;
 import com.aliyun.mns.model.QueueMeta;
 import dev.polyqueue.admin.testtools.CreatedAccount;
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.message.Receive;
+import dev.polyqueue.engine.message.maintenance.MessageMaintenanceService;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.TestServer;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 
 /** The dead letters of queues, through the 2015 API. */
 class DeadLetterIT {
@@ -164,6 +173,59 @@ class DeadLetterIT {
             pass(account, 1);
 
             assertThat(account.peek("dead")).isEmpty();
+            assertThat(account.receive("dead")).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"normal", "fifo"})
+    void aDeadLetterThatCannotMoveAtOnceDoesNotExpireInItsSource(String type) throws Exception {
+        TestServer server = TestServer.shared();
+        JdbcConnectionDetails database = server.bean(JdbcConnectionDetails.class);
+        try (var account = new DeclaredQueues(
+                        source(type, 1).replace("name: source", "name: source, MessageRetentionPeriod: 60"),
+                        "{name: dead}");
+                Connection other =
+                        DriverManager.getConnection(database.getJdbcUrl(), database.getUsername(), database.getPassword());
+                PreparedStatement lockTarget = other.prepareStatement("""
+                        SELECT 1 FROM consumer_group JOIN queue ON queue.id = queue_id
+                        WHERE account = ? AND queue.name = 'dead' FOR UPDATE OF consumer_group
+                        """)) {
+            account.send("source", "g", "x");
+            account.receiveOne("source");
+            account.send("source", "h", "never received");
+            other.setAutoCommit(false);
+            lockTarget.setString(1, account.tools().number);
+            assertThat(lockTarget.executeQuery().next()).isTrue();
+            pass(account, 600);
+
+            server.bean(MessageMaintenanceService.class).removeExpired();
+            assertThat(account.receive("source")).isEmpty();
+            other.rollback();
+
+            assertThat(bodies(account.receive("dead"))).containsExactly("x");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"normal", "fifo"})
+    void aPurgedMessageDoesNotBecomeADeadLetterThroughAServerThatHasMissedThePurge(String type) throws Exception {
+        QueueService queues = TestServer.shared().bean(QueueService.class);
+        try (var account = new DeclaredQueues(source(type, 1), "{name: dead}")) {
+            account.send("source", "g", "x");
+            account.receiveOne("source");
+            Queue outdated = queues.ofAccount(account.tools().number).stream()
+                    .filter(queue -> queue.key().name().equals("source"))
+                    .findAny()
+                    .orElseThrow();
+            queues.purge(outdated.key());
+            pass(account, 30);
+
+            TestServer.shared()
+                    .bean(MessageService.class)
+                    .receive(new Receive(outdated, outdated.primary(), 1, 30_000, 0, () -> true, null))
+                    .get(20, TimeUnit.SECONDS);
+
             assertThat(account.receive("dead")).isEmpty();
         }
     }
