@@ -89,6 +89,8 @@ COPY --from=amazon/aws-cli:latest /usr/local/aws-cli /usr/local/aws-cli
 COPY --chmod=755 docker/awslocal /usr/local/bin/
 COPY docker/aws-config /root/.aws/config
 RUN ln -s /usr/local/aws-cli/v2/current/bin/aws /usr/local/bin/ && aws --version
+# LocalStack's. Root must not read its settings from a directory to which PostgreSQL's user can write
+WORKDIR /opt/code/localstack
 ENV AWS_PAGER="" AWS_EC2_METADATA_DISABLED=true
 
 # The default, because it is the last

@@ -205,6 +205,9 @@ paths:
                   attributes: {type: object, additionalProperties: {type: string}}
         '404':
           description: There is no such queue
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Problem'}
   /_localstack/health:
     get:
       operationId: localStackHealth

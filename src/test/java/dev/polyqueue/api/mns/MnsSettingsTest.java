@@ -51,7 +51,7 @@ class MnsSettingsTest {
                         java.util.List.of(),
                         true,
                         false,
-                        false,
+                        true,
                         false));
     }
 

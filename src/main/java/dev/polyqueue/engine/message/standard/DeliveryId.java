@@ -3,7 +3,7 @@ package dev.polyqueue.engine.message.standard;
 import dev.polyqueue.engine.message.Receipt;
 
 /** Identifies a delivery wherever it is in its consumer group. */
-public record DeliveryId(int consumerGroupId, long id) {
+record DeliveryId(int consumerGroupId, long id) {
 
     static DeliveryId of(Receipt receipt) {
         return new DeliveryId(receipt.consumerGroupId(), receipt.id());
