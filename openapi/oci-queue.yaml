@@ -1646,18 +1646,25 @@ components:
   schemas:
     Capability:
       type: object
-      description: A capability. The other fields that a request can set for it are never returned.
+      description: A capability. It has the fields for the primary consumer group that it was added with.
       properties:
         type:
           type: string
           enum:
           - CONSUMER_GROUPS
           - LARGE_MESSAGES
+        isPrimaryConsumerGroupEnabled:
+          type: boolean
+        primaryConsumerGroupDisplayName:
+          type: string
+        primaryConsumerGroupDeadLetterQueueDeliveryCount:
+          type: integer
+          format: int32
       required:
       - type
     CapabilityDetails:
       type: object
-      description: "A capability that a request asks for. The fields for the primary consumer group apply only when `CONSUMER_GROUPS` is added to a queue, and are never returned."
+      description: A capability that a request asks for. The fields for the primary consumer group apply only when `CONSUMER_GROUPS` is added to a queue.
       properties:
         type:
           type: string

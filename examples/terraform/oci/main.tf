@@ -40,24 +40,14 @@ resource "oci_queue_queue" "reports" {
   visibility_in_seconds = var.changed ? 60 : 30
 
   capabilities {
+    type = "LARGE_MESSAGES"
+  }
+  capabilities {
     type                                                    = "CONSUMER_GROUPS"
     is_primary_consumer_group_enabled                       = true
     primary_consumer_group_display_name                     = "archive"
     primary_consumer_group_dead_letter_queue_delivery_count = 10
     primary_consumer_group_filter                           = ""
-  }
-  capabilities {
-    type = "LARGE_MESSAGES"
-  }
-
-  # GetQueue does not return these four, so every plan would show them as changed
-  lifecycle {
-    ignore_changes = [
-      capabilities[0].is_primary_consumer_group_enabled,
-      capabilities[0].primary_consumer_group_display_name,
-      capabilities[0].primary_consumer_group_dead_letter_queue_delivery_count,
-      capabilities[0].primary_consumer_group_filter,
-    ]
   }
 }
 

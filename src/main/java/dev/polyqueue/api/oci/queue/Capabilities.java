@@ -1,61 +1,88 @@
 package dev.polyqueue.api.oci.queue;
 
+import dev.polyqueue.api.oci.resource.OciQueue;
 import dev.polyqueue.api.oci.resource.QueueCapability;
 import dev.polyqueue.api.oci.resource.ResourceAttributes;
 import dev.polyqueue.api.oci.workrequest.Work;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the capabilities in a request mean for a queue.
+ * What the capabilities in a request mean for a queue (contract section 2.3). The fields for a new primary consumer group
+ * are null where the request has none.
  *
- * @param primaryEnabled whether a new primary consumer group is enabled
- * @param primaryName the display name of a new primary consumer group
- * @param primaryDeliveryCount the dead-letter delivery count of a new primary consumer group; null for the queue's
+ * @param types in the order of the request, which Terraform compares
+ * @param primaryDeliveryCount its dead-letter delivery count
  */
 public record Capabilities(
-        Set<QueueCapability> types,
-        boolean primaryEnabled,
-        String primaryName,
+        List<QueueCapability> types,
+        @Nullable Boolean primaryEnabled,
+        @Nullable String primaryDisplayName,
         @Nullable Integer primaryDeliveryCount) {
 
-    static final Capabilities NONE = new Capabilities(Set.of(), true, "Primary Consumer Group", null);
+    private static final String DEFAULT_PRIMARY_NAME = "Primary Consumer Group";
+
+    // The attributes in which the primary consumer group keeps what it was created with
+    private static final String INITIALLY_ENABLED = "initiallyEnabled";
+    private static final String INITIAL_NAME = "initialDisplayName";
+    private static final String INITIAL_DELIVERY_COUNT = "initialDeliveryCount";
 
     private static final int MESSAGE_BYTES = 256 * 1024;
     private static final int LARGE_MESSAGE_BYTES = 512 * 1024;
 
     /** @param requested null for none. Of several entries of the same type, the last one counts */
     public static Capabilities of(@Nullable List<CapabilityDetails> requested) {
-        if (requested == null) {
-            return NONE;
-        }
-        Set<QueueCapability> types =
-                requested.stream().map(CapabilityDetails::type).collect(Collectors.toSet());
-        Optional<CapabilityDetails> primary = requested.stream()
+        List<CapabilityDetails> all = requested == null ? List.of() : requested;
+        List<QueueCapability> types =
+                all.stream().map(CapabilityDetails::type).distinct().toList();
+        return all.stream()
                 .filter(capability -> capability.type() == QueueCapability.CONSUMER_GROUPS)
-                .reduce((earlier, later) -> later);
+                .reduce((earlier, later) -> later)
+                .map(primary -> new Capabilities(
+                        types,
+                        primary.isPrimaryConsumerGroupEnabled(),
+                        primary.primaryConsumerGroupDisplayName(),
+                        primary.primaryConsumerGroupDeadLetterQueueDeliveryCount()))
+                .orElseGet(() -> new Capabilities(types, null, null, null));
+    }
+
+    /** The capabilities of a queue as they were added, whatever has become of its primary consumer group since. */
+    static Capabilities ofQueue(OciQueue queue) {
+        Map<String, String> primary = queue.engineQueue().primary().definition().attributes();
+        String enabled = primary.get(INITIALLY_ENABLED);
+        String count = primary.get(INITIAL_DELIVERY_COUNT);
         return new Capabilities(
-                types,
-                primary.map(CapabilityDetails::isPrimaryConsumerGroupEnabled).orElse(NONE.primaryEnabled),
-                primary.map(CapabilityDetails::primaryConsumerGroupDisplayName)
-                        .filter(name -> !name.isEmpty()) // what Terraform sends for a name that is not set
-                        .orElse(NONE.primaryName),
-                primary.map(CapabilityDetails::primaryConsumerGroupDeadLetterQueueDeliveryCount)
-                        .orElse(null));
+                queue.capabilities(),
+                enabled == null ? null : Boolean.valueOf(enabled),
+                primary.get(INITIAL_NAME),
+                count == null ? null : Integer.valueOf(count));
     }
 
     public boolean supportsConsumerGroups() {
         return types.contains(QueueCapability.CONSUMER_GROUPS);
     }
 
-    /** The types as they are stored: in alphabetical order, separated by commas. */
+    /** The display name of a new primary consumer group. Terraform sends an empty one if none is set. */
+    public String primaryName() {
+        return primaryDisplayName == null || primaryDisplayName.isEmpty() ? DEFAULT_PRIMARY_NAME : primaryDisplayName;
+    }
+
+    /** The types as they are stored: separated by commas. */
     String names() {
-        return types.stream().map(QueueCapability::name).sorted().collect(Collectors.joining(","));
+        return types.stream().map(QueueCapability::name).collect(Collectors.joining(","));
+    }
+
+    /** As GetQueue returns them. */
+    List<Queue.Capability> toResponse() {
+        return types.stream()
+                .map(type -> type == QueueCapability.CONSUMER_GROUPS
+                        ? new Queue.Capability(type, primaryEnabled, primaryDisplayName, primaryDeliveryCount)
+                        : new Queue.Capability(type, null, null, null))
+                .toList();
     }
 
     int maxMessageBytes() {
@@ -67,8 +94,21 @@ public record Capabilities(
         if (!supportsConsumerGroups()) {
             return ConsumerGroupDefinition.ALL;
         }
-        Map<String, String> attributes =
-                ResourceAttributes.created(Map.of(ResourceAttributes.DISPLAY_NAME, primaryName), work);
-        return new ConsumerGroupDefinition(primaryEnabled, null, primaryDeliveryCount, attributes, Map.of());
+        Map<String, String> attributes = new HashMap<>(Map.of(ResourceAttributes.DISPLAY_NAME, primaryName()));
+        if (primaryEnabled != null) {
+            attributes.put(INITIALLY_ENABLED, primaryEnabled.toString());
+        }
+        if (primaryDisplayName != null) {
+            attributes.put(INITIAL_NAME, primaryDisplayName);
+        }
+        if (primaryDeliveryCount != null) {
+            attributes.put(INITIAL_DELIVERY_COUNT, primaryDeliveryCount.toString());
+        }
+        return new ConsumerGroupDefinition(
+                primaryEnabled == null || primaryEnabled,
+                null,
+                primaryDeliveryCount,
+                ResourceAttributes.created(attributes, work),
+                Map.of());
     }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A capability that a request asks for. The fields for the primary consumer group apply only when
- * {@code CONSUMER_GROUPS} is added to a queue, and are never returned.
+ * {@code CONSUMER_GROUPS} is added to a queue.
  *
  * @param isPrimaryConsumerGroupEnabled default: true
  * @param primaryConsumerGroupDisplayName if absent or empty: {@code Primary Consumer Group}

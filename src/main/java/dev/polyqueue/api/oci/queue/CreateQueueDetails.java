@@ -56,7 +56,7 @@ public record CreateQueueDetails(
             Duration.ofSeconds(30),
             Duration.ofDays(1),
             Duration.ofSeconds(30),
-            Capabilities.NONE.maxMessageBytes(),
+            Capabilities.of(null).maxMessageBytes(),
             null,
             DeduplicationScope.QUEUE,
             Bucketing.CHANNEL);

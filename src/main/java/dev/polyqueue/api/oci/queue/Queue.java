@@ -38,15 +38,17 @@ public record Queue(
         int channelConsumptionLimit,
         List<Capability> capabilities) {
 
-    /** A capability. The other fields that a request can set for it are never returned. */
-    public record Capability(QueueCapability type) {}
+    /** A capability. It has the fields for the primary consumer group that it was added with. */
+    public record Capability(
+            QueueCapability type,
+            @Nullable Boolean isPrimaryConsumerGroupEnabled,
+            @Nullable String primaryConsumerGroupDisplayName,
+            @Nullable Integer primaryConsumerGroupDeadLetterQueueDeliveryCount) {}
 
     /** @param now epoch milliseconds */
     public static Queue of(OciQueue queue, String messagesEndpoint, long now) {
         QueueSettings settings = queue.settings();
         Redrive redrive = settings.redrive();
-        List<Capability> capabilities =
-                queue.capabilities().stream().map(Capability::new).toList();
         return new Queue(
                 queue.id(),
                 queue.displayName(),
@@ -65,6 +67,6 @@ public record Queue(
                 queue.definedTags(),
                 DefinedTags.NONE,
                 Integer.parseInt(queue.attributes().getOrDefault(ResourceAttributes.CHANNEL_LIMIT, "100")),
-                capabilities);
+                Capabilities.ofQueue(queue).toResponse());
     }
 }

@@ -64,7 +64,7 @@ public record OciQueue(Queue engineQueue) implements OciResource {
         return lifecycle.isInProgress(now) ? lifecycle.details() : null;
     }
 
-    /** The capabilities, in alphabetical order. */
+    /** The capabilities, in the order of the last request that had them. */
     public List<QueueCapability> capabilities() {
         String names = attributes().getOrDefault(ResourceAttributes.CAPABILITIES, "");
         return names.isEmpty()

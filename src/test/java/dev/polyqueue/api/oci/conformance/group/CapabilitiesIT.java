@@ -77,8 +77,27 @@ class CapabilitiesIT {
         ConsumerGroup primary = new TestGroup(oci, queue.id(), queue.id()).describe();
         assertThat(primary.getLifecycleState()).isEqualTo(ConsumerGroup.LifecycleState.Inactive);
         assertThat(primary.getDisplayName()).isEqualTo("compliance");
-        assertThat(http.get("/queues/" + queue.id()).at("/capabilities").toString())
-                .isEqualTo("[{\"type\":\"CONSUMER_GROUPS\"}]");
+    }
+
+    @Test
+    @Contract(value = "2.3", evidence = Evidence.ASSUMED)
+    void capabilitiesAreReturnedInTheOrderAndWithTheFieldsThatTheyWereAddedWith() {
+        List<CapabilityDetails> added = List.of(
+                LARGE,
+                ConsumerGroupsCapabilityDetails.builder()
+                        .isPrimaryConsumerGroupEnabled(true)
+                        .primaryConsumerGroupDisplayName("archive")
+                        .primaryConsumerGroupDeadLetterQueueDeliveryCount(10)
+                        .build());
+        TestQueue queue = oci.queue(settings -> settings.capabilities(added));
+
+        new TestGroup(oci, queue.id(), queue.id()).update(changes -> changes.displayName("renamed"));
+        oci.update(queue, changes -> changes.capabilities(List.of(LARGE, withPrimaryDeliveryCount(0))));
+
+        assertThat(oci.describe(queue).getCapabilities())
+                .usingRecursiveComparison()
+                .ignoringFieldsMatchingRegexes(".*explicitlySet.*")
+                .isEqualTo(added);
     }
 
     @Test
