@@ -26,6 +26,7 @@ public class AccountService {
     private final ChangeCounter changes;
     private final Clocks clocks;
     private final List<PendingWork> pendingWork;
+    private final List<DeletionRecords> deletions;
 
     AccountService(
             AccountRepository repository,
@@ -34,7 +35,8 @@ public class AccountService {
             TopicCache topics,
             ChangeCounter changes,
             Clocks clocks,
-            List<PendingWork> pendingWork) {
+            List<PendingWork> pendingWork,
+            List<DeletionRecords> deletions) {
         this.repository = repository;
         this.dueMessages = dueMessages;
         this.queues = queues;
@@ -42,6 +44,7 @@ public class AccountService {
         this.changes = changes;
         this.clocks = clocks;
         this.pendingWork = List.copyOf(pendingWork);
+        this.deletions = List.copyOf(deletions);
     }
 
     /** Deletes all queues, topics, tasks and snapshots of an account. */
@@ -52,12 +55,13 @@ public class AccountService {
     }
 
     /**
-     * Deletes all messages, deduplication IDs, pushes, tasks and snapshots of an account. Queues, consumer groups, topics
-     * and subscriptions remain, and receivers keep waiting.
+     * Deletes all messages, deduplication IDs, pushes, tasks, snapshots and records of deletions of an account. Queues,
+     * consumer groups, topics and subscriptions remain, and receivers keep waiting.
      */
     public void purge(String account) {
         List<Queue> before = queues.ofAccount(account);
         repository.purge(account);
+        deletions.forEach(records -> records.forget(account));
         replaced(before, queues.ofAccount(account));
     }
 

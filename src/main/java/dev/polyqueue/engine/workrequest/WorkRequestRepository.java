@@ -54,6 +54,10 @@ interface WorkRequestRepository extends JpaRepository<WorkRequestEntity, String>
     int clearTokensAcceptedBefore(Instant before);
 
     @Modifying
+    @Query("delete from WorkRequestEntity where dialect = :dialect and account = :account and operation in :operations")
+    void deleteOfOperations(Dialect dialect, String account, List<String> operations);
+
+    @Modifying
     @Query("delete from WorkRequestEntity where acceptedAt < :before")
     int deleteAcceptedBefore(Instant before);
 }

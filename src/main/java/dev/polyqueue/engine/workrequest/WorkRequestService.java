@@ -85,6 +85,11 @@ public class WorkRequestService {
                 .toList();
     }
 
+    /** Removes an account's requests for some operations. */
+    public void remove(Dialect dialect, String account, List<String> operations) {
+        repository.deleteOfOperations(dialect, account, operations);
+    }
+
     /** Removes the retry tokens and the requests that were accepted before the given times, in epoch milliseconds; returns how many. */
     public int forget(long tokensBefore, long requestsBefore) {
         return repository.clearTokensAcceptedBefore(Instant.ofEpochMilli(tokensBefore))

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import dev.polyqueue.api.oci.workrequest.Deletion;
 import dev.polyqueue.api.oci.workrequest.OciWorkRequestService;
 import dev.polyqueue.api.oci.workrequest.Work;
+import dev.polyqueue.engine.account.DeletionRecords;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import java.time.Duration;
@@ -21,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
  * last state is kept in the work request of the deletion. The engine no longer has them, so nothing else sees them.
  */
 @Component
-class DeletedResources {
+class DeletedResources implements DeletionRecords {
 
     private static final Duration SHOWN_FOR = Duration.ofHours(24);
     private static final int MAX_DELETIONS = 1000;
@@ -42,6 +43,11 @@ class DeletedResources {
     void record(Work work, OciQueue queue, String resourceId) {
         workRequests.recordDeletion(
                 work, queue.compartment(), resourceId, MAPPER.writeValueAsString(finished(queue.engineQueue())));
+    }
+
+    @Override
+    public void forget(String account) {
+        workRequests.forgetDeletions(account);
     }
 
     /** The queue at the end of the work, whatever a test then does to the clock. */

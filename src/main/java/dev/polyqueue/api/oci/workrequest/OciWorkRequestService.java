@@ -68,6 +68,12 @@ public class OciWorkRequestService {
         add(work, compartment, Map.of(RESOURCE, resourceId, LAST_STATE, lastState), null);
     }
 
+    /** Removes the work requests of all deletions in an account. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void forgetDeletions(String account) {
+        store.remove(Dialect.OCI, account, DELETIONS);
+    }
+
     /** The latest deletions, finished or not, that were accepted within a time before now; newest first. */
     public List<Deletion> deletions(String account, Duration within, int limit) {
         return store.latest(Dialect.OCI, account, DELETIONS, clocks.now(account) - within.toMillis(), limit).stream()

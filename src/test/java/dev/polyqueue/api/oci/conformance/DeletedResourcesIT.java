@@ -2,7 +2,9 @@ package dev.polyqueue.api.oci.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.oracle.bmc.queue.model.CreateQueueDetails;
 import com.oracle.bmc.queue.model.Queue;
+import com.oracle.bmc.queue.requests.CreateQueueRequest;
 import com.oracle.bmc.queue.requests.DeleteQueueRequest;
 import com.oracle.bmc.queue.requests.GetQueueRequest;
 import com.oracle.bmc.queue.requests.ListQueuesRequest;
@@ -100,14 +102,19 @@ class DeletedResourcesIT {
 
     @Test
     void aResetForgetsDeletedQueues() {
-        delete();
+        account.ociAdmin.createQueue(CreateQueueRequest.builder()
+                .createQueueDetails(CreateQueueDetails.builder()
+                        .compartmentId("shop")
+                        .displayName("undeclared")
+                        .build())
+                .build());
+        assertThat(account.tools.request("DELETE", "queues/undeclared", "").status())
+                .isEqualTo(204);
+        assertThat(queues(Queue.LifecycleState.Deleted)).containsExactly("undeclared DELETED");
 
-        assertThat(account.tools
-                        .request("PUT", "accounts/" + account.tools.number, CreatedAccount.body("oci: {}"))
-                        .status())
-                .isEqualTo(200);
+        assertThat(account.tools.post("reset", "").status()).isBetween(200, 204);
 
-        assertThat(queues(null)).isEmpty();
+        assertThat(queues(null)).containsExactlyInAnyOrder("bills ACTIVE", "orders ACTIVE");
     }
 
     private void delete() {
