@@ -46,7 +46,8 @@ public enum SqsError {
     TAG_KEY_LENGTH("Tag keys must be between 1 and 128 characters in length."),
     TAG_VALUE_LENGTH("Tag values must be between 0 and 256 characters in length."),
     TAG_RESERVED("Tag %s must not begin with 'aws:'. This prefix is reserved for internal use."),
-    TAG_CHARACTERS("Tag %s may only contain letters, digits, white space and these symbols: _ . : / = + - @"),
+    TAG_CHARACTERS(
+            "Tag %s may only contain unicode letters, digits, whitespace, or one of these symbols: _ . : / = + - @"),
 
     // permissions (contract sections 2.9, 2.10)
     OVER_LIMIT(SqsErrorShape.OVER_LIMIT, "%s %s were found, maximum allowed is %s."),
