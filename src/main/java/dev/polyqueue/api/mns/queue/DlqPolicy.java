@@ -27,8 +27,8 @@ public record DlqPolicy(
     /** The name of the parameter. */
     public static final String NAME = "DlqPolicy";
 
-    private static final String ENABLED = "Enabled";
-    private static final String TARGET = "DeadLetterTargetQueue";
+    public static final String ENABLED = "Enabled";
+    public static final String TARGET = "DeadLetterTargetQueue";
     private static final String COUNT = "MaxReceiveCount";
 
     /** The names of its members. */
@@ -95,16 +95,29 @@ public record DlqPolicy(
         return before.withSettings(before.settings().withRedrive(redrive()));
     }
 
-    private @Nullable Redrive redrive() {
+    /**
+     * The name of the dead-letter queue; null if the policy is off.
+     *
+     * @throws MnsException if it is missing or invalid
+     */
+    public @Nullable String checkedTarget() {
         if (!enabled) {
             return null;
         }
         if (deadLetterTargetQueue == null || deadLetterTargetQueue.isEmpty()) {
             throw MnsErrors.invalidArgument("A DlqPolicy that is enabled needs a DeadLetterTargetQueue");
         }
+        return Names.checkQueue(deadLetterTargetQueue);
+    }
+
+    private @Nullable Redrive redrive() {
+        String target = checkedTarget();
+        if (target == null) {
+            return null;
+        }
         if (maxReceiveCount == null || maxReceiveCount < 1) {
             throw MnsErrors.invalidArgument("A DlqPolicy that is enabled needs a MaxReceiveCount of at least 1");
         }
-        return new Redrive(Names.checkQueue(deadLetterTargetQueue), maxReceiveCount);
+        return new Redrive(target, maxReceiveCount);
     }
 }
