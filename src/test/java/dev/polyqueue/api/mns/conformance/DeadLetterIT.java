@@ -290,6 +290,32 @@ class DeadLetterIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"normal", "fifo"})
+    void theConsoleDrawsThePolicyAndCountsDeadLettersByTheirSource(String type) throws Exception {
+        try (var account = new DeclaredQueues(source(type, 1), "{name: dead, QueueType: " + type + "}")) {
+            account.send("source", "g", "poison");
+            account.send("dead", "h", "sent directly");
+            account.receiveOne("source");
+            account.advance("30s");
+
+            Reply diagram = succeeded(account.tools().get("diagram"));
+            Reply counted = succeeded(account.console("GET", "dead", "/dead-letters", ""));
+
+            assertThat(diagram.at("/nodes").valueStream())
+                    .extracting(node -> node.path("name").asString() + " " + node.path("kind").asString())
+                    .containsExactlyInAnyOrder("source queue", "dead deadLetterQueue");
+            assertThat(diagram.at("/edges").valueStream()).singleElement().satisfies(edge -> {
+                assertThat(edge.path("from").asString()).endsWith("/source");
+                assertThat(edge.path("to").asString()).endsWith("/dead");
+                assertThat(edge.path("maxReceiveCount").asInt()).isOne();
+            });
+            assertThat(counted.at("/kinds").valueStream())
+                    .extracting(kind -> kind.path("source").asString("none") + " " + kind.path("messages"))
+                    .containsExactlyInAnyOrder("source 1", "none 1");
+        }
+    }
+
     @Test
     void aQueueFileNeedsItsTargetAndReplacesTagsAndRemovesAPolicy() {
         try (var account = new DeclaredQueues(source("fifo", 1), "{name: dead, tags: {a: b}}")) {
