@@ -71,17 +71,19 @@ paths:
               example: |
                 <Queue xmlns="http://mns.aliyuncs.com/doc/v1">
                   <QueueName>orders</QueueName>
-                  <CreateTime>1767323045</CreateTime>
-                  <LastModifyTime>1767323045</LastModifyTime>
-                  <VisibilityTimeout>45</VisibilityTimeout>
+                  <DelaySeconds>0</DelaySeconds>
                   <MaximumMessageSize>65536</MaximumMessageSize>
                   <MessageRetentionPeriod>345600</MessageRetentionPeriod>
-                  <DelaySeconds>0</DelaySeconds>
+                  <VisibilityTimeout>45</VisibilityTimeout>
+                  <CreateTime>1767323045</CreateTime>
+                  <LastModifyTime>1767323045</LastModifyTime>
                   <PollingWaitSeconds>1</PollingWaitSeconds>
-                  <InactiveMessages>0</InactiveMessages>
                   <ActiveMessages>2</ActiveMessages>
+                  <InactiveMessages>0</InactiveMessages>
                   <DelayMessages>0</DelayMessages>
                   <LoggingEnabled>False</LoggingEnabled>
+                  <MessageType>0</MessageType>
+                  <EnableSSE>False</EnableSSE>
                 </Queue>
         "403":
           $ref: "#/components/responses/Denied"
@@ -308,17 +310,19 @@ paths:
                   <Queue>
                     <QueueURL>http://localhost:9324/queues/orders</QueueURL>
                     <QueueName>orders</QueueName>
-                    <CreateTime>1767323045</CreateTime>
-                    <LastModifyTime>1767323045</LastModifyTime>
-                    <VisibilityTimeout>45</VisibilityTimeout>
+                    <DelaySeconds>0</DelaySeconds>
                     <MaximumMessageSize>65536</MaximumMessageSize>
                     <MessageRetentionPeriod>345600</MessageRetentionPeriod>
-                    <DelaySeconds>0</DelaySeconds>
+                    <VisibilityTimeout>45</VisibilityTimeout>
+                    <CreateTime>1767323045</CreateTime>
+                    <LastModifyTime>1767323045</LastModifyTime>
                     <PollingWaitSeconds>1</PollingWaitSeconds>
-                    <InactiveMessages>0</InactiveMessages>
                     <ActiveMessages>2</ActiveMessages>
+                    <InactiveMessages>0</InactiveMessages>
                     <DelayMessages>0</DelayMessages>
                     <LoggingEnabled>False</LoggingEnabled>
+                    <MessageType>0</MessageType>
+                    <EnableSSE>False</EnableSSE>
                   </Queue>
                 </Queues>
         "403":
@@ -395,7 +399,7 @@ paths:
       tags:
       - Messages
       summary: Change a message's visibility timeout
-      description: "The response has a new receipt handle. The old one remains valid until its own expiry, unless the server is set to `polyqueue.mns.strict-handles`. A delayed message stays delayed for the new time."
+      description: "The response has a new receipt handle. The old one is no longer valid, unless `polyqueue.mns.strict-handles` is off. A delayed message stays delayed for the new time."
       operationId: ChangeMessageVisibility
       parameters:
       - name: queueName
@@ -548,7 +552,7 @@ paths:
         "500":
           $ref: "#/components/responses/ServerError"
         "400":
-          $ref: "#/components/responses/BadQueueDocument"
+          $ref: "#/components/responses/BadMessageDocument"
         "404":
           $ref: "#/components/responses/NoQueue"
     delete:
@@ -2213,18 +2217,9 @@ components:
           description: Only in lists
         QueueName:
           type: string
-        CreateTime:
+        DelaySeconds:
           type: integer
           format: int64
-          description: In seconds since 1970
-        LastModifyTime:
-          type: integer
-          format: int64
-          description: In seconds since 1970
-        VisibilityTimeout:
-          type: integer
-          format: int64
-          description: In seconds
         MaximumMessageSize:
           type: integer
           format: int32
@@ -2233,20 +2228,29 @@ components:
           type: integer
           format: int64
           description: In seconds
-        DelaySeconds:
+        VisibilityTimeout:
           type: integer
           format: int64
+          description: In seconds
+        CreateTime:
+          type: integer
+          format: int64
+          description: In seconds since 1970
+        LastModifyTime:
+          type: integer
+          format: int64
+          description: In seconds since 1970
         PollingWaitSeconds:
           type: integer
           format: int64
-        InactiveMessages:
-          type: integer
-          format: int64
-          description: Received and hidden
         ActiveMessages:
           type: integer
           format: int64
           description: Can be received
+        InactiveMessages:
+          type: integer
+          format: int64
+          description: Received and hidden
         DelayMessages:
           type: integer
           format: int64
@@ -2256,16 +2260,28 @@ components:
           enum:
           - "True"
           - "False"
+        MessageType:
+          type: integer
+          format: int32
+          description: "Always 0, the only value that the service is known to send"
+        EnableSSE:
+          type: string
+          description: "Always false: messages are not encrypted"
+          enum:
+          - "True"
+          - "False"
       required:
       - ActiveMessages
       - CreateTime
       - DelayMessages
       - DelaySeconds
+      - EnableSSE
       - InactiveMessages
       - LastModifyTime
       - LoggingEnabled
       - MaximumMessageSize
       - MessageRetentionPeriod
+      - MessageType
       - PollingWaitSeconds
       - QueueName
       - VisibilityTimeout
@@ -2385,7 +2401,7 @@ components:
         Priority:
           type: integer
           format: int32
-          description: "1 is received first, 16 last. Default 8; 0 also means 8"
+          description: "1 is received first, 16 last. Default 8; 0 also means 8. FIFO queues only return it"
           maximum: 16
           minimum: 1
         UserProperties:
@@ -2394,7 +2410,7 @@ components:
           $ref: "#/components/schemas/SystemProperties"
         MessageGroupId:
           type: string
-          description: "Stored and returned, but has no effect"
+          description: "Required by FIFO queues, which deliver a group in order and one message at a time. Other queues only return it"
       required:
       - MessageBody
       xml:
@@ -2782,6 +2798,33 @@ components:
             <Error xmlns="http://mns.aliyuncs.com/doc/v1">
               <Code>InvalidArgument</Code>
               <Message>VisibilityTimeout must be a number from 1 to 43200</Message>
+              <RequestId>565C6D3F3035302D8A8B4567</RequestId>
+              <HostId>http://localhost:9324</HostId>
+            </Error>
+    BadMessageDocument:
+      description: Request refused
+      headers:
+        x-mns-request-id:
+          $ref: "#/components/headers/RequestId"
+        x-mns-version:
+          $ref: "#/components/headers/Version"
+      content:
+        text/xml:
+          schema:
+            allOf:
+            - $ref: "#/components/schemas/ErrorResponse"
+            - properties:
+                Code:
+                  anyOf:
+                  - $ref: "#/components/schemas/RequestProblem"
+                  - $ref: "#/components/schemas/QueueNameProblem"
+                  - enum:
+                    - MalformedXML
+                    - FifoMissingMessageGroupId
+          example: |
+            <Error xmlns="http://mns.aliyuncs.com/doc/v1">
+              <Code>FifoMissingMessageGroupId</Code>
+              <Message>A message for a FIFO queue needs a MessageGroupId</Message>
               <RequestId>565C6D3F3035302D8A8B4567</RequestId>
               <HostId>http://localhost:9324</HostId>
             </Error>
@@ -3318,11 +3361,10 @@ components:
         enum:
         - 2015-06-06
     Location:
-      description: "The URL of the resource, based on the address that the request was sent to"
+      description: "The URL of the resource, based on the address that the request was sent to. That of a subscription has no scheme"
       required: true
       schema:
         type: string
-        format: uri
   securitySchemes:
     signature:
       type: apiKey

@@ -270,7 +270,7 @@ operations:
                 <MessageId>0123456789ABCDEF0123456789ABCDEF</MessageId>
                 <MessageBodyMD5>8B1A9953C4611296A827ABF8C47804D7</MessageBodyMD5>
               </Message>
-      '400': {$ref: '#/components/responses/BadQueueDocument'}
+      '400': {$ref: '#/components/responses/BadMessageDocument'}
       '404': {$ref: '#/components/responses/NoQueue'}
 
   ReceiveMessage:
@@ -1104,6 +1104,29 @@ components:
             <Error xmlns="http://mns.aliyuncs.com/doc/v1">
               <Code>InvalidArgument</Code>
               <Message>VisibilityTimeout must be a number from 1 to 43200</Message>
+              <RequestId>565C6D3F3035302D8A8B4567</RequestId>
+              <HostId>http://localhost:9324</HostId>
+            </Error>
+    BadMessageDocument:
+      description: Request refused
+      headers:
+        x-mns-request-id: {$ref: '#/components/headers/RequestId'}
+        x-mns-version: {$ref: '#/components/headers/Version'}
+      content:
+        text/xml:
+          schema:
+            allOf:
+              - {$ref: '#/components/schemas/ErrorResponse'}
+              - properties:
+                  Code:
+                    anyOf:
+                      - {$ref: '#/components/schemas/RequestProblem'}
+                      - {$ref: '#/components/schemas/QueueNameProblem'}
+                      - {enum: [MalformedXML, FifoMissingMessageGroupId]}
+          example: |
+            <Error xmlns="http://mns.aliyuncs.com/doc/v1">
+              <Code>FifoMissingMessageGroupId</Code>
+              <Message>A message for a FIFO queue needs a MessageGroupId</Message>
               <RequestId>565C6D3F3035302D8A8B4567</RequestId>
               <HostId>http://localhost:9324</HostId>
             </Error>
