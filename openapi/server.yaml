@@ -191,7 +191,7 @@ paths:
       tags: [ElasticMQ]
       summary: Get the attributes of an SQS queue of the default account
       parameters:
-        - {name: name, in: path, required: true, schema: {type: string}, example: orders}
+        - {name: name, in: path, required: true, schema: {type: string}, example: peeked}
       responses:
         '200':
           description: All attributes, as `GetQueueAttributes` returns them

@@ -20,7 +20,7 @@ final class AdminStory extends Story {
                 send("CreateQueue", "peeked");
                 send("SendMessage", "peeked");
             }
-            case "sendMessage" -> send("CreateQueue", "peeked");
+            case "sendMessage", "elasticMqQueue" -> send("CreateQueue", "peeked");
             case "listMessageGroups" ->
                 create("{\"QueueName\":\"ordered.fifo\",\"Attributes\":{\"FifoQueue\":\"true\"}}");
             case "removeQueue", "emptyQueue" -> send("CreateQueue", "unused");
