@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -157,7 +158,8 @@ class DiagramController {
         private record Vertex(String name, Supplier<CompletableFuture<DiagramNode>> node) {}
 
         private final Map<String, Vertex> vertices = new LinkedHashMap<>();
-        private final List<DiagramEdge> edges = new ArrayList<>();
+        private final Set<DiagramEdge> edges = new LinkedHashSet<>();
+        private final Set<String> subscriptionsDeadLetterQueues = new HashSet<>();
 
         void add(Entry entry, @Nullable Depth depth) {
             Queue queue = entry.queue();
@@ -169,7 +171,9 @@ class DiagramController {
                             entry.name(),
                             () -> CompletableFuture.completedFuture(new DiagramNode(
                                     id,
-                                    entry.sources().isEmpty() ? "queue" : "deadLetterQueue",
+                                    entry.sources().isEmpty() && !subscriptionsDeadLetterQueues.contains(id)
+                                            ? "queue"
+                                            : "deadLetterQueue",
                                     entry.name(),
                                     key.dialect().name(),
                                     key.account(),
@@ -271,7 +275,9 @@ class DiagramController {
                         id, target, "subscription", subscription.definition().tag(), null, failure));
                 String dead = subscription.definition().deadLetterQueue();
                 if (dead != null) { // from the topic, because the subscribed queue never had these messages
-                    edges.add(new DiagramEdge(id, id(topic.key().queue(dead)), "deadLetters", null, null, null));
+                    String deadLetterQueue = id(topic.key().queue(dead));
+                    subscriptionsDeadLetterQueues.add(deadLetterQueue);
+                    edges.add(new DiagramEdge(id, deadLetterQueue, "deadLetters", null, null, null));
                 }
             }
         }

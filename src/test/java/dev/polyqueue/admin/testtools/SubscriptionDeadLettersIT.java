@@ -84,7 +84,9 @@ class SubscriptionDeadLettersIT {
         try (CreatedAccount test = CreatedAccount.with(file(MISSING, "SIMPLIFIED"))) {
             TestAccount tools = test.tools;
             assertThat(tools.post("snapshots/before", "").status()).isBetween(200, 299);
-            assertThat(tools.get("diagram").at("/edges/0/kind").asString()).isEqualTo("deadLetters");
+            Reply diagram = tools.get("diagram");
+            assertThat(diagram.at("/edges/0/kind").asString()).isEqualTo("deadLetters");
+            assertThat(diagram.at("/nodes/0/kind").asString()).isEqualTo("deadLetterQueue");
             assertThat(setPolicy(tools, "{\"DeadLetterTargetQueue\":\"missing\"}")
                             .body()
                             .toString())

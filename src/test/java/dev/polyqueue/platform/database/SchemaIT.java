@@ -119,9 +119,16 @@ class SchemaIT {
         }
         assertThat(checksums)
                 .containsExactlyInAnyOrderEntriesOf(Map.of(
-                        "V1__baseline.sql", "41b9f70e",
-                        "V2__test_accounts.sql", "7660044e",
-                        "V3__topic_tags_and_dead_letters.sql", "285702f9"));
+                        "V1__baseline.sql",
+                        "41b9f70e",
+                        "V2__test_accounts.sql",
+                        "7660044e",
+                        "V3__topic_tags_and_dead_letters.sql",
+                        "285702f9",
+                        "V4__fair_queues.sql",
+                        "d0b5ab61",
+                        "V5__last_receives.sql",
+                        "2ec3cca3"));
     }
 
     @Test

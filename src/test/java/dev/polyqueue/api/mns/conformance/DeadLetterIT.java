@@ -185,8 +185,8 @@ class DeadLetterIT {
         try (var account = new DeclaredQueues(
                         source(type, 1).replace("name: source", "name: source, MessageRetentionPeriod: 60"),
                         "{name: dead}");
-                Connection other =
-                        DriverManager.getConnection(database.getJdbcUrl(), database.getUsername(), database.getPassword());
+                Connection other = DriverManager.getConnection(
+                        database.getJdbcUrl(), database.getUsername(), database.getPassword());
                 PreparedStatement lockTarget = other.prepareStatement("""
                         SELECT 1 FROM consumer_group JOIN queue ON queue.id = queue_id
                         WHERE account = ? AND queue.name = 'dead' FOR UPDATE OF consumer_group
@@ -303,7 +303,8 @@ class DeadLetterIT {
             Reply counted = succeeded(account.console("GET", "dead", "/dead-letters", ""));
 
             assertThat(diagram.at("/nodes").valueStream())
-                    .extracting(node -> node.path("name").asString() + " " + node.path("kind").asString())
+                    .extracting(node -> node.path("name").asString() + " "
+                            + node.path("kind").asString())
                     .containsExactlyInAnyOrder("source queue", "dead deadLetterQueue");
             assertThat(diagram.at("/edges").valueStream()).singleElement().satisfies(edge -> {
                 assertThat(edge.path("from").asString()).endsWith("/source");

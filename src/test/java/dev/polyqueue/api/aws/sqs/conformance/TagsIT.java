@@ -118,8 +118,7 @@ class TagsIT {
     @ParameterizedTest
     @ValueSource(strings = {"a,b", "R&D", "(x)", "*", "😀", "\u0000"})
     void tagsWithOtherSymbolsAreRefused(String text) {
-        String rule =
-                " may only contain unicode letters, digits, whitespace, or one of these symbols: _ . : / = + - @";
+        String rule = " may only contain unicode letters, digits, whitespace, or one of these symbols: _ . : / = + - @";
 
         assertError(400, "InvalidParameterValue", "Tag keys" + rule, () -> tag(Map.of(text, "v")));
         assertError(400, "InvalidParameterValue", "Tag values" + rule, () -> create(Sqs.newName(), Map.of("k", text)));
