@@ -25,7 +25,6 @@ class ServerDocumentIT {
             "post /_aws/sqs/messages",
             "get /_aws/sqs/messages/{region}/{account}/{queue}",
             "post /_aws/sqs/messages/{region}/{account}/{queue}",
-            "get /statistics/queues/",
             "get /actuator/health/readiness",
             "get /actuator/health/liveness");
 
@@ -40,6 +39,7 @@ class ServerDocumentIT {
                     .forEach(info -> add(info, answered));
         }
         answered.removeIf(operation -> operation.matches("get /(v3/api-docs|swagger-ui).*")); // Springdoc's own
+        answered.remove("get /statistics/queues/"); // another spelling of a documented path
 
         assertThat(Stream.of(ApiDocument.SERVER, ApiDocument.CONSOLE, ApiDocument.TEST_TOOLS)
                         .flatMap(document -> Document.of(document).operations().stream())
