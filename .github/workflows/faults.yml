@@ -45,6 +45,10 @@ jobs:
           java-version: 17
           cache: maven
       - run: sudo apt-get update -q && sudo apt-get install -y -q pgbouncer
+      - uses: actions/setup-python@v5
+        with:
+          python-version: '3.12'
+      - run: pip install boto3 'moto[server]' # for the recipe with another emulator
       - run: mvn -B -ntp verify -DlongRuns
       - run: scripts/fuzz.sh
       - uses: actions/upload-artifact@v4
