@@ -20,6 +20,9 @@ public final class TestPostgres {
 
     /** Creates an empty database. */
     public static TestDatabase newDatabase() {
+        if (PostgresChoice.isCitus()) {
+            return CitusCluster.get().newDatabase();
+        }
         PostgresServer server = PostgresChoice.isContainer() ? InContainer.SERVER : Bundled.SERVER;
         String name = "test_" + DATABASES.incrementAndGet();
         try (Connection connection =

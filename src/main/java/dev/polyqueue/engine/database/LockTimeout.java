@@ -7,8 +7,6 @@ import org.springframework.stereotype.Component;
 @Component
 public class LockTimeout {
 
-    private static final String SET = "SELECT set_config('lock_timeout', :millis, true)";
-
     private final JdbcClient jdbc;
 
     LockTimeout(JdbcClient jdbc) {
@@ -18,12 +16,10 @@ public class LockTimeout {
     /** Applies the lock timeout of a batch, if it has one of its own. */
     public void applyTo(Batch<?> batch) {
         if (batch.lockTimeout() != null) {
-            jdbc.sql(SET)
-                    .param(
-                            "millis",
-                            Long.toString(Math.max(1, batch.lockTimeout().toMillis())))
-                    .query(String.class)
-                    .single();
+            // Citus would not pass set_config on to other nodes
+            jdbc.sql("SET LOCAL lock_timeout = "
+                            + Math.max(1, batch.lockTimeout().toMillis()))
+                    .update();
         }
     }
 }

@@ -23,6 +23,8 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
     private final CompletableFuture<Database> ready = new CompletableFuture<>();
     private final Thread thread = new Thread(this::run, "database-start");
     private volatile boolean sharesSessions;
+    private volatile boolean hasCitus;
+    private volatile int version;
 
     DatabaseStart(DatabaseSource source) {
         this.source = source;
@@ -63,10 +65,32 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
             if (sharesSessions) {
                 log.info("Found a connection pooler in transaction mode, so polling replaces LISTEN");
             }
+            inspect(database);
             ready.complete(database);
         } catch (Throwable e) { // callers that wait must see any failure
             ready.completeExceptionally(e);
         }
+    }
+
+    private void inspect(Database database) {
+        try (Connection connection = database.connect()) {
+            version = connection.getMetaData().getDatabaseMajorVersion();
+            hasCitus = Citus.isInstalled(connection);
+        } catch (SQLException e) {
+            throw new DatabaseFailure("Cannot query the database " + database.display() + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Whether the database had the extension Citus when this server started. The migrations then distribute the tables. */
+    boolean hasCitus() {
+        database();
+        return hasCitus;
+    }
+
+    /** The major version of PostgreSQL. */
+    int version() {
+        database();
+        return version;
     }
 
     /** Whether a connection pooler gives each transaction any session, so that nothing may outlast a transaction. */

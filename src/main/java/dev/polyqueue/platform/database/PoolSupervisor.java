@@ -18,9 +18,11 @@ class PoolSupervisor implements BeanPostProcessor, DisposableBean {
     // Providers, because a post-processor is created before settings can be bound
     private final ObjectProvider<DatabaseTimeouts> timeouts;
     private final ObjectProvider<DatabaseStatus> status;
+    private final ObjectProvider<DatabaseStart> start;
     private final List<SupervisedDataSource> supervised = new CopyOnWriteArrayList<>();
 
-    PoolSupervisor(ObjectProvider<DatabaseTimeouts> timeouts, ObjectProvider<DatabaseStatus> status) {
+    PoolSupervisor(ObjectProvider<DatabaseTimeouts> timeouts, ObjectProvider<DatabaseStatus> status, ObjectProvider<DatabaseStart> start) {
+        this.start = start;
         this.timeouts = timeouts;
         this.status = status;
     }
@@ -31,9 +33,17 @@ class PoolSupervisor implements BeanPostProcessor, DisposableBean {
             return bean;
         }
         addDriverDefaults(pool, timeouts.getObject());
-        SupervisedDataSource dataSource = new SupervisedDataSource(pool, timeouts.getObject(), status.getObject());
+        SupervisedDataSource dataSource = new SupervisedDataSource(pool, settings(), status.getObject());
         supervised.add(dataSource);
         return dataSource;
+    }
+
+    private TransactionSettings settings() {
+        DatabaseTimeouts limits = timeouts.getObject();
+        Duration longest = limits.request().plusSeconds(DatabaseTimeouts.WHOLE_QUEUE_SECONDS);
+        return start.getObject().hasCitus()
+                ? TransactionSettings.citus(limits, longest, start.getObject().version())
+                : TransactionSettings.plain(limits);
     }
 
     private static void addDriverDefaults(HikariDataSource pool, DatabaseTimeouts timeouts) {

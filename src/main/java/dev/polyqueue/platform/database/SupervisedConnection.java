@@ -181,7 +181,7 @@ final class SupervisedConnection implements InvocationHandler {
         private Object execute(String method) throws Throwable {
             executeWithSettings((PreparedStatement) statement, timeout);
             boolean hasRows = false;
-            for (int i = 0; i < TransactionSettings.STATEMENTS; i++) {
+            for (int i = 0; i < settings.statements(); i++) {
                 hasRows = statement.getMoreResults();
             }
             return switch (method) {

@@ -2,7 +2,6 @@ package dev.polyqueue.platform.database;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.SQLExceptionOverride;
-import dev.polyqueue.engine.database.DatabaseTimeouts;
 import dev.polyqueue.engine.database.Outage;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -35,9 +34,9 @@ final class SupervisedDataSource extends DelegatingDataSource implements SmartIn
     private volatile boolean started;
 
     /** @param pool not started yet */
-    SupervisedDataSource(HikariDataSource pool, DatabaseTimeouts timeouts, DatabaseStatus status) {
+    SupervisedDataSource(HikariDataSource pool, TransactionSettings settings, DatabaseStatus status) {
         super(pool);
-        this.settings = new TransactionSettings(timeouts);
+        this.settings = settings;
         this.pool = pool;
         this.status = status;
         pool.setExceptionOverride(new StatementFailures(status));
