@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
@@ -67,7 +68,8 @@ class SchemaMigration implements FlywayMigrationStrategy {
         // Flyway needs a connection without the short deadlines of requests
         HikariDataSource pool = DataSourceUnwrapper.unwrap(dataSource, HikariDataSource.class);
         try (Connection connection = (pool == null ? dataSource : pool).getConnection()) {
-            MigrationTransaction.run(connection, TIMEOUT, transaction -> migrate(flyway, transaction));
+            boolean citus = Citus.isInstalled(connection);
+            MigrationTransaction.run(connection, TIMEOUT, transaction -> migrate(flyway, transaction, citus));
         } catch (FlywayException | SQLException | DataAccessException | TransactionException e) {
             throw new DatabaseFailure(explain(e), e);
         }
@@ -77,11 +79,12 @@ class SchemaMigration implements FlywayMigrationStrategy {
         }
     }
 
-    private void migrate(Flyway configured, DataSource transaction) {
+    private void migrate(Flyway configured, DataSource transaction, boolean citus) {
         Configuration configuration = configured.getConfiguration();
         Flyway flyway = Flyway.configure(configuration.getClassLoader())
                 .configuration(configuration)
                 .dataSource(transaction)
+                .placeholders(Map.of("citus", Boolean.toString(citus)))
                 .load();
         // A server that has nothing to migrate takes no lock, so it holds up no other if it freezes now
         if (flyway.validateWithResult().validationSuccessful) {
