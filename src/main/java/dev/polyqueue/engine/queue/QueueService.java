@@ -34,6 +34,7 @@ public class QueueService {
 
     private final QueueRepository repository;
     private final QueueMessageRepository messages;
+    private final ActiveConsumerGroupRepository active;
     private final QueueLoader loader;
     private final QueueCache cache;
     private final ChangeCounter changes;
@@ -44,6 +45,7 @@ public class QueueService {
     QueueService(
             QueueRepository repository,
             QueueMessageRepository messages,
+            ActiveConsumerGroupRepository active,
             QueueLoader loader,
             QueueCache cache,
             ChangeCounter changes,
@@ -52,6 +54,7 @@ public class QueueService {
             Wakeups wakeups) {
         this.repository = repository;
         this.messages = messages;
+        this.active = active;
         this.loader = loader;
         this.cache = cache;
         this.changes = changes;
@@ -81,6 +84,7 @@ public class QueueService {
         Queue created = repository
                 .saveAndFlush(new QueueEntity(draft, now(draft.key())))
                 .toQueue();
+        active.activate(created);
         changes.raise();
         Transactions.afterCommit(() -> cache.forget(draft.key())); // another server may have deleted one with this key
         return Optional.of(created);
@@ -115,13 +119,13 @@ public class QueueService {
         change.changed()
                 .forEach((name, definition) -> entity.consumerGroup(name).define(definition, now));
         change.added().forEach(group -> entity.add(group, now));
+        Queue after = save(entity); // locks the consumer groups before their message groups, as a send does
         Duration delay = change.definition().settings().delay();
         if (before.isFifo()
                 && before.key().dialect().delaysFifoRetroactively()
                 && !delay.equals(before.settings().delay())) {
             messages.delayWaiting(before.primary().id(), delay);
         }
-        Queue after = save(entity);
         afterCommit(listener -> listener.changed(after));
         return after;
     }
@@ -133,6 +137,7 @@ public class QueueService {
         found.ifPresent(entity -> {
             Queue queue = entity.toQueue();
             messages.discard(queue, queue.allConsumerGroups(), clocks.service().now());
+            active.deactivate(queue.id());
             repository.delete(entity);
             repository.flush();
             changes.raise();
@@ -206,8 +211,10 @@ public class QueueService {
     private Queue save(QueueEntity entity) {
         entity.raiseVersion();
         repository.flush();
+        Queue saved = entity.toQueue();
+        active.activate(saved);
         changes.raise();
-        return entity.toQueue();
+        return saved;
     }
 
     private void afterCommit(Consumer<QueueListener> event) {

@@ -184,6 +184,7 @@ public class MessageTransfer {
                     row.id(), ids.next(), destinations.find(row.source()).orElseThrow());
             moved.add(message);
             rows.add(new NewDelivery(
+                    message.destination().id(),
                     message.destination().primary().id(),
                     hash == NewDelivery.NO_MESSAGE_GROUP ? Channel.NO_BUCKET : Channel.GROUPED_BUCKET,
                     now,

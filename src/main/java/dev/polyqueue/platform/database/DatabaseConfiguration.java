@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.database;
 
+import dev.polyqueue.engine.database.Distribution;
 import dev.polyqueue.engine.database.Batch;
 import dev.polyqueue.engine.database.DatabaseTimeouts;
 import dev.polyqueue.engine.database.Outage;
@@ -38,6 +39,11 @@ class DatabaseConfiguration {
     @Bean
     DatabaseTimeouts databaseTimeouts(PolyqueueSettings settings) {
         return settings.database().timeouts();
+    }
+
+    @Bean
+    Distribution distribution() {
+        return new Distribution(false);
     }
 
     @Bean

@@ -26,8 +26,8 @@ class DatabaseMaintenance {
 
     /** The message belongs to no queue. It is large enough to need new space on the disk. */
     private static final String STORE = """
-            INSERT INTO delivery (consumer_group_id, id, visible_at, sent_at, body)
-            VALUES (0, pg_backend_pid(), -1, 0, decode(repeat('00', 65536), 'hex'))
+            INSERT INTO delivery (queue_id, consumer_group_id, id, visible_at, sent_at, body)
+            VALUES (0, 0, pg_backend_pid(), -1, 0, decode(repeat('00', 65536), 'hex'))
             """;
 
     private final JdbcClient jdbc;

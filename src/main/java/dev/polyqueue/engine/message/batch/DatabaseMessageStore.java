@@ -153,7 +153,7 @@ class DatabaseMessageStore implements MessageStore {
 
     @Override
     public CompletableFuture<Boolean> purge(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels) {
-        return longTransactions.submit(() -> deliveries.purge(consumerGroups, channels) > 0);
+        return longTransactions.submit(() -> deliveries.purge(queue, consumerGroups, channels) > 0);
     }
 
     @Override
@@ -175,6 +175,7 @@ class DatabaseMessageStore implements MessageStore {
             Queue queue, ConsumerGroup consumerGroup, ConsumerGroup deadLetterGroup, int maxReceiveCount) {
         return longTransactions.submit(() -> {
             List<Long> moved = deliveries.moveExhausted(
+                    queue,
                     consumerGroup.id(),
                     deadLetterGroup.id(),
                     maxReceiveCount,

@@ -1,5 +1,7 @@
 package dev.polyqueue.engine.message.standard;
 
+import java.sql.SQLException;
+import java.sql.ResultSet;
 import java.util.Comparator;
 
 /**
@@ -7,7 +9,7 @@ import java.util.Comparator;
  *
  * @param receiveCount the receive count that the delivery must have, or {@link #ANY_COUNT}
  */
-public record DeliveryKey(int consumerGroupId, int bucket, long visibleAt, long id, int receiveCount) {
+public record DeliveryKey(long queueId, int consumerGroupId, int bucket, long visibleAt, long id, int receiveCount) {
 
     static final int ANY_COUNT = -1;
 
@@ -17,11 +19,16 @@ public record DeliveryKey(int consumerGroupId, int bucket, long visibleAt, long 
             .thenComparingLong(DeliveryKey::visibleAt)
             .thenComparingLong(DeliveryKey::id);
 
+    /** Reads columns that are in the order of the components, without the receive count. */
+    public static DeliveryKey read(ResultSet row, int number) throws SQLException {
+        return new DeliveryKey(row.getLong(1), row.getInt(2), row.getInt(3), row.getLong(4), row.getLong(5), ANY_COUNT);
+    }
+
     DeliveryId deliveryId() {
-        return new DeliveryId(consumerGroupId, id);
+        return new DeliveryId(queueId, consumerGroupId, id);
     }
 
     DeliveryKey withReceiveCount(int count) {
-        return new DeliveryKey(consumerGroupId, bucket, visibleAt, id, count);
+        return new DeliveryKey(queueId, consumerGroupId, bucket, visibleAt, id, count);
     }
 }

@@ -22,7 +22,7 @@ class FairQueueRepository {
 
     private static final String COUNT_IN_FLIGHT = """
             SELECT coalesce(message_group_hash, 0), count(*), sum(count(*)) OVER () FROM delivery
-            WHERE consumer_group_id = :consumerGroupId AND bucket IN (-3, -1) AND visible_at > :now AND sent_at > :sentAfter
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket IN (-3, -1) AND visible_at > :now AND sent_at > :sentAfter
             GROUP BY message_group_hash ORDER BY count(*) DESC LIMIT 128
             """;
 
@@ -34,11 +34,11 @@ class FairQueueRepository {
             CROSS JOIN LATERAL (
               WITH RECURSIVE walk AS (
                 (SELECT visible_at / 60000 AS minute FROM delivery
-                 WHERE consumer_group_id = :consumerGroupId AND bucket = start.bucket
+                 WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket = start.bucket
                    AND visible_at BETWEEN start.visible_at AND :now ORDER BY visible_at LIMIT 1)
                 UNION ALL
                 SELECT (SELECT visible_at / 60000 FROM delivery
-                        WHERE consumer_group_id = :consumerGroupId AND bucket = start.bucket
+                        WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket = start.bucket
                           AND visible_at BETWEEN (walk.minute + 1) * 60000 AND :now ORDER BY visible_at LIMIT 1)
                 FROM walk WHERE walk.minute IS NOT NULL)
               SELECT minute FROM walk WHERE minute IS NOT NULL) AS used
@@ -49,7 +49,7 @@ class FairQueueRepository {
               FROM unnest(:low::int8[], :high::int8[]) AS wanted(low, high)
               CROSS JOIN LATERAL (
                 SELECT visible_at, id FROM delivery
-                WHERE consumer_group_id + 0 = :consumerGroupId AND bucket = start.bucket AND visible_at / 60000 = used.minute
+                WHERE queue_id = :queueId AND consumer_group_id + 0 = :consumerGroupId AND bucket = start.bucket AND visible_at / 60000 = used.minute
                   AND message_group_hash BETWEEN wanted.low AND wanted.high AND visible_at BETWEEN start.visible_at AND :now
                 ORDER BY message_group_hash, visible_at, id LIMIT :candidates) AS candidate
               ORDER BY candidate.visible_at, candidate.id) AS next
@@ -57,7 +57,7 @@ class FairQueueRepository {
               SELECT bucket, visible_at, id, sent_at, receive_count - previous_receives AS receives,
                      octet_length(body) + coalesce(octet_length(attributes), 0) AS bytes, message_group_hash
               FROM delivery
-              WHERE consumer_group_id = :consumerGroupId AND bucket = start.bucket AND visible_at = next.visible_at AND id = next.id
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket = start.bucket AND visible_at = next.visible_at AND id = next.id
               FOR UPDATE SKIP LOCKED) AS visible
             LIMIT :limit
             """;
@@ -74,6 +74,7 @@ class FairQueueRepository {
     InFlightCounts countInFlight(ClaimRequest request, long now) {
         Map<Long, Long> byGroup = new HashMap<>();
         List<Long> totals = jdbc.sql(COUNT_IN_FLIGHT)
+                .param("queueId", request.queue().id())
                 .param("consumerGroupId", request.consumerGroup().id())
                 .param("now", now)
                 .param("sentAfter", request.queue().expiredUntil(now))
@@ -99,9 +100,9 @@ class FairQueueRepository {
             List<HashRange> groups,
             long now,
             int limit) {
-        int consumerGroupId = request.consumerGroup().id();
         return jdbc.sql(LOCK_VISIBLE)
-                .param("consumerGroupId", consumerGroupId)
+                .param("queueId", request.queue().id())
+                .param("consumerGroupId", request.consumerGroup().id())
                 .param("bucket", ints(scans, Scan::bucket))
                 .param("startVisibleAt", longs(scans, start))
                 .param("low", longs(groups, HashRange::low))
@@ -109,7 +110,7 @@ class FairQueueRepository {
                 .param("now", now)
                 .param("candidates", limit + SPARE_CANDIDATES)
                 .param("limit", limit)
-                .query((row, n) -> new Found(Locked.read(consumerGroupId, row), row.getLong(8)))
+                .query((row, n) -> new Found(Locked.read(request, row), row.getLong(8)))
                 .list();
     }
 }

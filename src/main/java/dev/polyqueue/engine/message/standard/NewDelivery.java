@@ -15,6 +15,7 @@ import org.springframework.util.DigestUtils;
  * @param body null if the message is in {@code payload}
  */
 public record NewDelivery(
+        long queueId,
         int consumerGroupId,
         int bucket,
         long visibleAt,

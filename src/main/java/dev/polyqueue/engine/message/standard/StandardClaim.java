@@ -92,7 +92,7 @@ final class StandardClaim {
     /** Gives each receiver messages of a single channel, or messages without a channel, chosen at random among those available. */
     private void serveFromAnyChannel() {
         List<Integer> open = new ArrayList<>(
-                deliveries.visibleBuckets(request.consumerGroup().id(), now));
+                deliveries.visibleBuckets(request, now));
         while (!stopped && unserved() > 0 && !open.isEmpty()) {
             int chosen = ThreadLocalRandom.current().nextInt(open.size());
             int before = shares.size();

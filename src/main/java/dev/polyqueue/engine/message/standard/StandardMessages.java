@@ -52,6 +52,7 @@ public class StandardMessages {
             }
             for (ConsumerGroup consumerGroup : routed.recipients()) {
                 rows.add(new NewDelivery(
+                        routed.queue().id(),
                         consumerGroup.id(),
                         message.bucket(),
                         visibleAt,
@@ -84,7 +85,7 @@ public class StandardMessages {
     /** Stores and deletes a message that belongs to no queue. */
     public void probe() {
         long id = ids.next();
-        deliveries.insert(List.of(), List.of(new NewDelivery(0, 0, 0, id, 0, null, 0, null, new byte[0])));
-        deliveries.delete(List.of(new DeliveryKey(0, 0, 0, id, DeliveryKey.ANY_COUNT)));
+        deliveries.insert(List.of(), List.of(new NewDelivery(0, 0, 0, 0, id, 0, null, 0, null, new byte[0])));
+        deliveries.delete(List.of(new DeliveryKey(0, 0, 0, 0, id, DeliveryKey.ANY_COUNT)));
     }
 }

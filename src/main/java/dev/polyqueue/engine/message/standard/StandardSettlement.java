@@ -95,6 +95,7 @@ final class StandardSettlement {
     private static DeliveryKey keyInReceipt(Settlement settlement) {
         Receipt receipt = settlement.receipt();
         return new DeliveryKey(
+                receipt.queueId(),
                 receipt.consumerGroupId(),
                 receipt.bucket(),
                 receipt.visibleAt(),

@@ -121,7 +121,7 @@ class FairOrderTest {
     private void send(long group, int messages) {
         int bucket = group == NONE ? Channel.NO_BUCKET : Channel.GROUPED_BUCKET;
         for (int i = 0; i < messages; i++) {
-            visible.add(new Locked(new DeliveryKey(1, bucket, 0, visible.size(), 0), 0, 0, 0, group));
+            visible.add(new Locked(new DeliveryKey(1, 1, bucket, 0, visible.size(), 0), 0, 0, 0, group));
         }
     }
 
