@@ -116,7 +116,7 @@ class DueMessageRepository {
         List<MessageGroupKey> groups = jdbc.sql(LOCK_EXPIRED_GROUPS)
                 .param("account", account)
                 .param("now", now)
-                .query((row, n) -> new MessageGroupKey(row.getInt(1), row.getString(2)))
+                .query((row, n) -> new MessageGroupKey(0, row.getInt(1), row.getString(2)))
                 .list();
         if (!groups.isEmpty()) {
             removed.addAll(jdbc.sql(REMOVE_EXPIRED_FIFO)

@@ -100,7 +100,7 @@ class BulkActions {
     private BulkStep redrive(Queue queue, List<MessagePosition> messages, Destinations destinations, long now) {
         if (queue.isFifo()) {
             messageGroups.lock(messages.stream()
-                    .map(message -> new MessageGroupKey(queue.primary().id(), message.messageGroup()))
+                    .map(message -> MessageGroupKey.of(queue, message.messageGroup()))
                     .toList());
         }
         List<MoveCandidate> movable = new ArrayList<>();

@@ -185,7 +185,7 @@ class SelectedMessageRepository {
 
     private Set<Long> changeFifo(StatementSpec change, int consumerGroupId, List<MessagePosition> seen, long now) {
         List<MessageGroupKey> keys = seen.stream()
-                .map(message -> new MessageGroupKey(consumerGroupId, message.messageGroup()))
+                .map(message -> new MessageGroupKey(0, consumerGroupId, message.messageGroup()))
                 .toList();
         groups.lock(keys);
         Set<Long> changed = ids(change.param("consumerGroupId", ints(seen, message -> consumerGroupId))

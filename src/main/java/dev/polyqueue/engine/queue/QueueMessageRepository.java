@@ -4,6 +4,7 @@ import static dev.polyqueue.engine.database.SqlArrays.ints;
 
 import java.time.Duration;
 import java.util.List;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -18,25 +19,25 @@ class QueueMessageRepository {
     /** Locks in the same order as everywhere else to avoid deadlocks. */
     private static final String LOCK_MESSAGE_GROUPS = """
             SELECT message_group FROM fifo_message_group
-            WHERE consumer_group_id = :consumerGroupId
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
             ORDER BY consumer_group_id, message_group
             FOR UPDATE
             """;
 
     private static final String DELAY_WAITING = """
             UPDATE fifo_delivery SET visible_at = sent_at + :delay
-            WHERE consumer_group_id = :consumerGroupId AND receive_count = 0
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND receive_count = 0
             """;
 
     private static final String READY_WAITING = """
             UPDATE fifo_message_group
             SET version = version + 1, ready_at = coalesce((
               SELECT fifo_delivery.visible_at FROM fifo_delivery
-              WHERE fifo_delivery.consumer_group_id = fifo_message_group.consumer_group_id
+              WHERE fifo_delivery.queue_id = :queueId AND fifo_delivery.consumer_group_id = fifo_message_group.consumer_group_id
                 AND fifo_delivery.message_group = fifo_message_group.message_group
               ORDER BY fifo_delivery.sequence
               LIMIT 1), fifo_message_group.ready_at)
-            WHERE fifo_message_group.consumer_group_id = :consumerGroupId
+            WHERE fifo_message_group.queue_id = :queueId AND fifo_message_group.consumer_group_id = :consumerGroupId
             """;
 
     private final JdbcClient jdbc;
@@ -59,15 +60,15 @@ class QueueMessageRepository {
     }
 
     /** Applies a new delay, counted from sending, to the messages of a FIFO queue that were never received. */
-    void delayWaiting(int consumerGroupId, Duration delay) {
-        jdbc.sql(LOCK_MESSAGE_GROUPS)
-                .param("consumerGroupId", consumerGroupId)
-                .query(String.class)
-                .list();
-        jdbc.sql(DELAY_WAITING)
-                .param("consumerGroupId", consumerGroupId)
-                .param("delay", delay.toMillis())
-                .update();
-        jdbc.sql(READY_WAITING).param("consumerGroupId", consumerGroupId).update();
+    void delayWaiting(Queue queue, Duration delay) {
+        on(queue, LOCK_MESSAGE_GROUPS).query(row -> {});
+        on(queue, DELAY_WAITING).param("delay", delay.toMillis()).update();
+        on(queue, READY_WAITING).update();
+    }
+
+    private StatementSpec on(Queue queue, String sql) {
+        return jdbc.sql(sql)
+                .param("queueId", queue.id())
+                .param("consumerGroupId", queue.primary().id());
     }
 }

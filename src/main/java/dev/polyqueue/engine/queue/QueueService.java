@@ -124,7 +124,7 @@ public class QueueService {
         if (before.isFifo()
                 && before.key().dialect().delaysFifoRetroactively()
                 && !delay.equals(before.settings().delay())) {
-            messages.delayWaiting(before.primary().id(), delay);
+            messages.delayWaiting(before, delay);
         }
         afterCommit(listener -> listener.changed(after));
         return after;

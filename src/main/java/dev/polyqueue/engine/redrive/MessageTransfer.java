@@ -226,26 +226,24 @@ public class MessageTransfer {
             Moved message = new Moved(
                     row.id(), ids.next(), destinations.find(row.source()).orElseThrow());
             moved.add(message);
-            rows.add(NewFifoDelivery.redriven(
-                    row, message.destination().primary().id(), message.newId(), now));
+            rows.add(NewFifoDelivery.redriven(row, message.destination(), message.newId(), now));
         }
         messageGroups.lock(rows.stream().map(NewFifoDelivery::group).toList());
-        fifo.append(List.of(), rows);
+        fifo.append(rows);
         return moved;
     }
 
     /** Removes messages of locked message groups, and returns them in the order of their sequence numbers. */
     private List<FifoRow> removeFifo(Queue source, List<MoveCandidate> messages, long now) {
-        int consumerGroupId = source.primary().id();
         List<FifoRow> removed = fifo.remove(messages.stream()
-                .map(message -> new FifoKey(
-                        consumerGroupId,
+                .map(message -> FifoKey.of(
+                        source,
                         message.key().messageGroup(),
                         message.key().id()))
                 .toList());
         messageGroups.updateHeads(
                 removed.stream()
-                        .map(row -> new MessageGroupKey(consumerGroupId, row.messageGroup()))
+                        .map(row -> MessageGroupKey.of(source, row.messageGroup()))
                         .toList(),
                 now);
         return removed;

@@ -120,6 +120,7 @@ class DatabaseMessageStore implements MessageStore {
         return writer.submit(new CallbackJob<Attempt>(
                 queue.id(),
                 job -> attempts.repeat(
+                        queue.id(),
                         consumerGroup.id(),
                         attemptId,
                         timeoutMillis,
@@ -131,7 +132,7 @@ class DatabaseMessageStore implements MessageStore {
     public CompletableFuture<Boolean> remember(
             Queue queue, ConsumerGroup consumerGroup, String attemptId, List<Receipt> receipts) {
         return writer.submit(new CallbackJob<>(queue.id(), job -> {
-            attempts.remember(consumerGroup.id(), attemptId, receipts, clocks.now(queue.account()));
+            attempts.remember(queue.id(), consumerGroup.id(), attemptId, receipts, clocks.now(queue.account()));
             return true;
         }));
     }

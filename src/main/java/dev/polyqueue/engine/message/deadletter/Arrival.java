@@ -21,6 +21,6 @@ record Arrival(
 
     /** Only in a FIFO queue. */
     MessageGroupKey messageGroup() {
-        return new MessageGroupKey(queue.primary().id(), Objects.requireNonNull(message.messageGroup()));
+        return MessageGroupKey.of(queue, Objects.requireNonNull(message.messageGroup()));
     }
 }

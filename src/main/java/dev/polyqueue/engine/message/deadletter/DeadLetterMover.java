@@ -95,13 +95,12 @@ public class DeadLetterMover {
         MovedDeadLetters moved =
                 addToTarget(route, due.stream().map(FifoRow::message).toList(), now);
         if (!moved.ids().isEmpty()) {
-            int from = route.source().primary().id();
             fifo.remove(due.stream()
-                    .map(row -> new FifoKey(from, row.messageGroup(), row.sequence()))
+                    .map(row -> FifoKey.of(route.source(), row.messageGroup(), row.sequence()))
                     .toList());
             messageGroups.updateHeads(
                     due.stream()
-                            .map(row -> new MessageGroupKey(from, row.messageGroup()))
+                            .map(row -> MessageGroupKey.of(route.source(), row.messageGroup()))
                             .toList(),
                     now);
         }
@@ -174,7 +173,7 @@ public class DeadLetterMover {
             repository.insert(unordered, now);
         }
         if (!ordered.isEmpty()) {
-            fifo.append(List.of(), ordered);
+            fifo.append(ordered);
         }
     }
 

@@ -5,6 +5,8 @@ import static dev.polyqueue.engine.database.SqlArrays.ints;
 import static dev.polyqueue.engine.database.SqlArrays.longs;
 import static dev.polyqueue.engine.database.SqlArrays.texts;
 
+import dev.polyqueue.engine.database.Distribution;
+import dev.polyqueue.engine.database.Part;
 import dev.polyqueue.engine.message.PackedAttributes;
 import dev.polyqueue.engine.message.fifo.FifoRow;
 import dev.polyqueue.engine.message.standard.DeliveryRow;
@@ -29,41 +31,42 @@ class DeadLetterRepository {
                  WITH ORDINALITY AS source(consumer_group_id, kind, receives, retention, now, position)
             CROSS JOIN LATERAL (
               (SELECT 1 FROM delivery
-               WHERE source.kind = 'STANDARD' AND consumer_group_id = source.consumer_group_id
+               WHERE source.kind = 'STANDARD' AND (:anyQueue OR queue_id = :queueId) AND consumer_group_id = source.consumer_group_id
                  AND receive_count > 0 AND bucket > 0 AND channel IS NULL
                  AND receive_count >= source.receives AND visible_at <= source.now AND visible_at < sent_at + source.retention
                ORDER BY receive_count, visible_at LIMIT 1)
               UNION ALL
               (SELECT 1 FROM fifo_message_group AS ready
-               WHERE source.kind = 'FIFO' AND consumer_group_id = source.consumer_group_id
+               WHERE source.kind = 'FIFO' AND (:anyQueue OR queue_id = :queueId) AND consumer_group_id = source.consumer_group_id
                  AND ready_at <= source.now AND ready_at < 9000000000000000000 AND last_sequence >= first_sequence
                  AND (SELECT receive_count >= source.receives AND visible_at < sent_at + source.retention FROM fifo_delivery
-                      WHERE consumer_group_id = ready.consumer_group_id AND message_group = ready.message_group
-                        AND sequence = ready.first_sequence)
+                      WHERE (:anyQueue OR queue_id = :queueId) AND consumer_group_id = ready.consumer_group_id
+                        AND message_group = ready.message_group AND sequence = ready.first_sequence)
                ORDER BY ready_at, first_sequence LIMIT 1)) AS due
             """;
 
-    // Here and in the next statement: if the consumer group does not exist, its messages were purged or deleted.
+    // Here and in the next statement: if the consumer group is not active, its messages were purged or deleted.
     private static final String LOCK_DUE = """
             SELECT bucket, visible_at, id, receive_count, first_received_at, sent_at, source, channel, attributes, body
             FROM delivery
-            WHERE consumer_group_id = :consumerGroupId AND receive_count > 0 AND bucket > 0 AND channel IS NULL
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND receive_count > 0 AND bucket > 0 AND channel IS NULL
               AND receive_count >= :receives AND visible_at <= :now AND visible_at < sent_at + :retention
-              AND EXISTS (SELECT 1 FROM consumer_group WHERE consumer_group_id = :consumerGroupId)
+              AND EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
             ORDER BY receive_count, visible_at LIMIT :limit FOR UPDATE SKIP LOCKED
             """;
 
     private static final String LOCK_DUE_GROUPS = """
             SELECT message_group, first_sequence FROM fifo_message_group AS ready
-            WHERE consumer_group_id = :consumerGroupId AND ready_at < 9000000000000000000 AND last_sequence >= first_sequence
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+              AND ready_at < 9000000000000000000 AND last_sequence >= first_sequence
               AND ready_at <= coalesce((
                 SELECT ready_at FROM fifo_message_group
-                WHERE consumer_group_id = :consumerGroupId AND ready_at <= :now AND ready_at < 9000000000000000000
+                WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND ready_at <= :now AND ready_at < 9000000000000000000
                 ORDER BY ready_at OFFSET :lookAhead LIMIT 1), :now)
               AND (SELECT receive_count >= :receives AND visible_at < sent_at + :retention FROM fifo_delivery
-                   WHERE consumer_group_id = ready.consumer_group_id AND message_group = ready.message_group
+                   WHERE queue_id = :queueId AND consumer_group_id = ready.consumer_group_id AND message_group = ready.message_group
                      AND sequence = ready.first_sequence)
-              AND EXISTS (SELECT 1 FROM consumer_group WHERE consumer_group_id = :consumerGroupId)
+              AND EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
             ORDER BY ready_at, first_sequence LIMIT :limit FOR UPDATE SKIP LOCKED
             """;
 
@@ -72,28 +75,38 @@ class DeadLetterRepository {
             CROSS JOIN LATERAL (
               SELECT message_group, sequence, id, receive_count, first_received_at, sent_at, source, attributes, body
               FROM fifo_delivery
-              WHERE consumer_group_id = :consumerGroupId AND message_group = locked.message_group AND sequence = locked.sequence
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                AND message_group = locked.message_group AND sequence = locked.sequence
                 AND receive_count >= :receives AND visible_at <= :now AND visible_at < sent_at + :retention
               LIMIT 1) AS head
             """;
 
     private static final String INSERT = """
-            INSERT INTO delivery (consumer_group_id, bucket, id, sent_at, source, attributes, body, visible_at)
-            SELECT *, :now FROM unnest(:consumerGroupId::int4[], :bucket::int4[], :id::int8[], :sentAt::int8[], :source::text[],
-                                       :attributes::bytea[], :body::bytea[])
+            INSERT INTO delivery (queue_id, consumer_group_id, bucket, id, sent_at, source, attributes, body, visible_at)
+            SELECT *, :now FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :id::int8[], :sentAt::int8[],
+                                       :source::text[], :attributes::bytea[], :body::bytea[])
             """;
 
     private record Head(String messageGroup, long sequence) {}
 
     private final JdbcClient jdbc;
+    private final Distribution distribution;
 
-    DeadLetterRepository(JdbcClient jdbc) {
+    DeadLetterRepository(JdbcClient jdbc, Distribution distribution) {
         this.jdbc = jdbc;
+        this.distribution = distribution;
     }
 
     /** The routes on which a dead letter is due. Of a FIFO queue, it may read all message groups that are ready. */
     List<DeadLetterRoute> withDue(List<DeadLetterRoute> routes, Times times) {
-        return jdbc.sql(ANY_DUE)
+        return distribution.split(routes, route -> route.source().id()).stream()
+                .flatMap(part -> withDue(part, times).stream())
+                .toList();
+    }
+
+    private List<DeadLetterRoute> withDue(Part<DeadLetterRoute> part, Times times) {
+        List<DeadLetterRoute> routes = part.rows();
+        return part.sql(jdbc, ANY_DUE)
                 .param(
                         "consumerGroupId",
                         ints(routes, route -> route.source().primary().id()))
@@ -136,6 +149,7 @@ class DeadLetterRepository {
     /** Adds messages to standard queues, where they are visible at once. */
     void insert(List<Arrival> rows, long now) {
         jdbc.sql(INSERT)
+                .param("queueIds", longs(rows, row -> row.queue().id()))
                 .param(
                         "consumerGroupId",
                         ints(rows, row -> row.queue().primary().id()))
@@ -153,6 +167,7 @@ class DeadLetterRepository {
 
     private StatementSpec on(DeadLetterRoute route, String sql, long now) {
         return jdbc.sql(sql)
+                .param("queueId", route.source().id())
                 .param("consumerGroupId", route.source().primary().id())
                 .param("receives", route.target().maxReceiveCount())
                 .param("retention", retention(route))

@@ -5,4 +5,4 @@ package dev.polyqueue.engine.message.fifo;
  *
  * @param scope the message group if deduplication IDs are unique within it, else empty
  */
-record DeduplicationKey(int consumerGroupId, String scope, String deduplicationId) {}
+record DeduplicationKey(long queueId, int consumerGroupId, String scope, String deduplicationId) {}

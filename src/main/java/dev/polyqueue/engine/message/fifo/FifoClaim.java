@@ -31,7 +31,6 @@ final class FifoClaim {
     private final FifoDeliveryRepository deliveries;
     private final MessageGroupRepository messageGroups;
     private final ClaimRequest request;
-    private final int consumerGroupId;
     private final long now;
     private final long maxBytes;
     private @Nullable DeadLetterTarget target;
@@ -46,7 +45,6 @@ final class FifoClaim {
         this.deliveries = deliveries;
         this.messageGroups = messageGroups;
         this.request = request;
-        this.consumerGroupId = request.consumerGroup().id();
         this.now = now;
         this.maxBytes = maxBytes;
         this.target = request.deadLetters().get();
@@ -54,7 +52,7 @@ final class FifoClaim {
 
     ClaimResult run(Scan scan) {
         List<Ready> ready =
-                messageGroups.lockReady(consumerGroupId, scan, now, Math.min(MAX_MESSAGE_GROUPS, request.total()));
+                messageGroups.lockReady(request, scan, now, Math.min(MAX_MESSAGE_GROUPS, request.total()));
         if (ready.isEmpty()) {
             scan.foundNothing(now);
             return ClaimResult.empty(request.limits().length);
@@ -62,10 +60,10 @@ final class FifoClaim {
         scan.found(ready.get(0).readyAt(), ready.get(0).firstSequence(), now);
         int perMessageGroup =
                 onePerMessageGroup() ? 1 : Arrays.stream(request.limits()).max().orElseThrow();
-        List<Head> heads = deliveries.heads(consumerGroupId, ready, perMessageGroup);
+        List<Head> heads = deliveries.heads(request, ready, perMessageGroup);
         if (heads.stream().anyMatch(head -> isExpired(head) || isExhausted(head))) { // there may be many more
-            ready = messageGroups.lockReady(consumerGroupId, scan, now, MAX_MESSAGE_GROUPS);
-            heads = deliveries.heads(consumerGroupId, ready, perMessageGroup + ClaimResult.MAX_REMOVALS / ready.size());
+            ready = messageGroups.lockReady(request, scan, now, MAX_MESSAGE_GROUPS);
+            heads = deliveries.heads(request, ready, perMessageGroup + ClaimResult.MAX_REMOVALS / ready.size());
         }
         lockTarget(heads);
         Plan plan = new Plan(ready, heads);
@@ -102,7 +100,7 @@ final class FifoClaim {
         List<NewFifoDelivery> rows = deliveries.remove(keys(exhausted)).stream()
                 .map(row -> NewFifoDelivery.deadLetter(row, Objects.requireNonNull(target), now))
                 .toList();
-        deliveries.append(List.of(), rows);
+        deliveries.append(rows);
     }
 
     private List<List<Delivery>> claim(List<List<Head>> planned) {
@@ -166,7 +164,8 @@ final class FifoClaim {
             List<Head> share = new ArrayList<>();
             for (int i = 0; i < ready.size() && shares.size() < limits.length && !full; i++) {
                 String name = ready.get(i).name();
-                visited.add(new MessageGroupKey(consumerGroupId, name));
+                visited.add(new MessageGroupKey(
+                        request.queue().id(), request.consumerGroup().id(), name));
                 take(byGroup.getOrDefault(name, List.of()), share, limits[shares.size()]);
                 if (share.size() == limits[shares.size()]) {
                     shares.add(share);

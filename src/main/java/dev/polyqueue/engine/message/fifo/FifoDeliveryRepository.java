@@ -5,21 +5,25 @@ import static dev.polyqueue.engine.database.SqlArrays.ints;
 import static dev.polyqueue.engine.database.SqlArrays.longs;
 import static dev.polyqueue.engine.database.SqlArrays.texts;
 
-import dev.polyqueue.engine.EngineException.QueueChanged;
+import dev.polyqueue.engine.database.Distribution;
+import dev.polyqueue.engine.database.Part;
+import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Settlement;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository.Ready;
-import dev.polyqueue.engine.queue.Queue;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
@@ -43,10 +47,10 @@ public class FifoDeliveryRepository {
                           ELSE greatest(last.sequence, latest.last_sequence) + message.number END AS sequence
               FROM (
                 SELECT *, first_value(proposed) OVER same_group AS first_proposed, row_number() OVER same_group AS number
-                FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :scope::text[], :deduplication::text[], :visibleAt::int8[],
+                FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :scope::text[], :deduplication::text[], :visibleAt::int8[],
                             :id::int8[], :proposedSequence::int8[], :sentAt::int8[], :receives::int4[],
                             :firstReceivedAt::int8[], :source::text[], :attributes::bytea[], :body::bytea[])
-                     WITH ORDINALITY AS sent(consumer_group_id, message_group, scope, deduplication, visible_at, id, proposed,
+                     WITH ORDINALITY AS sent(queue_id, consumer_group_id, message_group, scope, deduplication, visible_at, id, proposed,
                                            sent_at, receives, first_received_at, source, attributes, body, position)
                 WINDOW same_group AS (PARTITION BY consumer_group_id, message_group ORDER BY position)) AS message
               LEFT JOIN LATERAL (
@@ -59,17 +63,17 @@ public class FifoDeliveryRepository {
                   AND message_group = message.message_group AND sequence >= latest.first_sequence
                 ORDER BY sequence DESC LIMIT 1) AS last ON true),
             admitted AS (
-              INSERT INTO fifo_deduplication AS taken (consumer_group_id, scope, deduplication, id, sequence, expires_at)
-              SELECT consumer_group_id, scope, deduplication, id, sequence, sent_at + :window FROM numbered
+              INSERT INTO fifo_deduplication AS taken (queue_id, consumer_group_id, scope, deduplication, id, sequence, expires_at)
+              SELECT queue_id, consumer_group_id, scope, deduplication, id, sequence, sent_at + :window FROM numbered
               WHERE deduplication IS NOT NULL
-              ON CONFLICT (consumer_group_id, scope, deduplication) DO UPDATE
+              ON CONFLICT (consumer_group_id, scope, deduplication, queue_id) DO UPDATE
                 SET id = EXCLUDED.id, sequence = EXCLUDED.sequence, expires_at = EXCLUDED.expires_at
                 WHERE taken.expires_at <= EXCLUDED.expires_at - :window
               RETURNING id),
             accepted AS MATERIALIZED (
               SELECT * FROM numbered WHERE deduplication IS NULL OR id = ANY (ARRAY(SELECT id FROM admitted))),
             heads AS MATERIALIZED (
-              SELECT DISTINCT ON (consumer_group_id, message_group) consumer_group_id, message_group, version, sequence, visible_at
+              SELECT DISTINCT ON (consumer_group_id, message_group) queue_id, consumer_group_id, message_group, version, sequence, visible_at
               FROM accepted WHERE first ORDER BY consumer_group_id, message_group, sequence),
             refilled AS (
               UPDATE fifo_message_group
@@ -77,26 +81,24 @@ public class FifoDeliveryRepository {
               FROM heads WHERE fifo_message_group.consumer_group_id = heads.consumer_group_id
                 AND fifo_message_group.message_group = heads.message_group AND fifo_message_group.version = heads.version),
             created AS (
-              INSERT INTO fifo_message_group (consumer_group_id, message_group, version, ready_at, first_sequence)
-              SELECT consumer_group_id, message_group, sequence, visible_at, sequence FROM heads WHERE version IS NULL),
+              INSERT INTO fifo_message_group (queue_id, consumer_group_id, message_group, version, ready_at, first_sequence)
+              SELECT queue_id, consumer_group_id, message_group, sequence, visible_at, sequence FROM heads WHERE version IS NULL),
             inserted AS (
-              INSERT INTO fifo_delivery (consumer_group_id, message_group, sequence, visible_at, id, sent_at, receive_count,
+              INSERT INTO fifo_delivery (queue_id, consumer_group_id, message_group, sequence, visible_at, id, sent_at, receive_count,
                                          previous_receives, first_received_at, source, attributes, body)
-              SELECT consumer_group_id, message_group, sequence, visible_at, id, sent_at, receives, receives,
+              SELECT queue_id, consumer_group_id, message_group, sequence, visible_at, id, sent_at, receives, receives,
                      nullif(first_received_at, 0), source, attributes, body
               FROM accepted
               RETURNING id, sequence)
-            SELECT current.queues, inserted.id, inserted.sequence
-            FROM (SELECT count(*) AS queues FROM unnest(:queueId::int8[], :queueVersion::int8[]) AS known(id, version)
-                  JOIN queue ON queue.id = known.id AND queue.version = known.version) AS current
-            LEFT JOIN inserted ON true
+            SELECT id, sequence FROM inserted
             """;
 
     private static final String ORIGINALS = """
-            SELECT original.consumer_group_id, original.scope, original.deduplication, original.id, original.sequence
+            SELECT original.queue_id, original.consumer_group_id, original.scope, original.deduplication, original.id, original.sequence
             FROM unnest(:consumerGroupId::int4[], :scope::text[], :deduplication::text[]) AS duplicate(consumer_group_id, scope, deduplication)
             JOIN fifo_deduplication AS original ON original.consumer_group_id = duplicate.consumer_group_id
               AND original.scope = duplicate.scope AND original.deduplication = duplicate.deduplication
+            WHERE :anyQueue OR original.queue_id = :queueId
             """;
 
     private static final String HEADS = """
@@ -105,7 +107,8 @@ public class FifoDeliveryRepository {
             FROM unnest(:messageGroup::text[], :firstSequence::int8[]) WITH ORDINALITY AS ready(message_group, first_sequence, position)
             CROSS JOIN LATERAL (
               SELECT * FROM fifo_delivery
-              WHERE consumer_group_id = :consumerGroupId AND message_group = ready.message_group AND sequence >= ready.first_sequence
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                AND message_group = ready.message_group AND sequence >= ready.first_sequence
               ORDER BY sequence LIMIT :perGroup) AS head
             ORDER BY ready.position, head.sequence
             """;
@@ -114,8 +117,8 @@ public class FifoDeliveryRepository {
             UPDATE fifo_delivery AS message
             SET visible_at = :hiddenUntil, receive_count = receive_count + 1, first_received_at = coalesce(first_received_at, :now)
             FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[]) AS key(consumer_group_id, message_group, sequence)
-            WHERE message.consumer_group_id = key.consumer_group_id AND message.message_group = key.message_group
-              AND message.sequence = key.sequence
+            WHERE (:anyQueue OR message.queue_id = :queueId) AND message.consumer_group_id = key.consumer_group_id
+              AND message.message_group = key.message_group AND message.sequence = key.sequence
             RETURNING message.message_group, message.sequence, message.id, message.receive_count,
                       message.first_received_at, message.sent_at, message.source, message.attributes, message.body
             """;
@@ -124,10 +127,10 @@ public class FifoDeliveryRepository {
             DELETE FROM fifo_delivery AS message
             USING unnest(:consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[], :receives::int4[], :visibleAt::int8[],
                          :now::int8[]) AS key(consumer_group_id, message_group, sequence, receives, visible_at, now)
-            WHERE message.consumer_group_id = key.consumer_group_id AND message.message_group = key.message_group
-              AND message.sequence = key.sequence AND message.receive_count = key.receives AND message.visible_at > key.now
-              AND key.visible_at IN (0, message.visible_at)
-            RETURNING message.consumer_group_id, message.message_group, message.sequence, message.receive_count, key.visible_at
+            WHERE (:anyQueue OR message.queue_id = :queueId) AND message.consumer_group_id = key.consumer_group_id
+              AND message.message_group = key.message_group AND message.sequence = key.sequence
+              AND message.receive_count = key.receives AND message.visible_at > key.now AND key.visible_at IN (0, message.visible_at)
+            RETURNING message.queue_id, message.consumer_group_id, message.message_group, message.sequence, message.receive_count, key.visible_at
             """;
 
     private static final String HIDE_IN_FLIGHT = """
@@ -135,26 +138,27 @@ public class FifoDeliveryRepository {
             FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[], :receives::int4[], :visibleAt::int8[],
                         :now::int8[], :hiddenUntil::int8[])
                  AS key(consumer_group_id, message_group, sequence, receives, visible_at, now, hidden_until)
-            WHERE message.consumer_group_id = key.consumer_group_id AND message.message_group = key.message_group
-              AND message.sequence = key.sequence AND message.receive_count = key.receives AND message.visible_at > key.now
-              AND key.visible_at IN (0, message.visible_at)
-            RETURNING message.consumer_group_id, message.message_group, message.sequence, message.receive_count, key.visible_at
+            WHERE (:anyQueue OR message.queue_id = :queueId) AND message.consumer_group_id = key.consumer_group_id
+              AND message.message_group = key.message_group AND message.sequence = key.sequence
+              AND message.receive_count = key.receives AND message.visible_at > key.now AND key.visible_at IN (0, message.visible_at)
+            RETURNING message.queue_id, message.consumer_group_id, message.message_group, message.sequence, message.receive_count, key.visible_at
             """;
 
     private static final String REMOVE = """
             DELETE FROM fifo_delivery AS message
             USING unnest(:consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[]) AS key(consumer_group_id, message_group, sequence)
-            WHERE message.consumer_group_id = key.consumer_group_id AND message.message_group = key.message_group
-              AND message.sequence = key.sequence
+            WHERE (:anyQueue OR message.queue_id = :queueId) AND message.consumer_group_id = key.consumer_group_id
+              AND message.message_group = key.message_group AND message.sequence = key.sequence
             RETURNING message.message_group, message.sequence, message.id, message.receive_count,
                       message.first_received_at, message.sent_at, message.source, message.attributes, message.body
             """;
 
     private static final String EXISTING = """
-            SELECT message.consumer_group_id, message.message_group, message.sequence
+            SELECT message.queue_id, message.consumer_group_id, message.message_group, message.sequence
             FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[]) AS key(consumer_group_id, message_group, sequence)
             JOIN fifo_delivery AS message ON message.consumer_group_id = key.consumer_group_id AND message.message_group = key.message_group
               AND message.sequence = key.sequence
+            WHERE :anyQueue OR message.queue_id = :queueId
             """;
 
     /** The message that was accepted with a deduplication ID. */
@@ -183,9 +187,11 @@ public class FifoDeliveryRepository {
     }
 
     private final JdbcClient jdbc;
+    private final Distribution distribution;
 
-    FifoDeliveryRepository(JdbcClient jdbc) {
+    FifoDeliveryRepository(JdbcClient jdbc, Distribution distribution) {
         this.jdbc = jdbc;
+        this.distribution = distribution;
     }
 
     /**
@@ -193,11 +199,11 @@ public class FifoDeliveryRepository {
      * increase within a message group, and no deduplication ID may occur twice.
      *
      * @return the sequence numbers of the appended messages, by message ID
-     * @throws QueueChanged if one of the queues is outdated; the transaction must then roll back
      */
-    public Map<Long, Long> append(Collection<Queue> queues, Collection<NewFifoDelivery> rows) {
+    public Map<Long, Long> append(Collection<NewFifoDelivery> rows) {
         Map<Long, Long> sequences = new HashMap<>();
         jdbc.sql(APPEND)
+                .param("queueIds", longs(rows, row -> row.group().queueId()))
                 .param("consumerGroupId", ints(rows, row -> row.group().consumerGroupId()))
                 .param("messageGroup", texts(rows, row -> row.group().name()))
                 .param("scope", texts(rows, NewFifoDelivery::scope))
@@ -212,15 +218,8 @@ public class FifoDeliveryRepository {
                 .param("attributes", bytes(rows, NewFifoDelivery::attributes))
                 .param("body", bytes(rows, NewFifoDelivery::body))
                 .param("window", DEDUPLICATION_MILLIS)
-                .param("queueId", longs(queues, Queue::id))
-                .param("queueVersion", longs(queues, Queue::version))
                 .query(row -> {
-                    if (row.getInt(1) < queues.size()) {
-                        throw new QueueChanged();
-                    }
-                    if (row.getLong(2) != 0) { // else all were duplicates
-                        sequences.put(row.getLong(2), row.getLong(3));
-                    }
+                    sequences.put(row.getLong(1), row.getLong(2));
                 });
         return sequences;
     }
@@ -228,27 +227,32 @@ public class FifoDeliveryRepository {
     /** Finds the messages that hold the given deduplication IDs. */
     Map<DeduplicationKey, Original> originals(List<DeduplicationKey> keys) {
         Map<DeduplicationKey, Original> originals = new HashMap<>();
-        jdbc.sql(ORIGINALS)
-                .param("consumerGroupId", ints(keys, DeduplicationKey::consumerGroupId))
-                .param("scope", texts(keys, DeduplicationKey::scope))
-                .param("deduplication", texts(keys, DeduplicationKey::deduplicationId))
-                .query(row -> {
-                    originals.put(
-                            new DeduplicationKey(row.getInt(1), row.getString(2), row.getString(3)),
-                            new Original(row.getLong(4), row.getLong(5)));
-                });
+        for (Part<DeduplicationKey> part : distribution.split(keys, DeduplicationKey::queueId)) {
+            part.sql(jdbc, ORIGINALS)
+                    .param("consumerGroupId", ints(part.rows(), DeduplicationKey::consumerGroupId))
+                    .param("scope", texts(part.rows(), DeduplicationKey::scope))
+                    .param("deduplication", texts(part.rows(), DeduplicationKey::deduplicationId))
+                    .query(row -> {
+                        originals.put(
+                                new DeduplicationKey(row.getLong(1), row.getInt(2), row.getString(3), row.getString(4)),
+                                new Original(row.getLong(5), row.getLong(6)));
+                    });
+        }
         return originals;
     }
 
     /** The first messages of each message group, in the order of the groups. */
-    List<Head> heads(int consumerGroupId, List<Ready> groups, int perGroup) {
+    List<Head> heads(ClaimRequest request, List<Ready> groups, int perGroup) {
+        long queueId = request.queue().id();
+        int consumerGroupId = request.consumerGroup().id();
         return jdbc.sql(HEADS)
+                .param("queueId", queueId)
                 .param("messageGroup", texts(groups, Ready::name))
                 .param("firstSequence", longs(groups, Ready::firstSequence))
                 .param("consumerGroupId", consumerGroupId)
                 .param("perGroup", perGroup)
                 .query((row, n) -> new Head(
-                        new FifoKey(consumerGroupId, row.getString(1), row.getLong(2)),
+                        new FifoKey(queueId, consumerGroupId, row.getString(1), row.getLong(2)),
                         row.getLong(3),
                         row.getLong(4),
                         row.getLong(5),
@@ -260,59 +264,82 @@ public class FifoDeliveryRepository {
     /** Hides messages until the given time and counts the receive. Returns them in any order. */
     List<FifoRow> claim(List<FifoKey> keys, long now, long hiddenUntil) {
         return withKeys(CLAIM, keys)
-                .param("hiddenUntil", hiddenUntil)
-                .param("now", now)
-                .query(FifoRow::read)
-                .list();
+                .flatMap(statement -> statement
+                        .param("hiddenUntil", hiddenUntil)
+                        .param("now", now)
+                        .query(FifoRow::read)
+                        .list()
+                        .stream())
+                .toList();
     }
 
     /** Deletes the messages that are still in flight from the receives of the receipts, and returns those. */
     Set<Received> deleteInFlight(Collection<Settlement> deletions) {
-        return settle(withReceipts(DELETE_IN_FLIGHT, deletions));
+        Set<Received> deleted = new HashSet<>();
+        for (Part<Settlement> part : split(deletions)) {
+            deleted.addAll(settle(withReceipts(DELETE_IN_FLIGHT, part)));
+        }
+        return deleted;
     }
 
     /** Hides the messages that are still in flight from the receives of the receipts, and returns those. */
     Set<Received> hideInFlight(Collection<Settlement> changes, ToLongFunction<Settlement> hiddenUntil) {
-        return settle(withReceipts(HIDE_IN_FLIGHT, changes).param("hiddenUntil", longs(changes, hiddenUntil)));
+        Set<Received> hidden = new HashSet<>();
+        for (Part<Settlement> part : split(changes)) {
+            hidden.addAll(
+                    settle(withReceipts(HIDE_IN_FLIGHT, part).param("hiddenUntil", longs(part.rows(), hiddenUntil))));
+        }
+        return hidden;
     }
 
     /** Deletes messages, in flight or not, and returns them in the order of their sequence numbers. */
     public List<FifoRow> remove(List<FifoKey> keys) {
-        return withKeys(REMOVE, keys).query(FifoRow::read).list().stream()
+        return withKeys(REMOVE, keys)
+                .flatMap(statement -> statement.query(FifoRow::read).list().stream())
                 .sorted(Comparator.comparingLong(FifoRow::sequence))
                 .toList();
     }
 
     /** Finds the messages that exist, in flight or not. */
     Set<FifoKey> existing(List<FifoKey> keys) {
-        return withKeys(EXISTING, keys).query((row, n) -> key(row)).set();
+        return withKeys(EXISTING, keys)
+                .flatMap(statement -> statement.query((row, n) -> key(row)).list().stream())
+                .collect(Collectors.toSet());
     }
 
     private static Set<Received> settle(StatementSpec statement) {
         return statement
-                .query((row, n) -> new Received(key(row), row.getInt(4), row.getLong(5)))
+                .query((row, n) -> new Received(key(row), row.getInt(5), row.getLong(6)))
                 .set();
     }
 
-    private StatementSpec withReceipts(String sql, Collection<Settlement> settlements) {
-        return withKeys(
-                        sql,
-                        settlements.stream()
-                                .map(each -> FifoKey.of(each.receipt()))
-                                .toList())
-                .param("receives", ints(settlements, each -> each.receipt().receiveCount()))
-                .param("visibleAt", longs(settlements, each -> Received.of(each).visibleAt()))
-                .param("now", longs(settlements, Settlement::now));
+    private List<Part<Settlement>> split(Collection<Settlement> settlements) {
+        return distribution.split(settlements, each -> each.receipt().queueId());
     }
 
-    private StatementSpec withKeys(String sql, List<FifoKey> keys) {
-        return jdbc.sql(sql)
+    private StatementSpec withReceipts(String sql, Part<Settlement> part) {
+        List<Settlement> rows = part.rows();
+        List<FifoKey> keys =
+                rows.stream().map(each -> FifoKey.of(each.receipt())).toList();
+        return withKeys(part.sql(jdbc, sql), keys)
+                .param("receives", ints(rows, each -> each.receipt().receiveCount()))
+                .param("visibleAt", longs(rows, each -> Received.of(each).visibleAt()))
+                .param("now", longs(rows, Settlement::now));
+    }
+
+    private Stream<StatementSpec> withKeys(String sql, List<FifoKey> keys) {
+        return distribution.split(keys, FifoKey::queueId).stream()
+                .map(part -> withKeys(part.sql(jdbc, sql), part.rows()));
+    }
+
+    private static StatementSpec withKeys(StatementSpec statement, List<FifoKey> keys) {
+        return statement
                 .param("consumerGroupId", ints(keys, FifoKey::consumerGroupId))
                 .param("messageGroup", texts(keys, FifoKey::messageGroup))
                 .param("sequence", longs(keys, FifoKey::sequence));
     }
 
     private static FifoKey key(ResultSet row) throws SQLException {
-        return new FifoKey(row.getInt(1), row.getString(2), row.getLong(3));
+        return new FifoKey(row.getLong(1), row.getInt(2), row.getString(3), row.getLong(4));
     }
 }

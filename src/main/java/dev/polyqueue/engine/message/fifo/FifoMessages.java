@@ -14,6 +14,7 @@ import dev.polyqueue.engine.message.Settlement;
 import dev.polyqueue.engine.message.Watermarks;
 import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository.Original;
 import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository.Received;
+import dev.polyqueue.engine.queue.ActiveConsumerGroupRepository;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueSettings.DeduplicationScope;
 import dev.polyqueue.engine.time.Clocks.Times;
@@ -35,16 +36,19 @@ public class FifoMessages {
 
     private final FifoDeliveryRepository deliveries;
     private final MessageGroupRepository messageGroups;
+    private final ActiveConsumerGroupRepository active;
     private final Watermarks watermarks;
     private final UniqueIds ids;
 
     FifoMessages(
             FifoDeliveryRepository deliveries,
             MessageGroupRepository messageGroups,
+            ActiveConsumerGroupRepository active,
             Watermarks watermarks,
             UniqueIds ids) {
         this.deliveries = deliveries;
         this.messageGroups = messageGroups;
+        this.active = active;
         this.watermarks = watermarks;
         this.ids = ids;
     }
@@ -65,6 +69,7 @@ public class FifoMessages {
      * @throws dev.polyqueue.engine.EngineException.QueueChanged if one of the queues is outdated
      */
     public List<SentMessage> send(Collection<Queue> queues, List<RoutedMessage> messages, Times times) {
+        active.requireCurrent(queues);
         List<NewFifoDelivery> rows = messages.stream()
                 .map(message -> row(message, times.of(message.queue().account())))
                 .toList();
@@ -75,7 +80,7 @@ public class FifoMessages {
                 distinct.add(row);
             }
         }
-        Map<Long, Long> sequences = deliveries.append(queues, distinct);
+        Map<Long, Long> sequences = deliveries.append(distinct);
 
         Map<DeduplicationKey, Original> originals = new HashMap<>();
         List<DeduplicationKey> usedBefore = new ArrayList<>();

@@ -2,22 +2,27 @@ package dev.polyqueue.engine.message.fifo;
 
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.RoutedMessage;
+import dev.polyqueue.engine.queue.Queue;
 import java.util.Comparator;
 import java.util.Objects;
 
 /** A message group of a consumer group. */
-public record MessageGroupKey(int consumerGroupId, String name) {
+public record MessageGroupKey(long queueId, int consumerGroupId, String name) {
 
     static final Comparator<MessageGroupKey> ORDER =
             Comparator.comparingInt(MessageGroupKey::consumerGroupId).thenComparing(MessageGroupKey::name);
 
+    /** A message group of a FIFO queue, which has only one consumer group. */
+    public static MessageGroupKey of(Queue queue, String name) {
+        return new MessageGroupKey(queue.id(), queue.primary().id(), name);
+    }
+
     public static MessageGroupKey of(Receipt receipt) {
-        return new MessageGroupKey(receipt.consumerGroupId(), Objects.requireNonNullElse(receipt.messageGroup(), ""));
+        return new MessageGroupKey(
+                receipt.queueId(), receipt.consumerGroupId(), Objects.requireNonNullElse(receipt.messageGroup(), ""));
     }
 
     public static MessageGroupKey of(RoutedMessage routed) {
-        return new MessageGroupKey(
-                routed.queue().primary().id(),
-                Objects.requireNonNull(routed.message().messageGroup()));
+        return of(routed.queue(), Objects.requireNonNull(routed.message().messageGroup()));
     }
 }

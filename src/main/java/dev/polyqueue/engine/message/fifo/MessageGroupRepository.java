@@ -4,6 +4,9 @@ import static dev.polyqueue.engine.database.SqlArrays.ints;
 import static dev.polyqueue.engine.database.SqlArrays.longs;
 import static dev.polyqueue.engine.database.SqlArrays.texts;
 
+import dev.polyqueue.engine.database.Distribution;
+import dev.polyqueue.engine.database.Part;
+import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.LockResult;
 import dev.polyqueue.engine.message.Watermarks.Scan;
@@ -26,33 +29,43 @@ import org.springframework.stereotype.Repository;
 public class MessageGroupRepository {
 
     private static final String LOCK_CONSUMER_GROUPS = """
-            SELECT consumer_group_id FROM consumer_group WHERE consumer_group_id = ANY (:consumerGroupId::int4[]) ORDER BY consumer_group_id FOR NO KEY UPDATE
+            SELECT count(*) FROM unnest(:queueIds::int8[], :consumerGroupId::int4[]) AS wanted(queue_id, consumer_group_id)
+            CROSS JOIN LATERAL (
+              SELECT 1 FROM active_consumer_group
+              WHERE (:anyQueue OR queue_id = :queueId) AND queue_id = wanted.queue_id AND consumer_group_id = wanted.consumer_group_id
+              FOR NO KEY UPDATE) AS active
             """;
 
     private static final String LOCK = """
             SELECT count(*) FROM unnest(:consumerGroupId::int4[], :messageGroup::text[]) AS wanted(consumer_group_id, message_group)
             CROSS JOIN LATERAL (
-              SELECT 1 FROM fifo_message_group WHERE consumer_group_id = wanted.consumer_group_id AND message_group = wanted.message_group
+              SELECT 1 FROM fifo_message_group
+              WHERE (:anyQueue OR queue_id = :queueId) AND consumer_group_id = wanted.consumer_group_id AND message_group = wanted.message_group
               ORDER BY version DESC LIMIT 1 FOR UPDATE) AS latest
             """;
 
     private static final String TRY_LOCK_CONSUMER_GROUP = """
-            SELECT EXISTS (SELECT 1 FROM consumer_group WHERE consumer_group_id = :consumerGroupId FOR NO KEY UPDATE SKIP LOCKED),
-                   EXISTS (SELECT 1 FROM consumer_group WHERE consumer_group_id = :consumerGroupId)
+            SELECT EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                           FOR NO KEY UPDATE SKIP LOCKED),
+                   EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
             """;
 
     private static final String TRY_LOCK = """
             SELECT bool_and(
-                     EXISTS (SELECT 1 FROM fifo_message_group WHERE consumer_group_id = :consumerGroupId AND message_group = wanted.name FOR UPDATE SKIP LOCKED)
-                     OR NOT EXISTS (SELECT 1 FROM fifo_message_group WHERE consumer_group_id = :consumerGroupId AND message_group = wanted.name)), true
+                     EXISTS (SELECT 1 FROM fifo_message_group
+                             WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = wanted.name
+                             FOR UPDATE SKIP LOCKED)
+                     OR NOT EXISTS (SELECT 1 FROM fifo_message_group
+                                    WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = wanted.name)),
+                   true
             FROM unnest(:messageGroup::text[]) AS wanted(name)
             """;
 
     private static final String LOCK_READY = """
             SELECT message_group, ready_at, first_sequence FROM fifo_message_group
-            WHERE consumer_group_id = :consumerGroupId AND (ready_at, first_sequence) >= (:startReadyAt, :startSequence) AND ready_at <= :now
-              AND ready_at < 9000000000000000000
-              AND EXISTS (SELECT 1 FROM consumer_group WHERE consumer_group_id = :consumerGroupId)
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+              AND (ready_at, first_sequence) >= (:startReadyAt, :startSequence) AND ready_at <= :now AND ready_at < 9000000000000000000
+              AND EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
             ORDER BY ready_at, first_sequence LIMIT :limit FOR UPDATE SKIP LOCKED
             """;
 
@@ -69,25 +82,26 @@ public class MessageGroupRepository {
                           ELSE latest.ready_at END AS next_ready_at,
                      greatest(latest.last_sequence, (
                        SELECT max(sequence) FROM fifo_delivery
-                       WHERE :received AND consumer_group_id = latest.consumer_group_id AND message_group = latest.message_group
-                         AND sequence >= latest.first_sequence)) AS last_sequence
+                       WHERE :received AND (:anyQueue OR queue_id = :queueId) AND consumer_group_id = latest.consumer_group_id
+                         AND message_group = latest.message_group AND sequence >= latest.first_sequence)) AS last_sequence
               FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :now::int8[])
                    AS changed(consumer_group_id, message_group, now)
               CROSS JOIN LATERAL (
                 SELECT * FROM fifo_message_group
-                WHERE consumer_group_id = changed.consumer_group_id AND message_group = changed.message_group
+                WHERE (:anyQueue OR queue_id = :queueId) AND consumer_group_id = changed.consumer_group_id
+                  AND message_group = changed.message_group
                 ORDER BY version DESC LIMIT 1) AS latest
               LEFT JOIN LATERAL (
                 SELECT sequence, visible_at FROM fifo_delivery
-                WHERE consumer_group_id = latest.consumer_group_id AND message_group = latest.message_group
-                  AND sequence >= latest.first_sequence
+                WHERE (:anyQueue OR queue_id = :queueId) AND consumer_group_id = latest.consumer_group_id
+                  AND message_group = latest.message_group AND sequence >= latest.first_sequence
                 ORDER BY sequence LIMIT 1) AS message ON true)
             UPDATE fifo_message_group
             SET version = head.version + 1, ready_at = head.next_ready_at, first_sequence = head.sequence,
                 last_sequence = head.last_sequence
             FROM head
-            WHERE fifo_message_group.consumer_group_id = head.consumer_group_id AND fifo_message_group.message_group = head.message_group
-              AND fifo_message_group.version = head.version
+            WHERE (:anyQueue OR fifo_message_group.queue_id = :queueId) AND fifo_message_group.consumer_group_id = head.consumer_group_id
+              AND fifo_message_group.message_group = head.message_group AND fifo_message_group.version = head.version
               AND (head.next_ready_at, head.sequence, head.last_sequence)
                   <> (fifo_message_group.ready_at, fifo_message_group.first_sequence, fifo_message_group.last_sequence)
             """;
@@ -101,9 +115,11 @@ public class MessageGroupRepository {
     record Ready(String name, long readyAt, long firstSequence) {}
 
     private final JdbcClient jdbc;
+    private final Distribution distribution;
 
-    MessageGroupRepository(JdbcClient jdbc) {
+    MessageGroupRepository(JdbcClient jdbc, Distribution distribution) {
         this.jdbc = jdbc;
+        this.distribution = distribution;
     }
 
     /**
@@ -114,21 +130,27 @@ public class MessageGroupRepository {
     public void lock(Collection<MessageGroupKey> messageGroups) {
         List<MessageGroupKey> sorted =
                 messageGroups.stream().distinct().sorted(MessageGroupKey.ORDER).toList();
-        jdbc.sql(LOCK_CONSUMER_GROUPS)
-                .param("consumerGroupId", ints(sorted, MessageGroupKey::consumerGroupId))
-                .query(row -> {});
-        withGroups(LOCK, sorted).query(row -> {});
+        List<Part<MessageGroupKey>> parts = distribution.split(sorted, MessageGroupKey::queueId);
+        for (Part<MessageGroupKey> part : parts) {
+            part.sql(jdbc, LOCK_CONSUMER_GROUPS)
+                    .param("queueIds", longs(part.rows(), MessageGroupKey::queueId))
+                    .param("consumerGroupId", ints(part.rows(), MessageGroupKey::consumerGroupId))
+                    .query(row -> {});
+        }
+        parts.forEach(part -> withGroups(LOCK, part).query(row -> {}));
     }
 
     /** Like {@link #lock} for message groups of a dead-letter queue, but does not wait. */
     public LockResult tryLock(DeadLetterTarget target, Collection<String> names) {
         LockResult queue = jdbc.sql(TRY_LOCK_CONSUMER_GROUP)
+                .param("queueId", target.queue().id())
                 .param("consumerGroupId", target.consumerGroupId())
                 .query(LockResult::read)
                 .single();
         return queue != LockResult.LOCKED
                 ? queue
                 : jdbc.sql(TRY_LOCK)
+                        .param("queueId", target.queue().id())
                         .param("consumerGroupId", target.consumerGroupId())
                         .param("messageGroup", texts(names, name -> name))
                         .query(LockResult::read)
@@ -136,9 +158,10 @@ public class MessageGroupRepository {
     }
 
     /** Locks message groups whose first message is visible and that nobody else has locked, the longest waiting first. */
-    List<Ready> lockReady(int consumerGroupId, Scan scan, long now, int limit) {
+    List<Ready> lockReady(ClaimRequest request, Scan scan, long now, int limit) {
         return jdbc.sql(LOCK_READY)
-                .param("consumerGroupId", consumerGroupId)
+                .param("queueId", request.queue().id())
+                .param("consumerGroupId", request.consumerGroup().id())
                 .param("startReadyAt", scan.startVisibleAt())
                 .param("startSequence", scan.startId())
                 .param("now", now)
@@ -158,15 +181,17 @@ public class MessageGroupRepository {
      */
     void updateHeads(Collection<MessageGroupKey> groups, ToLongFunction<MessageGroupKey> now, boolean received) {
         List<MessageGroupKey> distinct = groups.stream().distinct().toList();
-        withGroups(UPDATE_HEADS, distinct)
-                .param("now", longs(distinct, now))
-                .param("received", received)
-                .update();
+        for (Part<MessageGroupKey> part : distribution.split(distinct, MessageGroupKey::queueId)) {
+            withGroups(UPDATE_HEADS, part)
+                    .param("now", longs(part.rows(), now))
+                    .param("received", received)
+                    .update();
+        }
     }
 
-    private StatementSpec withGroups(String sql, List<MessageGroupKey> groups) {
-        return jdbc.sql(sql)
-                .param("consumerGroupId", ints(groups, MessageGroupKey::consumerGroupId))
-                .param("messageGroup", texts(groups, MessageGroupKey::name));
+    private StatementSpec withGroups(String sql, Part<MessageGroupKey> part) {
+        return part.sql(jdbc, sql)
+                .param("consumerGroupId", ints(part.rows(), MessageGroupKey::consumerGroupId))
+                .param("messageGroup", texts(part.rows(), MessageGroupKey::name));
     }
 }

@@ -1,6 +1,7 @@
 package dev.polyqueue.engine.message.fifo;
 
 import dev.polyqueue.engine.message.DeadLetterTarget;
+import dev.polyqueue.engine.queue.Queue;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -30,15 +31,15 @@ public record NewFifoDelivery(
         byte[] body) {
 
     /** A message that returns from a dead-letter queue, as a new one. */
-    public static NewFifoDelivery redriven(FifoRow row, int consumerGroupId, long id, long now) {
-        MessageGroupKey group = new MessageGroupKey(consumerGroupId, row.messageGroup());
+    public static NewFifoDelivery redriven(FifoRow row, Queue destination, long id, long now) {
+        MessageGroupKey group = MessageGroupKey.of(destination, row.messageGroup());
         return new NewFifoDelivery(group, "", null, now, id, id, now, 0, 0, null, row.attributes(), row.body());
     }
 
     /** A message in the dead-letter queue, where it is visible at once and counts as newly sent. */
     static NewFifoDelivery deadLetter(FifoRow row, DeadLetterTarget target, long now) {
         return new NewFifoDelivery(
-                new MessageGroupKey(target.consumerGroupId(), row.messageGroup()),
+                new MessageGroupKey(target.queue().id(), target.consumerGroupId(), row.messageGroup()),
                 "",
                 null,
                 now,
@@ -53,6 +54,7 @@ public record NewFifoDelivery(
     }
 
     DeduplicationKey deduplicationKey() {
-        return new DeduplicationKey(group.consumerGroupId(), scope, Objects.requireNonNull(deduplicationId));
+        return new DeduplicationKey(
+                group.queueId(), group.consumerGroupId(), scope, Objects.requireNonNull(deduplicationId));
     }
 }

@@ -5,6 +5,7 @@ import static dev.polyqueue.engine.database.SqlArrays.longs;
 import static dev.polyqueue.engine.database.SqlArrays.texts;
 
 import dev.polyqueue.engine.EngineException.Overloaded;
+import dev.polyqueue.engine.database.Part;
 import dev.polyqueue.engine.message.Receipt;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -27,12 +28,13 @@ class ReceiveAttemptRepository {
 
     private static final String FIND = """
             SELECT receipts FROM receive_attempt
-            WHERE consumer_group_id = :consumerGroupId AND attempt_id = :attemptId AND expires_at > :now FOR UPDATE
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND attempt_id = :attemptId AND expires_at > :now FOR UPDATE
             """;
 
     private static final String SAVE = """
-            INSERT INTO receive_attempt (consumer_group_id, attempt_id, expires_at, receipts) VALUES (:consumerGroupId, :attemptId, :expiresAt, :receipts)
-            ON CONFLICT (consumer_group_id, attempt_id) DO UPDATE
+            INSERT INTO receive_attempt (queue_id, consumer_group_id, attempt_id, expires_at, receipts)
+            VALUES (:queueId, :consumerGroupId, :attemptId, :expiresAt, :receipts)
+            ON CONFLICT (consumer_group_id, attempt_id, queue_id) DO UPDATE
               SET expires_at = EXCLUDED.expires_at, receipts = EXCLUDED.receipts
             """;
 
@@ -48,7 +50,8 @@ class ReceiveAttemptRepository {
                    AS receipt(consumer_group_id, message_group, sequence, receives, position)
               JOIN fifo_delivery AS message ON message.consumer_group_id = receipt.consumer_group_id
                 AND message.message_group = receipt.message_group AND message.sequence = receipt.sequence
-                AND message.receive_count = receipt.receives AND message.visible_at = :hiddenUntil) AS untouched
+                AND message.receive_count = receipt.receives AND message.visible_at = :hiddenUntil
+              WHERE :anyQueue OR message.queue_id = :queueId) AS untouched
             ORDER BY position
             """;
 
@@ -66,8 +69,9 @@ class ReceiveAttemptRepository {
         this.jdbc = jdbc;
     }
 
-    Optional<Stored> lock(int consumerGroupId, String attemptId, long now) {
+    Optional<Stored> lock(long queueId, int consumerGroupId, String attemptId, long now) {
         return jdbc.sql(FIND)
+                .param("queueId", queueId)
                 .param("consumerGroupId", consumerGroupId)
                 .param("attemptId", attemptId)
                 .param("now", now)
@@ -75,8 +79,9 @@ class ReceiveAttemptRepository {
                 .optional();
     }
 
-    void save(int consumerGroupId, String attemptId, Stored attempt, long now) {
+    void save(long queueId, int consumerGroupId, String attemptId, Stored attempt, long now) {
         jdbc.sql(SAVE)
+                .param("queueId", queueId)
                 .param("consumerGroupId", consumerGroupId)
                 .param("attemptId", attemptId)
                 .param("expiresAt", now + KEPT_MILLIS)
@@ -91,7 +96,8 @@ class ReceiveAttemptRepository {
      */
     List<FifoRow> untouched(Stored attempt, long maxBytes) {
         List<Receipt> receipts = attempt.receipts();
-        return jdbc.sql(READ)
+        return new Part<>(receipts, receipts.get(0).queueId(), false)
+                .sql(jdbc, READ)
                 .param("consumerGroupId", ints(receipts, Receipt::consumerGroupId))
                 .param("messageGroup", texts(receipts, Receipt::messageGroup))
                 .param("sequence", longs(receipts, Receipt::id))

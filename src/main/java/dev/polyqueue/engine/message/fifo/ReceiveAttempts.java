@@ -29,8 +29,8 @@ public class ReceiveAttempts {
     }
 
     /** @param receipts those of one receive, at least one */
-    public void remember(int consumerGroupId, String attemptId, List<Receipt> receipts, long now) {
-        attempts.save(consumerGroupId, attemptId, new Stored(receipts.get(0).visibleAt(), receipts), now);
+    public void remember(long queueId, int consumerGroupId, String attemptId, List<Receipt> receipts, long now) {
+        attempts.save(queueId, consumerGroupId, attemptId, new Stored(receipts.get(0).visibleAt(), receipts), now);
     }
 
     /**
@@ -39,8 +39,9 @@ public class ReceiveAttempts {
      * @param maxBytes reserves memory for the messages, and returns how much
      * @throws dev.polyqueue.engine.EngineException.Overloaded if that is not enough
      */
-    public Attempt repeat(int consumerGroupId, String attemptId, long timeoutMillis, long now, LongSupplier maxBytes) {
-        Stored earlier = attempts.lock(consumerGroupId, attemptId, now).orElse(null);
+    public Attempt repeat(
+            long queueId, int consumerGroupId, String attemptId, long timeoutMillis, long now, LongSupplier maxBytes) {
+        Stored earlier = attempts.lock(queueId, consumerGroupId, attemptId, now).orElse(null);
         if (earlier == null || earlier.hiddenUntil() <= now) {
             return new Attempt.Fresh();
         }
@@ -56,7 +57,7 @@ public class ReceiveAttempts {
                 .toList();
         deliveries.hideInFlight(changes, change -> now + timeoutMillis);
         messageGroups.updateHeads(keys, now);
-        attempts.save(consumerGroupId, attemptId, new Stored(now + timeoutMillis, receipts), now);
+        attempts.save(queueId, consumerGroupId, attemptId, new Stored(now + timeoutMillis, receipts), now);
         // With the original receipts, so that the receipt handles stay the same.
         return new Attempt.Repeated(IntStream.range(0, receipts.size())
                 .mapToObj(i -> new Delivery(

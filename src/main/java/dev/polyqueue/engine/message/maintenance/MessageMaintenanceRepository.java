@@ -216,7 +216,7 @@ class MessageMaintenanceRepository {
                 .params(AccountTimes.parameters(times))
                 .param("limit", MESSAGE_GROUPS)
                 .query((row, n) ->
-                        new LockedMessageGroup(new MessageGroupKey(row.getInt(1), row.getString(2)), row.getLong(3)))
+                        new LockedMessageGroup(new MessageGroupKey(0, row.getInt(1), row.getString(2)), row.getLong(3)))
                 .list();
     }
 
