@@ -6,6 +6,7 @@ import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.polyqueue.engine.database.Shards;
 import dev.polyqueue.engine.database.TransactionExecutor;
 import dev.polyqueue.testing.TestServer;
 import java.lang.reflect.Field;
@@ -146,6 +147,7 @@ class PlansIT {
 
     private static final Map<String, Field> STATEMENTS = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("dev.polyqueue.engine").stream()
+                    .filter(type -> !type.isEquivalentTo(Shards.class)) // reads the catalog of Citus
                     .flatMap(type -> type.getFields().stream())
                     .filter(field -> field.getRawType().isEquivalentTo(String.class)
                             && field.getModifiers().contains(JavaModifier.STATIC))

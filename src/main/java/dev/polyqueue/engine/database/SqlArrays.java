@@ -2,6 +2,7 @@ package dev.polyqueue.engine.database;
 
 import java.util.Collection;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,11 @@ public final class SqlArrays {
     /** For {@code int4[]}. */
     public static <R> int[] ints(Collection<R> rows, ToIntFunction<R> column) {
         return rows.stream().mapToInt(column).toArray();
+    }
+
+    /** For {@code bool[]}. */
+    public static <R> Boolean[] booleans(Collection<R> rows, Predicate<R> column) {
+        return rows.stream().map(column::test).toArray(Boolean[]::new);
     }
 
     /** For {@code text[]}. */

@@ -86,6 +86,7 @@ public interface MessageStore {
 
     /**
      * When the next delivery in each window becomes visible, in epoch milliseconds; {@link Long#MAX_VALUE} if none does.
+     * On Citus, a call for several queues blocks, and gives that value also for the queues of a worker that is down.
      */
     CompletableFuture<List<Long>> nextVisible(List<VisibilityWindow> windows);
 }

@@ -106,8 +106,8 @@ class CountCache {
         // Excluding expired messages needs more than the index, so it is done for small consumer groups only.
         boolean exact = before == null || !before.large();
         MessageCounts counted = key.scope == Scope.IN_FLIGHT
-                ? new MessageCounts(0, repository.countInFlight(key.consumerGroupId, now, expired), 0)
-                : repository.count(queue.isFifo(), key.consumerGroupId, key.channel, now, exact ? expired : 0);
+                ? new MessageCounts(0, repository.countInFlight(queue.id(), key.consumerGroupId, now, expired), 0)
+                : repository.count(queue, key.consumerGroupId, key.channel, now, exact ? expired : 0);
         long size = key.scope == Scope.ALL_WITH_SIZE
                 ? repository.size(queue.id(), key.consumerGroupId, key.channel, expired)
                 : -1;

@@ -4,6 +4,7 @@ import static dev.polyqueue.engine.database.SqlArrays.ints;
 import static dev.polyqueue.engine.database.SqlArrays.longs;
 import static dev.polyqueue.engine.database.SqlArrays.texts;
 
+import dev.polyqueue.engine.database.Shard;
 import dev.polyqueue.engine.message.Browse;
 import dev.polyqueue.engine.message.Browse.Browsed;
 import dev.polyqueue.engine.message.Channel;
@@ -16,8 +17,6 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -33,53 +32,55 @@ class MessageQueryRepository {
 
     private static final String NEXT_VISIBLE = """
             SELECT waiting.position, min(next.visible_at)
-            FROM unnest(:consumerGroupId::int4[], :bucketing::text[], :bucket::int4[], :after::int8[], :until::int8[])
-                 WITH ORDINALITY AS waiting(consumer_group_id, bucketing, bucket, after, until, position)
+            FROM unnest(:position::int4[], :consumerGroupId::int4[], :bucketing::text[], :bucket::int4[], :after::int8[], :until::int8[])
+                 AS waiting(position, consumer_group_id, bucketing, bucket, after, until)
             CROSS JOIN LATERAL (
               (SELECT ready_at AS visible_at FROM fifo_message_group
-               WHERE waiting.bucketing = 'FIFO' AND consumer_group_id = waiting.consumer_group_id
+               WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+                 AND waiting.bucketing = 'FIFO' AND consumer_group_id = waiting.consumer_group_id
                  AND ready_at > waiting.after AND ready_at <= waiting.until AND ready_at < 9000000000000000000
                ORDER BY ready_at LIMIT 1)
               UNION ALL
-              (SELECT earliest.visible_at FROM (VALUES (-3), (-2), (-1)) AS part(bucket) CROSS JOIN LATERAL (
+              (SELECT earliest.visible_at
+               FROM (
+                 SELECT unnest(ARRAY[-3, -2, -1]) WHERE waiting.bucketing = 'NONE'
+                 UNION ALL
+                 SELECT waiting.bucket WHERE waiting.bucketing IN ('NONE', 'CHANNEL')
+                 UNION ALL
+                 (WITH RECURSIVE walk AS (
+                    (SELECT bucket FROM delivery
+                     WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+                       AND consumer_group_id = waiting.consumer_group_id
+                     ORDER BY consumer_group_id, bucket LIMIT 1)
+                    UNION ALL
+                    SELECT (SELECT bucket FROM delivery
+                            WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+                              AND consumer_group_id = waiting.consumer_group_id AND bucket > walk.bucket
+                            ORDER BY consumer_group_id, bucket LIMIT 1)
+                    FROM walk WHERE walk.bucket IS NOT NULL)
+                  SELECT bucket FROM walk WHERE bucket IS NOT NULL AND waiting.bucketing = 'ANY')) AS used(bucket)
+               CROSS JOIN LATERAL (
                  SELECT visible_at FROM delivery
-                 WHERE consumer_group_id = waiting.consumer_group_id AND bucket = part.bucket
-                   AND visible_at > waiting.after AND visible_at <= waiting.until ORDER BY visible_at LIMIT 1) AS earliest
-               WHERE waiting.bucketing = 'NONE')
-              UNION ALL
-              (SELECT visible_at FROM delivery
-               WHERE waiting.bucketing IN ('NONE', 'CHANNEL') AND consumer_group_id = waiting.consumer_group_id AND bucket = waiting.bucket
-                 AND visible_at > waiting.after AND visible_at <= waiting.until ORDER BY visible_at LIMIT 1)
-              UNION ALL
-              (SELECT bucket.visible_at FROM (
-                 WITH RECURSIVE walk AS (
-                   (SELECT bucket FROM delivery WHERE consumer_group_id = waiting.consumer_group_id ORDER BY consumer_group_id, bucket LIMIT 1)
-                   UNION ALL
-                   SELECT (SELECT delivery.bucket FROM delivery
-                           WHERE delivery.consumer_group_id = waiting.consumer_group_id AND delivery.bucket > walk.bucket
-                           ORDER BY delivery.consumer_group_id, delivery.bucket LIMIT 1)
-                   FROM walk WHERE walk.bucket IS NOT NULL)
-                 SELECT bucket FROM walk WHERE bucket IS NOT NULL) AS used(bucket) CROSS JOIN LATERAL (
-                 SELECT visible_at FROM delivery
-                 WHERE consumer_group_id = waiting.consumer_group_id AND bucket = used.bucket
-                   AND visible_at > waiting.after AND visible_at <= waiting.until ORDER BY visible_at LIMIT 1) AS bucket
-               WHERE waiting.bucketing = 'ANY')) AS next
+                 WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+                   AND consumer_group_id = waiting.consumer_group_id AND bucket = used.bucket
+                   AND visible_at > waiting.after AND visible_at <= waiting.until ORDER BY visible_at LIMIT 1) AS earliest)) AS next
             GROUP BY waiting.position
             """;
 
     private static final String CHANNELS = """
             SELECT next.channel FROM (
               WITH RECURSIVE walk AS (
-                (SELECT bucket FROM delivery WHERE consumer_group_id = :consumerGroupId ORDER BY consumer_group_id, bucket LIMIT 1)
+                (SELECT bucket FROM delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                 ORDER BY consumer_group_id, bucket LIMIT 1)
                 UNION ALL
                 SELECT (SELECT delivery.bucket FROM delivery
-                        WHERE delivery.consumer_group_id = :consumerGroupId AND delivery.bucket > walk.bucket
+                        WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId AND delivery.bucket > walk.bucket
                         ORDER BY delivery.consumer_group_id, delivery.bucket LIMIT 1)
                 FROM walk WHERE walk.bucket IS NOT NULL)
               SELECT bucket FROM walk WHERE bucket IS NOT NULL) AS used(bucket)
             CROSS JOIN LATERAL (
               SELECT channel FROM delivery
-              WHERE consumer_group_id = :consumerGroupId AND bucket = used.bucket AND sent_at > :sentAfter
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket = used.bucket AND sent_at > :sentAfter
               ORDER BY visible_at, id LIMIT 1) AS next
             WHERE next.channel IS NOT NULL ORDER BY next.channel
             """;
@@ -90,16 +91,17 @@ class MessageQueryRepository {
                    coalesce(next.body, payload.body)
             FROM (
               WITH RECURSIVE walk AS (
-                (SELECT bucket FROM delivery WHERE consumer_group_id = :consumerGroupId ORDER BY consumer_group_id, bucket LIMIT 1)
+                (SELECT bucket FROM delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                 ORDER BY consumer_group_id, bucket LIMIT 1)
                 UNION ALL
                 SELECT (SELECT delivery.bucket FROM delivery
-                        WHERE delivery.consumer_group_id = :consumerGroupId AND delivery.bucket > walk.bucket
+                        WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId AND delivery.bucket > walk.bucket
                         ORDER BY delivery.consumer_group_id, delivery.bucket LIMIT 1)
                 FROM walk WHERE walk.bucket IS NOT NULL)
               SELECT bucket FROM walk WHERE bucket IS NOT NULL) AS used(bucket)
             CROSS JOIN LATERAL (
               SELECT * FROM delivery
-              WHERE consumer_group_id = :consumerGroupId AND bucket = used.bucket AND visible_at <= :now AND sent_at > :sentAfter
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket = used.bucket AND visible_at <= :now AND sent_at > :sentAfter
               ORDER BY visible_at, id LIMIT :limit) AS next
             LEFT JOIN payload ON next.body IS NULL AND payload.queue_id = :queueId AND payload.id = next.id
             ORDER BY next.bucket, next.visible_at, next.id LIMIT :limit
@@ -110,15 +112,15 @@ class MessageQueryRepository {
                    head.sent_at, head.source, head.attributes, head.body
             FROM (
               SELECT message_group, ready_at, first_sequence FROM fifo_message_group AS candidate
-              WHERE consumer_group_id = :consumerGroupId AND ready_at <= :now AND ready_at < 9000000000000000000
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND ready_at <= :now AND ready_at < 9000000000000000000
                 AND (SELECT visible_at FROM fifo_delivery
-                     WHERE consumer_group_id = :consumerGroupId AND message_group = candidate.message_group
+                     WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = candidate.message_group
                        AND sequence >= candidate.first_sequence AND sent_at > :sentAfter
                      ORDER BY sequence LIMIT 1) <= :now
               ORDER BY ready_at, first_sequence LIMIT :limit) AS ready
             CROSS JOIN LATERAL (
               SELECT *, bool_and(visible_at <= :now) OVER (ORDER BY sequence) AS deliverable FROM fifo_delivery
-              WHERE consumer_group_id = :consumerGroupId AND message_group = ready.message_group AND sequence >= ready.first_sequence
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = ready.message_group AND sequence >= ready.first_sequence
                 AND sent_at > :sentAfter
               ORDER BY sequence LIMIT :perGroup) AS head
             WHERE head.deliverable ORDER BY ready.ready_at, ready.first_sequence, head.sequence LIMIT :limit
@@ -138,7 +140,7 @@ class MessageQueryRepository {
                 FROM delivery
                 LEFT JOIN payload
                   ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
-                WHERE delivery.consumer_group_id = :consumerGroupId AND delivery.sent_at > :sentAfter
+                WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId AND delivery.sent_at > :sentAfter
                   AND (delivery.visible_at <= :now
                        OR CASE WHEN delivery.receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END)
                 ORDER BY delivery.consumer_group_id, delivery.bucket, delivery.visible_at, delivery.id LIMIT :limit) AS found)
@@ -156,7 +158,7 @@ class MessageQueryRepository {
                 SELECT message_group, sequence, id, receive_count, coalesce(first_received_at, 0) AS first_received_at,
                        sent_at, source, attributes, body, visible_at
                 FROM fifo_delivery
-                WHERE consumer_group_id = :consumerGroupId AND sent_at > :sentAfter
+                WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND sent_at > :sentAfter
                   AND (visible_at <= :now OR CASE WHEN receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END)
                 ORDER BY sequence LIMIT :limit) AS found) AS measured
             WHERE before < :bytes ORDER BY sequence
@@ -167,26 +169,26 @@ class MessageQueryRepository {
             SELECT count(*) FILTER (WHERE visible_at <= :now),
                    count(*) FILTER (WHERE visible_at > :now AND receive_count > 0),
                    count(*) FILTER (WHERE visible_at > :now AND receive_count = 0)
-            FROM delivery WHERE consumer_group_id = :consumerGroupId
+            FROM delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
             """;
 
     private static final String COUNT_UNEXPIRED = """
             SELECT count(*) FILTER (WHERE visible_at <= :now),
                    count(*) FILTER (WHERE visible_at > :now AND receive_count > 0),
                    count(*) FILTER (WHERE visible_at > :now AND receive_count = 0)
-            FROM delivery WHERE consumer_group_id = :consumerGroupId AND sent_at > :sentAfter
+            FROM delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND sent_at > :sentAfter
             """;
 
     private static final String COUNT_IN_FLIGHT = """
             SELECT count(*) FROM delivery
-            WHERE consumer_group_id = :consumerGroupId AND bucket IN (-3, -1) AND visible_at > :now AND sent_at > :sentAfter
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket IN (-3, -1) AND visible_at > :now AND sent_at > :sentAfter
             """;
 
     private static final String COUNT_CHANNEL = """
             SELECT count(*) FILTER (WHERE visible_at <= :now),
                    count(*) FILTER (WHERE visible_at > :now AND receive_count > 0),
                    count(*) FILTER (WHERE visible_at > :now AND receive_count = 0)
-            FROM delivery WHERE consumer_group_id = :consumerGroupId AND sent_at > :sentAfter
+            FROM delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND sent_at > :sentAfter
               AND bucket = :bucket AND channel = :channel
             """;
 
@@ -194,7 +196,7 @@ class MessageQueryRepository {
             SELECT count(*) FILTER (WHERE visible_at <= :now),
                    count(*) FILTER (WHERE visible_at > :now AND receive_count > 0),
                    count(*) FILTER (WHERE visible_at > :now AND receive_count = 0)
-            FROM fifo_delivery WHERE consumer_group_id = :consumerGroupId AND sent_at > :sentAfter
+            FROM fifo_delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND sent_at > :sentAfter
             """;
 
     // The four bytes after the first hold the size of the user attributes, see PackedAttributes.
@@ -206,7 +208,7 @@ class MessageQueryRepository {
                      coalesce(delivery.attributes, payload.attributes) AS attributes
               FROM delivery
               LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
-              WHERE delivery.consumer_group_id = :consumerGroupId AND delivery.sent_at > :sentAfter
+              WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId AND delivery.sent_at > :sentAfter
                 AND (:channel::text IS NULL OR delivery.bucket = :bucket AND delivery.channel = :channel)) AS message
             """;
 
@@ -216,12 +218,18 @@ class MessageQueryRepository {
         this.jdbc = jdbc;
     }
 
-    /**
-     * When the next delivery in each window becomes visible; {@link Long#MAX_VALUE} if none does.
-     */
-    List<Long> nextVisible(List<VisibilityWindow> windows) {
-        List<Long> next = new ArrayList<>(Collections.nCopies(windows.size(), Long.MAX_VALUE));
-        jdbc.sql(NEXT_VISIBLE)
+    /** A window, and where it is in the caller's list. */
+    record NumberedWindow(int position, VisibilityWindow window) {}
+
+    /** When the next delivery in a window becomes visible. */
+    record NextVisible(int position, long visibleAt) {}
+
+    /** Has nothing for the windows in which no delivery becomes visible. */
+    List<NextVisible> nextVisible(Shard<NumberedWindow> shard) {
+        List<VisibilityWindow> windows =
+                shard.rows().stream().map(NumberedWindow::window).toList();
+        return shard.sql(jdbc, NEXT_VISIBLE)
+                .param("position", ints(shard.rows(), NumberedWindow::position))
                 .param("consumerGroupId", ints(windows, VisibilityWindow::consumerGroupId))
                 .param("bucketing", texts(windows, MessageQueryRepository::bucketing))
                 .param(
@@ -233,9 +241,8 @@ class MessageQueryRepository {
                                         : window.channel().bucket()))
                 .param("after", longs(windows, VisibilityWindow::after))
                 .param("until", longs(windows, VisibilityWindow::until))
-                .query((row, n) -> next.set(row.getInt(1) - 1, row.getLong(2)))
+                .query((row, n) -> new NextVisible(row.getInt(1), row.getLong(2)))
                 .list();
-        return next;
     }
 
     private static String bucketing(VisibilityWindow window) {
@@ -249,8 +256,9 @@ class MessageQueryRepository {
     }
 
     /** The names of the channels that have messages sent after the given time, in code point order. */
-    List<String> channels(int consumerGroupId, long sentAfter) {
+    List<String> channels(long queueId, int consumerGroupId, long sentAfter) {
         return jdbc.sql(CHANNELS)
+                .param("queueId", queueId)
                 .param("consumerGroupId", consumerGroupId)
                 .param("sentAfter", sentAfter)
                 .query((row, n) -> row.getString(1))
@@ -265,8 +273,9 @@ class MessageQueryRepository {
     List<Peeked> peek(Queue queue, int consumerGroupId, long now, long sentAfter, int limit) {
         StatementSpec peek = queue.isFifo()
                 ? jdbc.sql(PEEK_FIFO).param("perGroup", queue.key().dialect().receivesOnePerMessageGroup() ? 1 : limit)
-                : jdbc.sql(PEEK).param("queueId", queue.id());
-        return peek.param("consumerGroupId", consumerGroupId)
+                : jdbc.sql(PEEK);
+        return peek.param("queueId", queue.id())
+                .param("consumerGroupId", consumerGroupId)
                 .param("sentAfter", sentAfter)
                 .param("now", now)
                 .param("limit", limit)
@@ -281,9 +290,9 @@ class MessageQueryRepository {
      * @param sentAfter messages sent at this time or earlier have expired
      */
     List<Browsed> browse(Queue queue, int consumerGroupId, Browse browse, long now, long sentAfter) {
-        StatementSpec select =
-                queue.isFifo() ? jdbc.sql(BROWSE_FIFO) : jdbc.sql(BROWSE).param("queueId", queue.id());
-        return select.param("consumerGroupId", consumerGroupId)
+        StatementSpec select = jdbc.sql(queue.isFifo() ? BROWSE_FIFO : BROWSE);
+        return select.param("queueId", queue.id())
+                .param("consumerGroupId", consumerGroupId)
                 .param("sentAfter", sentAfter)
                 .param("now", now)
                 .param("inFlight", browse.inFlight())
@@ -313,9 +322,9 @@ class MessageQueryRepository {
      * @param sentAfter messages sent at this time or earlier have expired and are not counted; 0 counts all messages,
      *     using only the index unless a channel is given
      */
-    MessageCounts count(boolean fifo, int consumerGroupId, @Nullable Channel channel, long now, long sentAfter) {
+    MessageCounts count(Queue queue, int consumerGroupId, @Nullable Channel channel, long now, long sentAfter) {
         StatementSpec count;
-        if (fifo) {
+        if (queue.isFifo()) {
             count = jdbc.sql(COUNT_FIFO).param("sentAfter", sentAfter);
         } else if (channel != null) {
             count = jdbc.sql(COUNT_CHANNEL)
@@ -325,7 +334,8 @@ class MessageQueryRepository {
         } else {
             count = sentAfter > 0 ? jdbc.sql(COUNT_UNEXPIRED).param("sentAfter", sentAfter) : jdbc.sql(COUNT);
         }
-        return count.param("consumerGroupId", consumerGroupId)
+        return count.param("queueId", queue.id())
+                .param("consumerGroupId", consumerGroupId)
                 .param("now", now)
                 .query((row, n) -> new MessageCounts(row.getLong(1), row.getLong(2), row.getLong(3)))
                 .list()
@@ -333,8 +343,9 @@ class MessageQueryRepository {
     }
 
     /** Counts the messages in flight without reading others. Only for standard queues without priorities or channels. */
-    long countInFlight(int consumerGroupId, long now, long sentAfter) {
+    long countInFlight(long queueId, int consumerGroupId, long now, long sentAfter) {
         return jdbc.sql(COUNT_IN_FLIGHT)
+                .param("queueId", queueId)
                 .param("consumerGroupId", consumerGroupId)
                 .param("now", now)
                 .param("sentAfter", sentAfter)

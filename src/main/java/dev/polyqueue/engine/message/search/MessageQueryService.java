@@ -1,6 +1,9 @@
 package dev.polyqueue.engine.message.search;
 
 import dev.polyqueue.engine.EngineException.Overloaded;
+import dev.polyqueue.engine.database.Distribution;
+import dev.polyqueue.engine.database.Shard;
+import dev.polyqueue.engine.database.Shards;
 import dev.polyqueue.engine.database.TransactionExecutor;
 import dev.polyqueue.engine.message.Browse;
 import dev.polyqueue.engine.message.Browse.Browsed;
@@ -9,11 +12,16 @@ import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.Peeked;
 import dev.polyqueue.engine.message.VisibilityWindow;
+import dev.polyqueue.engine.message.search.MessageQueryRepository.NextVisible;
+import dev.polyqueue.engine.message.search.MessageQueryRepository.NumberedWindow;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
@@ -29,6 +37,8 @@ public class MessageQueryService {
 
     private final MessageQueryRepository repository;
     private final CountCache counts;
+    private final Distribution distribution;
+    private final Shards shards;
     private final TransactionExecutor shortTransactions;
     private final TransactionExecutor longTransactions;
     private final MemoryBudget memory;
@@ -37,12 +47,16 @@ public class MessageQueryService {
     MessageQueryService(
             MessageQueryRepository repository,
             CountCache counts,
+            Distribution distribution,
+            Shards shards,
             TransactionExecutor shortTransactions,
             TransactionExecutor longTransactions,
             MemoryBudget memory,
             Clocks clocks) {
         this.repository = repository;
         this.counts = counts;
+        this.distribution = distribution;
+        this.shards = shards;
         this.shortTransactions = shortTransactions;
         this.longTransactions = longTransactions;
         this.memory = memory;
@@ -83,10 +97,29 @@ public class MessageQueryService {
 
     public CompletableFuture<List<String>> channels(Queue queue, ConsumerGroup consumerGroup) {
         return shortTransactions.submit(
-                () -> repository.channels(consumerGroup.id(), queue.expiredUntil(clocks.now(queue.account()))));
+                () -> repository.channels(queue.id(), consumerGroup.id(), queue.expiredUntil(clocks.now(queue.account()))));
     }
 
     public CompletableFuture<List<Long>> nextVisible(List<VisibilityWindow> windows) {
-        return shortTransactions.submit(() -> repository.nextVisible(windows));
+        List<NumberedWindow> numbered = IntStream.range(0, windows.size())
+                .mapToObj(position -> new NumberedWindow(position, windows.get(position)))
+                .toList();
+        List<Long> queueIds =
+                windows.stream().map(window -> window.queue().id()).distinct().toList();
+        CompletableFuture<List<NextVisible>> found;
+        if (distribution.citus() && queueIds.size() > 1) {
+            found = CompletableFuture.supplyAsync(
+                    () -> shards.poll(numbered, each -> each.window().queue().id(), repository::nextVisible)
+                            .values(),
+                    Runnable::run); // in the caller's thread, so that polls do not pile up behind a silent node
+        } else {
+            Shard<NumberedWindow> shard = distribution.citus() ? new Shard<>(numbered, queueIds) : Shard.whole(numbered);
+            found = shortTransactions.submit(() -> repository.nextVisible(shard));
+        }
+        return found.thenApply(times -> {
+            List<Long> next = new ArrayList<>(Collections.nCopies(windows.size(), Long.MAX_VALUE));
+            times.forEach(time -> next.set(time.position(), time.visibleAt()));
+            return next;
+        });
     }
 }

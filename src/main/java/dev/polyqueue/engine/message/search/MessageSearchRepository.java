@@ -41,7 +41,7 @@ class MessageSearchRepository {
                    coalesce(delivery.body, payload.body) AS body
             FROM delivery
             LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
-            WHERE delivery.consumer_group_id = :consumerGroupId AND delivery.bucket = :bucket
+            WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId AND delivery.bucket = :bucket
               AND (delivery.visible_at, delivery.id) > (:visibleAt, :id) AND delivery.visible_at <= :last
             ORDER BY delivery.visible_at, delivery.id LIMIT :rows
             """);
@@ -53,7 +53,7 @@ class MessageSearchRepository {
                    coalesce(delivery.body, payload.body) AS body
             FROM delivery
             LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
-            WHERE delivery.consumer_group_id = :consumerGroupId AND delivery.bucket = :bucket
+            WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId AND delivery.bucket = :bucket
               AND (delivery.visible_at, delivery.id) < (:visibleAt, :id) AND delivery.visible_at > :last
             ORDER BY delivery.visible_at DESC, delivery.id DESC LIMIT :rows
             """);
@@ -63,7 +63,7 @@ class MessageSearchRepository {
             SELECT sorted.bucket, sorted.visible_at, sorted.id, NULL AS message_group, 0 AS sequence, found.*
             FROM (
               SELECT bucket, visible_at, id FROM delivery
-              WHERE consumer_group_id = :consumerGroupId AND id * :direction::int8 > :id::int8 * :direction::int8
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND id * :direction::int8 > :id::int8 * :direction::int8
               ORDER BY id * :direction::int8 LIMIT :rows) AS sorted
             CROSS JOIN LATERAL (
               SELECT delivery.receive_count, delivery.first_received_at, delivery.sent_at, delivery.source,
@@ -71,14 +71,14 @@ class MessageSearchRepository {
                      coalesce(delivery.body, payload.body) AS body
               FROM delivery
               LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
-              WHERE delivery.consumer_group_id = :consumerGroupId AND delivery.bucket = sorted.bucket
+              WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId AND delivery.bucket = sorted.bucket
                 AND delivery.visible_at = sorted.visible_at AND delivery.id = sorted.id
               LIMIT 1) AS found
             """);
 
     private static final String FIFO = step("""
             SELECT 0 AS bucket, NULL AS channel, * FROM fifo_delivery
-            WHERE consumer_group_id = :consumerGroupId AND (message_group, sequence) > (:messageGroup, :sequence)
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND (message_group, sequence) > (:messageGroup, :sequence)
               AND message_group <= :lastGroup
             ORDER BY message_group, sequence LIMIT :rows
             """);
@@ -86,20 +86,20 @@ class MessageSearchRepository {
     private static final String HAS_AFTER = """
             SELECT EXISTS (
               SELECT FROM delivery
-              WHERE consumer_group_id = :consumerGroupId AND id * :direction::int8 > :id::int8 * :direction::int8)
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND id * :direction::int8 > :id::int8 * :direction::int8)
             """;
 
     private static final String COUNT_UP_TO = """
-            SELECT count(*) FROM (SELECT FROM delivery WHERE consumer_group_id = :consumerGroupId LIMIT :limit) AS few
+            SELECT count(*) FROM (SELECT FROM delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId LIMIT :limit) AS few
             """;
 
     private static final String NEXT_BUCKET = """
-            SELECT bucket FROM delivery WHERE consumer_group_id = :consumerGroupId AND bucket > :bucket
+            SELECT bucket FROM delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket > :bucket
             ORDER BY consumer_group_id, bucket LIMIT 1
             """;
 
     private static final String PREVIOUS_BUCKET = """
-            SELECT bucket FROM delivery WHERE consumer_group_id = :consumerGroupId AND bucket < :bucket
+            SELECT bucket FROM delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket < :bucket
             ORDER BY consumer_group_id DESC, bucket DESC LIMIT 1
             """;
 
@@ -111,26 +111,26 @@ class MessageSearchRepository {
                    octet_length(coalesce(delivery.body, payload.body))
             FROM delivery
             LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
-            WHERE delivery.consumer_group_id = :consumerGroupId AND delivery.bucket = :bucket AND delivery.visible_at = :visibleAt
+            WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId AND delivery.bucket = :bucket AND delivery.visible_at = :visibleAt
               AND delivery.id = :id
             """;
 
     // Reads the index of the whole group, but no row except the right one.
     private static final String FIND_POSITION = """
-            SELECT bucket, visible_at, id FROM delivery WHERE consumer_group_id = :consumerGroupId AND id = ANY (:ids::int8[]) LIMIT 1
+            SELECT bucket, visible_at, id FROM delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND id = ANY (:ids::int8[]) LIMIT 1
             """;
 
     // The first sequence number of a message is its id, unless that of its message group was higher.
     private static final String FIND_SEQUENCE = """
             SELECT message_group, sequence FROM fifo_delivery
-            WHERE consumer_group_id = :consumerGroupId AND sequence = ANY (:ids::int8[]) LIMIT 1
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND sequence = ANY (:ids::int8[]) LIMIT 1
             """;
 
     private static final String FIND_FIFO = """
             SELECT 0, visible_at, id, message_group, sequence, receive_count, first_received_at, sent_at, source, NULL,
                    attributes, CASE WHEN :withBody::boolean THEN body END, octet_length(body)
             FROM fifo_delivery
-            WHERE consumer_group_id = :consumerGroupId AND message_group = :messageGroup AND sequence = :sequence
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = :messageGroup AND sequence = :sequence
             """;
 
     private static final String GROUPS = """
@@ -140,18 +140,18 @@ class MessageSearchRepository {
                    chosen.first_sequence
             FROM (
               SELECT message_group, first_sequence FROM fifo_message_group
-              WHERE consumer_group_id = :consumerGroupId AND ready_at > :readyAfter AND ready_at < 9000000000000000000
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND ready_at > :readyAfter AND ready_at < 9000000000000000000
                 AND first_sequence > :after AND (:pattern = '' OR message_group ~ :pattern)
                 AND position(:exact IN message_group) > 0
               ORDER BY first_sequence LIMIT :limit) AS chosen
             CROSS JOIN LATERAL (
               SELECT * FROM fifo_delivery
-              WHERE consumer_group_id = :consumerGroupId AND message_group = chosen.message_group AND sequence >= chosen.first_sequence
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = chosen.message_group AND sequence >= chosen.first_sequence
               ORDER BY sequence LIMIT 1) AS first
             CROSS JOIN LATERAL (
               SELECT count(*) AS messages FROM (
                 SELECT 1 FROM fifo_delivery
-                WHERE consumer_group_id = :consumerGroupId AND message_group = chosen.message_group AND sequence >= chosen.first_sequence
+                WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = chosen.message_group AND sequence >= chosen.first_sequence
                 LIMIT :maxCounted) AS few) AS counted
             ORDER BY chosen.first_sequence
             """;
@@ -165,23 +165,23 @@ class MessageSearchRepository {
               SELECT first.* FROM fifo_message_group
               CROSS JOIN LATERAL (
                 SELECT * FROM fifo_delivery
-                WHERE consumer_group_id = :consumerGroupId AND message_group = fifo_message_group.message_group AND sequence >= fifo_message_group.first_sequence
+                WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = fifo_message_group.message_group AND sequence >= fifo_message_group.first_sequence
                 ORDER BY sequence LIMIT 1) AS first
-              WHERE fifo_message_group.consumer_group_id = :consumerGroupId AND ready_at > :readyAfter AND ready_at < 9000000000000000000
+              WHERE fifo_message_group.queue_id = :queueId AND fifo_message_group.consumer_group_id = :consumerGroupId AND ready_at > :readyAfter AND ready_at < 9000000000000000000
                 AND first.receive_count > 0 AND (:pattern = '' OR fifo_message_group.message_group ~ :pattern)
                 AND position(:exact IN fifo_message_group.message_group) > 0
               ORDER BY first.receive_count DESC, first.sequence LIMIT :limit) AS first
             CROSS JOIN LATERAL (
               SELECT count(*) AS messages FROM (
                 SELECT 1 FROM fifo_delivery
-                WHERE consumer_group_id = :consumerGroupId AND message_group = first.message_group AND sequence >= first.sequence
+                WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = first.message_group AND sequence >= first.sequence
                 LIMIT :maxCounted) AS few) AS counted
             ORDER BY first.receive_count DESC, first.sequence
             """;
 
     private static final String COUNT_GROUPS = """
             SELECT count(*), count(*) FILTER (WHERE ready_at > :now) FROM fifo_message_group
-            WHERE consumer_group_id = :consumerGroupId AND ready_at < 9000000000000000000
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND ready_at < 9000000000000000000
             """;
 
     private final JdbcClient jdbc;
@@ -265,7 +265,6 @@ class MessageSearchRepository {
         boolean skips = newestFirst ? after.visibleAt() > latest : after.visibleAt() < earliest;
         long first = newestFirst ? latest : earliest;
         StatementSpec select = jdbc.sql(newestFirst ? NEWEST_FIRST : OLDEST_FIRST)
-                .param("queueId", search.queue.id())
                 .param("bucket", after.bucket())
                 .param("visibleAt", skips ? first : after.visibleAt())
                 .param("id", skips ? Long.MAX_VALUE : after.id())
@@ -276,7 +275,6 @@ class MessageSearchRepository {
     /** Reads messages of all buckets in the order of their ids, see {@link #standard}. */
     List<Row> byId(Search search, long after, int rows, int limit) {
         StatementSpec select = jdbc.sql(BY_ID)
-                .param("queueId", search.queue.id())
                 .param("direction", direction(search))
                 .param("id", after);
         return read(select, search, rows, limit);
@@ -285,6 +283,7 @@ class MessageSearchRepository {
     /** Whether {@link #byId} has more to read. */
     boolean hasAfter(Search search, long after) {
         return jdbc.sql(HAS_AFTER)
+                .param("queueId", search.queue.id())
                 .param("consumerGroupId", search.consumerGroupId)
                 .param("direction", direction(search))
                 .param("id", after)
@@ -297,8 +296,9 @@ class MessageSearchRepository {
     }
 
     /** Whether a consumer group of a standard queue has at most so many messages. Reads no more than that. */
-    boolean hasAtMost(int consumerGroupId, int messages) {
+    boolean hasAtMost(Queue queue, int consumerGroupId, int messages) {
         return jdbc.sql(COUNT_UP_TO)
+                        .param("queueId", queue.id())
                         .param("consumerGroupId", consumerGroupId)
                         .param("limit", messages + 1)
                         .query(Long.class)
@@ -330,7 +330,8 @@ class MessageSearchRepository {
         SearchCriteria criteria = search.criteria;
         MessageState state = criteria.state();
         CaselessText text = CaselessText.of(criteria.text());
-        return select.param("consumerGroupId", search.consumerGroupId)
+        return select.param("queueId", search.queue.id())
+                .param("consumerGroupId", search.consumerGroupId)
                 .param("now", search.now)
                 .param("sentAfter", search.sentAfter)
                 .param("visible", state == MessageState.ANY || state == MessageState.VISIBLE)
@@ -356,12 +357,13 @@ class MessageSearchRepository {
 
     /** Reads message groups, see {@link dev.polyqueue.engine.message.search.MessageSearchService#groups}. */
     List<MessageGroup> groups(
-            int consumerGroupId, String search, long readyAfter, MessageGroupOrder order, long after, int limit) {
+            Queue queue, int consumerGroupId, String search, long readyAfter, MessageGroupOrder order, long after, int limit) {
         CaselessText text = CaselessText.of(search);
         StatementSpec select = order == MessageGroupOrder.OLDEST_FIRST
                 ? jdbc.sql(GROUPS).param("after", after)
                 : jdbc.sql(MOST_RECEIVED_GROUPS);
-        return select.param("consumerGroupId", consumerGroupId)
+        return select.param("queueId", queue.id())
+                .param("consumerGroupId", consumerGroupId)
                 .param("readyAfter", readyAfter)
                 .param("pattern", text.pattern())
                 .param("exact", text.exact())
@@ -373,8 +375,9 @@ class MessageSearchRepository {
     }
 
     /** Counts message groups, and adds those that were read. */
-    MessageGroups withCounts(int consumerGroupId, List<MessageGroup> groups, long now) {
+    MessageGroups withCounts(Queue queue, int consumerGroupId, List<MessageGroup> groups, long now) {
         return jdbc.sql(COUNT_GROUPS)
+                .param("queueId", queue.id())
                 .param("consumerGroupId", consumerGroupId)
                 .param("now", now)
                 .query((row, n) -> new MessageGroups(groups, row.getLong(1), row.getLong(2)))
@@ -383,8 +386,9 @@ class MessageSearchRepository {
     }
 
     /** The bucket that is read after the given one; empty if it is the last. */
-    Optional<Integer> nextBucket(int consumerGroupId, long bucket, boolean descending) {
+    Optional<Integer> nextBucket(Queue queue, int consumerGroupId, long bucket, boolean descending) {
         return jdbc.sql(descending ? PREVIOUS_BUCKET : NEXT_BUCKET)
+                .param("queueId", queue.id())
                 .param("consumerGroupId", consumerGroupId)
                 .param("bucket", bucket)
                 .query((row, n) -> row.getInt(1))
@@ -396,6 +400,7 @@ class MessageSearchRepository {
         if (queue.isFifo()) {
             return jdbc.sql(FIND_FIFO)
                     .param("withBody", withBody)
+                    .param("queueId", queue.id())
                     .param("consumerGroupId", consumerGroupId)
                     .param("messageGroup", position.messageGroup())
                     .param("sequence", position.sequence())
@@ -406,12 +411,13 @@ class MessageSearchRepository {
         if (unmoved.isPresent()) {
             return unmoved;
         }
-        Optional<MessagePosition> moved = position(consumerGroupId, List.of(position.id()));
+        Optional<MessagePosition> moved = position(queue, consumerGroupId, List.of(position.id()));
         return moved.isEmpty() ? Optional.empty() : findAt(queue, consumerGroupId, moved.get(), withBody);
     }
 
-    private Optional<MessagePosition> position(int consumerGroupId, List<Long> ids) {
+    private Optional<MessagePosition> position(Queue queue, int consumerGroupId, List<Long> ids) {
         return jdbc.sql(FIND_POSITION)
+                .param("queueId", queue.id())
                 .param("consumerGroupId", consumerGroupId)
                 .param("ids", longs(ids, Long::longValue))
                 .query((row, n) -> MessagePosition.standard(row.getInt(1), row.getLong(2), row.getLong(3)))
@@ -422,11 +428,12 @@ class MessageSearchRepository {
     Optional<FoundMessage> findById(Queue queue, int consumerGroupId, List<Long> ids) {
         Optional<MessagePosition> position = queue.isFifo()
                 ? jdbc.sql(FIND_SEQUENCE)
+                        .param("queueId", queue.id())
                         .param("consumerGroupId", consumerGroupId)
                         .param("ids", longs(ids, Long::longValue))
                         .query((row, n) -> new MessagePosition(0, 0, 0, row.getLong(2), row.getString(1)))
                         .optional()
-                : position(consumerGroupId, ids);
+                : position(queue, consumerGroupId, ids);
         return position.isEmpty()
                 ? Optional.empty()
                 : find(queue, consumerGroupId, position.get(), true)

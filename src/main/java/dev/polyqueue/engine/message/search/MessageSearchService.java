@@ -64,7 +64,7 @@ public class MessageSearchService {
                 return fifo(search, after, limit);
             }
             boolean isById = after == null
-                    ? criteria.order().isBySending() && repository.hasAtMost(consumerGroup.id(), MAX_SORTED)
+                    ? criteria.order().isBySending() && repository.hasAtMost(queue, consumerGroup.id(), MAX_SORTED)
                     : after.isById();
             return isById ? byId(search, after, limit) : standard(search, after, limit);
         });
@@ -106,7 +106,7 @@ public class MessageSearchService {
                     : repository.standard(search, position, MAX_ROWS - read, limit - found.size());
             if (rows.isEmpty()) {
                 long bucket = position != null ? position.bucket() : descending ? Long.MAX_VALUE : Long.MIN_VALUE;
-                Optional<Integer> next = repository.nextBucket(search.consumerGroupId(), bucket, descending);
+                Optional<Integer> next = repository.nextBucket(search.queue(), search.consumerGroupId(), bucket, descending);
                 if (next.isEmpty()) {
                     return new SearchPage(found, null, read);
                 }
@@ -159,8 +159,8 @@ public class MessageSearchService {
         return longTransactions.submit(() -> {
             long now = clocks.now(queue.account());
             List<MessageGroup> groups =
-                    repository.groups(consumerGroup.id(), text, blocked ? now : Long.MIN_VALUE, order, after, limit);
-            return repository.withCounts(consumerGroup.id(), groups, now);
+                    repository.groups(queue, consumerGroup.id(), text, blocked ? now : Long.MIN_VALUE, order, after, limit);
+            return repository.withCounts(queue, consumerGroup.id(), groups, now);
         });
     }
 }
