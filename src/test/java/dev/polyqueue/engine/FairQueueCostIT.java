@@ -1,5 +1,6 @@
 package dev.polyqueue.engine;
 
+import dev.polyqueue.engine.message.ClaimBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.engine.database.TransactionExecutor;
@@ -228,7 +229,7 @@ class FairQueueCostIT {
                 .submit(() -> {
                     long[] before = read();
                     long start = System.nanoTime();
-                    ClaimResult result = server.bean(StandardMessages.class).claim(request, now(), Long.MAX_VALUE);
+                    ClaimResult result = server.bean(StandardMessages.class).claim(List.of(request), server.bean(Clocks.class).times(), new ClaimBudget(Long.MAX_VALUE)).get(0);
                     long micros = (System.nanoTime() - start) / 1_000;
                     long[] after = read();
                     return new Cost(

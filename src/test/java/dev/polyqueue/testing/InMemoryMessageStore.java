@@ -1,5 +1,6 @@
 package dev.polyqueue.testing;
 
+import dev.polyqueue.engine.message.WriteListener;
 import dev.polyqueue.engine.EngineException.StoreUnavailable;
 import dev.polyqueue.engine.message.Attempt;
 import dev.polyqueue.engine.message.Browse;
@@ -32,7 +33,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -215,13 +215,15 @@ public final class InMemoryMessageStore implements MessageStore {
             List<Queue> queues,
             List<RoutedMessage> routed,
             @Nullable JointWrite<?> joint,
-            Consumer<List<SentMessage>> committed) {
+            WriteListener<List<SentMessage>> listener) {
         if (joint != null) {
             throw new UnsupportedOperationException("a joint write needs a database");
         }
-        return CompletableFuture.completedFuture(routed.stream()
+        List<SentMessage> sent = routed.stream()
                 .map(each -> store(each.message(), each.recipients()))
-                .toList());
+                .toList();
+        listener.written(sent);
+        return CompletableFuture.completedFuture(sent);
     }
 
     private SentMessage store(NewMessage sent, List<ConsumerGroup> groups) {
@@ -235,13 +237,13 @@ public final class InMemoryMessageStore implements MessageStore {
 
     @Override
     public CompletableFuture<List<Settled>> delete(
-            Queue queue, List<Receipt> receipts, ReceiptRule rule, Consumer<List<Settled>> committed) {
+            Queue queue, List<Receipt> receipts, ReceiptRule rule, WriteListener<List<Settled>> listener) {
         return settle(receipts, receipt -> messages.remove(find(receipt)) ? Settled.DONE : Settled.GONE);
     }
 
     @Override
     public CompletableFuture<List<Settled>> changeVisibility(
-            Queue queue, List<VisibilityChange> changes, ReceiptRule rule, Consumer<List<Settled>> committed) {
+            Queue queue, List<VisibilityChange> changes, ReceiptRule rule, WriteListener<List<Settled>> listener) {
         return settle(changes, change -> {
             Stored stored = find(change.receipt());
             if (stored == null) {

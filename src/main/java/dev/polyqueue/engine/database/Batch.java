@@ -1,5 +1,7 @@
 package dev.polyqueue.engine.database;
 
+import java.util.function.Predicate;
+import java.util.function.Function;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -9,8 +11,19 @@ import org.jspecify.annotations.Nullable;
  * a better way.
  *
  * @param lockTimeout how long to wait for a lock, see {@link LockTimeout}; null for the configured time
+ * @param latecomers removes jobs that fulfil a condition from those that wait for the next batch, and returns them
  */
-public record Batch<J>(List<J> jobs, @Nullable Duration lockTimeout) {
+public record Batch<J>(List<J> jobs, @Nullable Duration lockTimeout, Function<Predicate<J>, List<J>> latecomers) {
+
+    /** A batch that no other job can join. */
+    Batch(List<J> jobs, @Nullable Duration lockTimeout) {
+        this(jobs, lockTimeout, condition -> List.of());
+    }
+
+    /** Adds jobs that have been submitted since it began, as far as there is room. They overtake other waiting jobs of their keys. */
+    public void admit(Predicate<J> condition) {
+        latecomers.apply(condition).forEach(jobs::add);
+    }
 
     /** The jobs of one kind, in their order. */
     public <K> List<K> jobs(Class<K> kind) {

@@ -1,5 +1,7 @@
 package dev.polyqueue.engine.database;
 
+import java.util.function.Predicate;
+import java.util.Iterator;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.EngineException.Overloaded;
 import dev.polyqueue.engine.EngineException.StoreUnavailable;
@@ -205,7 +207,7 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
 
         private void run(Batch<J> batch) {
             List<J> jobs = withoutOverdue(batch.jobs());
-            RuntimeException failure = jobs.isEmpty() ? null : attempt(new Batch<>(jobs, batch.lockTimeout()));
+            RuntimeException failure = jobs.isEmpty() ? null : attempt(new Batch<>(jobs, batch.lockTimeout(), batch.latecomers()));
             boolean again = failure != null && !closed && isWorthRepeating(jobs, failure);
             if (again) {
                 jobs.forEach(Job::rolledBack);
@@ -225,7 +227,7 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
             }
         }
 
-        private List<J> withoutOverdue(List<J> jobs) {
+        final List<J> withoutOverdue(List<J> jobs) {
             long oldest = System.nanoTime() - timeouts.request().toNanos();
             List<J> timely = new ArrayList<>(jobs.size());
             for (J job : jobs) {
@@ -273,15 +275,18 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
         }
 
         /** Removes as many jobs as fit into a batch. */
-        final List<J> take(Deque<J> queue) {
+        final List<J> take(Deque<J> queue, Predicate<J> condition) {
             List<J> jobs = new ArrayList<>();
             int rows = 0;
             long bytes = 0;
-            while (!queue.isEmpty() && rows < MAX_BATCH_ROWS && bytes < MAX_BATCH_BYTES) {
-                J job = queue.remove();
-                jobs.add(job);
-                rows += job.rows();
-                bytes += job.bytes();
+            for (Iterator<J> each = queue.iterator(); each.hasNext() && rows < MAX_BATCH_ROWS && bytes < MAX_BATCH_BYTES; ) {
+                J job = each.next();
+                if (condition.test(job)) {
+                    each.remove();
+                    jobs.add(job);
+                    rows += job.rows();
+                    bytes += job.bytes();
+                }
             }
             return jobs;
         }
@@ -305,7 +310,11 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
         @Override
         @Nullable
         Batch<J> nextBatch() {
-            return waiting.isEmpty() ? null : new Batch<>(take(waiting), null);
+            return waiting.isEmpty() ? null : new Batch<>(take(waiting, job -> true), null, this::latecomers);
+        }
+
+        private List<J> latecomers(Predicate<J> condition) {
+            return withoutOverdue(locked(() -> take(waiting, condition)));
         }
 
         @Override
@@ -344,7 +353,7 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
             Deque<J> queue = setAside.values().iterator().next();
             // The keys share the lock timeout, so that each gets its turn soon, however many are locked.
             return new Batch<>(
-                    queue.element().suspect ? List.of(queue.remove()) : take(queue),
+                    queue.element().suspect ? List.of(queue.remove()) : take(queue, job -> true),
                     timeouts.lock().dividedBy(setAside.size()));
         }
 

@@ -22,7 +22,7 @@ public abstract class Job<T> {
     /** Whether it was part of a batch that failed, and must show in a transaction of its own whether it was the cause. */
     boolean suspect;
 
-    /** @param key the ID of its queue or topic. Of two jobs with the same key, the later one never runs in an earlier batch */
+    /** @param key the ID of its queue or topic. Of two jobs with the same key, the later one never runs in an earlier batch, except by {@link Batch#admit} */
     protected Job(long key) {
         this.key = key;
     }

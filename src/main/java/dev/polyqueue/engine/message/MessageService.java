@@ -1,5 +1,7 @@
 package dev.polyqueue.engine.message;
 
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.EngineException.AttemptNotRepeatable;
 import dev.polyqueue.engine.EngineException.QueueChanged;
@@ -105,16 +107,18 @@ public class MessageService {
                 routed.add(new RoutedMessage(request.queue(), message, recipients.of(request.queue(), message)));
             }
         }
-        return store.send(targets, routed, joint, sent -> reportSent(requests, routed, sent))
-                .whenComplete((sent, failure) -> {
-                    if (sent != null) {
-                        for (int i = 0; i < sent.size(); i++) {
-                            wakeReceivers(routed.get(i), sent.get(i));
-                        }
-                    } else if (EngineException.causeOf(failure) instanceof QueueChanged) {
-                        targets.forEach(queues::invalidate);
-                    }
-                });
+        // Receivers of the first queue are woken before the commit, so that their claim shares it. Others may have another writer.
+        long first = targets.get(0).id();
+        WriteListener<List<SentMessage>> listener = WriteListener.of(
+                sent -> wakeReceivers(routed, sent, queue -> queue.id() == first), sent -> reportSent(requests, routed, sent));
+        return store.send(targets, routed, joint, listener).whenComplete((sent, failure) -> {
+            if (sent != null) {
+                wakeReceivers(routed, sent, queue -> queue.id() != first);
+                routed.forEach(message -> message.recipients().forEach(group -> receivers.announce(group.id())));
+            } else if (EngineException.causeOf(failure) instanceof QueueChanged) {
+                targets.forEach(queues::invalidate);
+            }
+        });
     }
 
     private void reportSent(List<SendRequest> requests, List<RoutedMessage> routed, List<SentMessage> sent) {
@@ -126,10 +130,13 @@ public class MessageService {
         }
     }
 
-    private void wakeReceivers(RoutedMessage routed, SentMessage sent) {
-        if (!sent.duplicate()) {
-            for (ConsumerGroup consumerGroup : routed.recipients()) {
-                receivers.expect(consumerGroup.id(), routed.message().bucket(), sent.visibleAt());
+    private void wakeReceivers(List<RoutedMessage> routed, List<SentMessage> sent, Predicate<Queue> chosen) {
+        for (int i = 0; i < sent.size(); i++) {
+            RoutedMessage message = routed.get(i);
+            if (chosen.test(message.queue()) && !sent.get(i).duplicate()) {
+                for (ConsumerGroup consumerGroup : message.recipients()) {
+                    receivers.expectHere(consumerGroup.id(), message.message().bucket(), sent.get(i).visibleAt());
+                }
             }
         }
     }
@@ -167,16 +174,24 @@ public class MessageService {
     /** Deletes deliveries. A deletion is durable when the future completes. */
     public CompletableFuture<List<Settled>> delete(Queue queue, List<Receipt> receipts, ReceiptRule rule) {
         long startedAt = clocks.now(queue.account());
+        Consumer<List<Settled>> freeMessageGroups = settled -> {
+            if (queue.isFifo()) {
+                receivers.wakeHere(queue.primary().id(), startedAt);
+            }
+        };
         return settle(
                         queue,
                         receipts,
                         receipt -> receipt,
                         rule,
                         current -> store.delete(
-                                queue, current, rule, settled -> observer.deleted(queue, current, settled)))
+                                queue,
+                                current,
+                                rule,
+                                WriteListener.of(freeMessageGroups, settled -> observer.deleted(queue, current, settled))))
                 .whenComplete((settled, failure) -> {
                     if (queue.isFifo()) {
-                        receivers.wake(queue.primary().id(), startedAt);
+                        receivers.announce(queue.primary().id());
                     }
                 });
     }

@@ -5,15 +5,13 @@ import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Stores messages and deliveries. Calls return immediately; concurrent calls are merged into batches. Futures fail with
  * {@link dev.polyqueue.engine.EngineException}. Results are in the order of the request.
  *
- * <p>A call that changes messages passes its result to {@code committed} before its future completes. These reports are in causal order,
- * see {@link dev.polyqueue.engine.database.CommitOrder}. The test tools put a store of their own in front of the real one.
+ * <p>A call that changes messages passes its result to a {@link WriteListener} before its future completes. The test tools put a store of their own in front of the real one.
  */
 public interface MessageStore {
 
@@ -28,7 +26,7 @@ public interface MessageStore {
             List<Queue> queues,
             List<RoutedMessage> messages,
             @Nullable JointWrite<?> joint,
-            Consumer<List<SentMessage>> committed);
+            WriteListener<List<SentMessage>> listener);
 
     /** Runs a claim when its turn comes, and asks for its request only then. What it takes is durable before it is delivered. */
     void claim(Claim claim);
@@ -41,10 +39,10 @@ public interface MessageStore {
             Queue queue, ConsumerGroup consumerGroup, String attemptId, List<Receipt> receipts);
 
     CompletableFuture<List<Settled>> delete(
-            Queue queue, List<Receipt> receipts, ReceiptRule rule, Consumer<List<Settled>> committed);
+            Queue queue, List<Receipt> receipts, ReceiptRule rule, WriteListener<List<Settled>> listener);
 
     CompletableFuture<List<Settled>> changeVisibility(
-            Queue queue, List<VisibilityChange> changes, ReceiptRule rule, Consumer<List<Settled>> committed);
+            Queue queue, List<VisibilityChange> changes, ReceiptRule rule, WriteListener<List<Settled>> listener);
 
     /** Completes when the sends, deletions and changes of visibility have ended that were requested for a queue so far. */
     CompletableFuture<?> awaitWrites(Queue queue);

@@ -102,6 +102,12 @@ public final class Receivers implements QueueListener {
 
     /** Reports that a delivery of the consumer group is, or becomes, visible at the given time. */
     public void expect(int consumerGroupId, int bucket, long visibleAt) {
+        expectHere(consumerGroupId, bucket, visibleAt);
+        announce(consumerGroupId);
+    }
+
+    /** Like {@link #expect}, but only for the receivers of this server. */
+    void expectHere(int consumerGroupId, int bucket, long visibleAt) {
         ConsumerGroupReceivers group = groups.get(consumerGroupId);
         if (group != null) {
             group.expect(visibleAt);
@@ -113,12 +119,21 @@ public final class Receivers implements QueueListener {
                 }
             });
         }
-        wakeups.announce(consumerGroupId);
     }
 
     /** Reports that deliveries of the consumer group may have become visible at the given time or later. */
     public void wake(int consumerGroupId, long since) {
+        wakeHere(consumerGroupId, since);
+        announce(consumerGroupId);
+    }
+
+    /** Like {@link #wake}, but only for the receivers of this server. */
+    void wakeHere(int consumerGroupId, long since) {
         receiversOf(consumerGroupId).forEach(receivers -> receivers.wake(since));
+    }
+
+    /** Wakes the receivers of a consumer group on other servers, after a commit. */
+    void announce(int consumerGroupId) {
         wakeups.announce(consumerGroupId);
     }
 

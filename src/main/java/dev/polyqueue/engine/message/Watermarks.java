@@ -57,25 +57,32 @@ public class Watermarks {
                 new Range(request.queue().account(), request.consumerGroup().id(), bucket, subset);
         // Stored in the mark, because the claim may find enough messages before it reaches this range.
         Mark mark = marks.computeIfPresent(range, (any, known) -> known.notAfter(request.visibleSince()));
-        return new Scan(range, mark == null || System.nanoTime() - mark.fullScanDue >= 0 ? null : mark);
+        return new Scan(bucket, range, mark == null || System.nanoTime() - mark.fullScanDue >= 0 ? null : mark);
+    }
+
+    /** For a bucket in which rows can appear anywhere. What the claim finds is not remembered. */
+    public Scan fromBeginning(int bucket) {
+        return new Scan(bucket, null, null);
     }
 
     /** One claim's reading of one bucket. */
     public final class Scan {
 
-        private final Range range;
+        private final int bucket;
+        private final @Nullable Range range;
         private final long startedAt = System.nanoTime();
 
         /** Null if it starts at the beginning. */
         private final @Nullable Mark start;
 
-        private Scan(Range range, @Nullable Mark start) {
+        private Scan(int bucket, @Nullable Range range, @Nullable Mark start) {
+            this.bucket = bucket;
             this.range = range;
             this.start = start;
         }
 
         public int bucket() {
-            return range.bucket;
+            return bucket;
         }
 
         /** With {@link #startId}, the first key to read. */
@@ -89,6 +96,9 @@ public class Watermarks {
 
         /** Records the first key that the claim has found. The next one starts there, which is right even after a rollback. */
         public void found(long visibleAt, long id, long now) {
+            if (range == null) {
+                return;
+            }
             long nanos = System.nanoTime();
             long due = start == null
                     ? nanos

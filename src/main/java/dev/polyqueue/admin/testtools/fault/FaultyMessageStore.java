@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.testtools.fault;
 
+import dev.polyqueue.engine.message.WriteListener;
 import dev.polyqueue.admin.testtools.fault.Fault.Effect;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.EngineException.StoreUnavailable;
@@ -32,7 +33,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 final class FaultyMessageStore implements MessageStore {
 
     /** For calls whose result is not what the client gets. */
-    static final Consumer<List<Settled>> UNREPORTED = settled -> {};
+    static final WriteListener<List<Settled>> UNREPORTED = settled -> {};
 
     private final MessageStore store;
     private final Faults faults;
@@ -115,7 +115,7 @@ final class FaultyMessageStore implements MessageStore {
     /** A duplicate can be deleted even if its message is gone. */
     @Override
     public CompletableFuture<List<Settled>> delete(
-            Queue queue, List<Receipt> receipts, ReceiptRule rule, Consumer<List<Settled>> committed) {
+            Queue queue, List<Receipt> receipts, ReceiptRule rule, WriteListener<List<Settled>> listener) {
         if (!duplicates.isEmpty()) {
             receipts.forEach(duplicates::settle);
         }
@@ -126,14 +126,14 @@ final class FaultyMessageStore implements MessageStore {
                         .filter(Objects::nonNull)
                         .toList();
         if (first.isEmpty()) {
-            return store.delete(queue, receipts, rule, committed);
+            return store.delete(queue, receipts, rule, listener);
         }
         return store.delete(queue, receipts, rule, UNREPORTED)
                 .thenCombine(store.delete(queue, first, ReceiptRule.ANY, UNREPORTED), (settled, others) -> {
                     List<Settled> all = IntStream.range(0, receipts.size())
                             .mapToObj(i -> duplicates.delete(receipts.get(i)) ? Settled.DONE : settled.get(i))
                             .toList();
-                    committed.accept(all);
+                    listener.committed(all);
                     return all;
                 });
     }
@@ -150,8 +150,8 @@ final class FaultyMessageStore implements MessageStore {
             List<Queue> queues,
             List<RoutedMessage> messages,
             @Nullable JointWrite<?> joint,
-            Consumer<List<SentMessage>> committed) {
-        return store.send(queues, messages, joint, committed);
+            WriteListener<List<SentMessage>> listener) {
+        return store.send(queues, messages, joint, listener);
     }
 
     @Override
@@ -168,9 +168,9 @@ final class FaultyMessageStore implements MessageStore {
 
     @Override
     public CompletableFuture<List<Settled>> changeVisibility(
-            Queue queue, List<VisibilityChange> changes, ReceiptRule rule, Consumer<List<Settled>> committed) {
+            Queue queue, List<VisibilityChange> changes, ReceiptRule rule, WriteListener<List<Settled>> listener) {
         if (duplicates.isEmpty()) {
-            return store.changeVisibility(queue, changes, rule, committed);
+            return store.changeVisibility(queue, changes, rule, listener);
         }
         changes.stream()
                 .filter(change -> change.timeoutMillis() == 0)
@@ -189,7 +189,7 @@ final class FaultyMessageStore implements MessageStore {
             Iterator<Settled> next = settled.iterator();
             List<Settled> all =
                     again.stream().map(own -> own.orElseGet(next::next)).toList();
-            committed.accept(all);
+            listener.committed(all);
             return all;
         });
     }

@@ -1,5 +1,7 @@
 package dev.polyqueue.engine.message.batch;
 
+import dev.polyqueue.engine.message.MemoryBudget;
+import java.util.Objects;
 import dev.polyqueue.engine.message.Claim;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Claims messages for the receivers of a consumer group. */
 final class ClaimJob extends MessageJob<ClaimResult> {
 
-    /** Each claim needs statements of its own, which cost about as much as so many rows. */
+    /** A claim costs about as much as so many rows. */
     private static final int WEIGHT = 16;
 
     private final Claim claim;
@@ -20,7 +22,10 @@ final class ClaimJob extends MessageJob<ClaimResult> {
     private final MessageObserver observer;
     private boolean asked;
     private @Nullable ClaimRequest request;
-    private @Nullable MovedDeadLetters movedBefore;
+
+    /** The dead letters that were moved before the claim in the current attempt; null if it moves its own. */
+    @Nullable
+    MovedDeadLetters movedBefore;
 
     ClaimJob(Claim claim, MessageObserver observer) {
         this(claim, claim.queue().id(), observer);
@@ -51,14 +56,15 @@ final class ClaimJob extends MessageJob<ClaimResult> {
         return request;
     }
 
-    /**
-     * Sets the result.
-     *
-     * @param moved the dead letters that were moved before the claim; null if it moves its own
-     */
-    void setResult(ClaimResult result, @Nullable MovedDeadLetters moved) {
-        movedBefore = moved;
-        setResult(moved == null ? result : result.afterMoving(moved.ids()));
+    /** The request, which is known not to be null. */
+    ClaimRequest wanted() {
+        return Objects.requireNonNull(request);
+    }
+
+    /** Sets the result, and keeps memory for its messages until the receivers have got them. */
+    void claimed(ClaimResult result, MemoryBudget memory) {
+        hold(memory.reserve(result.bytes()));
+        setResult(movedBefore == null ? result : result.afterMoving(movedBefore.ids()));
     }
 
     @Override

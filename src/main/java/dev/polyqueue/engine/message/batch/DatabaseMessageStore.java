@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.batch;
 
+import dev.polyqueue.engine.message.WriteListener;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.EngineException.StoreUnavailable;
 import dev.polyqueue.engine.database.CommitOrder;
@@ -31,7 +32,6 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -80,8 +80,8 @@ class DatabaseMessageStore implements MessageStore {
             List<Queue> queues,
             List<RoutedMessage> messages,
             @Nullable JointWrite<?> joint,
-            Consumer<List<SentMessage>> committed) {
-        return writer.send(new SendJob(queues, messages, joint, committed));
+            WriteListener<List<SentMessage>> listener) {
+        return writer.send(new SendJob(queues, messages, joint, listener));
     }
 
     /** Before a claim on a dead-letter group, or on a dead-letter queue of MNS, moves the messages there that are due. */
@@ -139,17 +139,17 @@ class DatabaseMessageStore implements MessageStore {
 
     @Override
     public CompletableFuture<List<Settled>> delete(
-            Queue queue, List<Receipt> receipts, ReceiptRule rule, Consumer<List<Settled>> committed) {
-        return writer.submit(new SettleJob(queue, receipts, null, rule, committed));
+            Queue queue, List<Receipt> receipts, ReceiptRule rule, WriteListener<List<Settled>> listener) {
+        return writer.submit(new SettleJob(queue, receipts, null, rule, listener));
     }
 
     @Override
     public CompletableFuture<List<Settled>> changeVisibility(
-            Queue queue, List<VisibilityChange> changes, ReceiptRule rule, Consumer<List<Settled>> committed) {
+            Queue queue, List<VisibilityChange> changes, ReceiptRule rule, WriteListener<List<Settled>> listener) {
         List<Receipt> receipts = changes.stream().map(VisibilityChange::receipt).toList();
         List<Long> timeouts =
                 changes.stream().map(VisibilityChange::timeoutMillis).toList();
-        return writer.submit(new SettleJob(queue, receipts, timeouts, rule, committed));
+        return writer.submit(new SettleJob(queue, receipts, timeouts, rule, listener));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.polyqueue.engine.message.batch;
 
+import dev.polyqueue.engine.message.MemoryBudget.Reservation;
+import dev.polyqueue.engine.message.ClaimBudget;
 import dev.polyqueue.engine.database.Batch;
 import dev.polyqueue.engine.database.CommitOrder;
 import dev.polyqueue.engine.database.LockTimeout;
@@ -69,7 +71,7 @@ class MessageBatchService {
     /**
      * Runs the jobs and sets their results. Joint writes come first. Sends share their statements, and so do changes of visibility and deletions,
      * in this order. Claims come last, so they find what the others have made visible,
-     * and the transaction waits for no lock while it holds theirs.
+     * and the transaction waits for no lock while it holds theirs. The claims of receivers that the batch has woken join it.
      */
     @Transactional
     void execute(Batch<MessageJob<?>> batch) {
@@ -77,19 +79,22 @@ class MessageBatchService {
         List<SendJob> sends = batch.jobs(SendJob.class);
         List<SettleJob> settles = batch.jobs(SettleJob.class);
         List<DeadLetterJob> moves = batch.jobs(DeadLetterJob.class);
-        List<ClaimJob> claims = batch.jobs(ClaimJob.class);
         commitOrder.afterCommit(() -> Stream.of(
-                        sends, only(settles, job -> !job.deletes()), only(settles, SettleJob::deletes), moves, claims)
+                        sends,
+                        only(settles, job -> !job.deletes()),
+                        only(settles, SettleJob::deletes),
+                        moves,
+                        batch.jobs(ClaimJob.class))
                 .flatMap(List::stream)
                 .forEach(MessageJob::report));
 
         write(sends, settles);
         batch.jobs(CallbackJob.class).forEach(CallbackJob::run);
         moves.forEach(DeadLetterJob::run);
-        long claimedBytes = 0;
-        for (ClaimJob job : claims) {
-            claimedBytes += claim(job, claimedBytes);
-        }
+        sends.forEach(SendJob::written);
+        settles.forEach(SettleJob::written);
+        batch.admit(ClaimJob.class::isInstance);
+        claim(batch.jobs(ClaimJob.class));
     }
 
     private void write(List<SendJob> sends, List<SettleJob> settles) {
@@ -169,35 +174,45 @@ class MessageBatchService {
         return sent;
     }
 
-    /**
-     * Returns the size of the claimed messages.
-     *
-     * @param claimedBytes what earlier claims of the batch have read. Their responses are not rendered yet, and may need much more
-     */
-    private long claim(ClaimJob job, long claimedBytes) {
-        ClaimRequest request = job.request();
-        if (request == null
-                || !request.consumerGroup().enabled()
-                        && !request.consumerGroup().isDeadLetterGroup()) {
-            job.setResult(ClaimResult.empty(request == null ? 0 : request.limits().length));
-            return 0;
+    private void claim(List<ClaimJob> jobs) {
+        List<ClaimJob> wanted = new ArrayList<>();
+        for (ClaimJob job : jobs) {
+            ClaimRequest request = job.request();
+            if (request == null
+                    || !request.consumerGroup().enabled()
+                            && !request.consumerGroup().isDeadLetterGroup()) {
+                job.setResult(ClaimResult.empty(request == null ? 0 : request.limits().length));
+            } else {
+                wanted.add(job);
+            }
         }
-        long now = clocks.now(request.queue().account());
-        MovedDeadLetters moved = moveDueDeadLetters(request, now);
-        long maxBytes = Math.max(0, job.hold(memory.reserveForClaims()) - claimedBytes);
-        ClaimResult result =
-                request.queue().isFifo() ? fifo.claim(request, now, maxBytes) : standard.claim(request, now, maxBytes);
-        job.hold(memory.reserve(result.bytes()));
-        job.setResult(result, moved);
-        return result.bytes();
+        if (wanted.isEmpty()) {
+            return;
+        }
+        Times times = clocks.times();
+        wanted.forEach(job -> job.movedBefore = moveDueDeadLetters(job.wanted(), times));
+        try (Reservation readable = memory.reserveForClaims()) {
+            ClaimBudget budget = new ClaimBudget(readable.bytes());
+            List<ClaimJob> onStandard = only(wanted, job -> !job.wanted().queue().isFifo());
+            Iterator<ClaimResult> results = standard.claim(
+                            onStandard.stream().map(ClaimJob::wanted).toList(), times, budget)
+                    .iterator();
+            onStandard.forEach(job -> job.claimed(results.next(), memory));
+            for (ClaimJob job : only(wanted, each -> each.wanted().queue().isFifo())) {
+                ClaimRequest request = job.wanted();
+                ClaimResult result = fifo.claim(request, clocks.now(request.queue().account()), budget.left());
+                budget.spend(result.bytes());
+                job.claimed(result, memory);
+            }
+        }
     }
 
     /** Returns null if the queue has no dead letters that move when their visibility timeout ends. */
-    private @Nullable MovedDeadLetters moveDueDeadLetters(ClaimRequest request, long now) {
+    private @Nullable MovedDeadLetters moveDueDeadLetters(ClaimRequest request, Times times) {
         DeadLetterTarget target = request.queue().key().dialect().deadLettersOnTimeout()
                 ? request.deadLetters().get()
                 : null;
-        return target == null ? null : deadLetters.moveBeforeClaim(new DeadLetterRoute(request.queue(), target), now);
+        return target == null ? null : deadLetters.moveBeforeClaim(new DeadLetterRoute(request.queue(), target), times.of(request.queue().account()));
     }
 
     private static <J> List<J> only(Collection<J> all, Predicate<J> condition) {

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.batch;
 
+import dev.polyqueue.engine.message.WriteListener;
 import dev.polyqueue.engine.message.JointWrite;
 import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
@@ -8,7 +9,6 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Stores messages, all or none. See {@link MessageStore#send}. */
@@ -17,7 +17,7 @@ final class SendJob extends MessageJob<List<SentMessage>> {
     final List<Queue> queues;
     final List<RoutedMessage> messages;
     final @Nullable JointWrite<?> joint;
-    private final Consumer<List<SentMessage>> committed;
+    private final WriteListener<List<SentMessage>> listener;
     private final int rows;
     private final long bytes;
     private final long memory;
@@ -29,12 +29,12 @@ final class SendJob extends MessageJob<List<SentMessage>> {
             List<Queue> queues,
             List<RoutedMessage> messages,
             @Nullable JointWrite<?> joint,
-            Consumer<List<SentMessage>> committed) {
+            WriteListener<List<SentMessage>> listener) {
         super(queues.get(0).id());
         this.queues = queues;
         this.messages = messages;
         this.joint = joint;
-        this.committed = committed;
+        this.listener = listener;
         int deliveries = joint == null ? 0 : joint.rows();
         long written = joint == null ? 0 : joint.bytes();
         long held = written;
@@ -65,13 +65,19 @@ final class SendJob extends MessageJob<List<SentMessage>> {
         return bytes;
     }
 
+    void written() {
+        if (!refused) {
+            listener.written(result());
+        }
+    }
+
     @Override
     void report() {
         if (!refused) {
             if (joint != null) {
                 joint.committed().run();
             }
-            committed.accept(result());
+            listener.committed(result());
         }
     }
 }

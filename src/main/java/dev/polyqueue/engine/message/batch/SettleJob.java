@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.batch;
 
+import dev.polyqueue.engine.message.WriteListener;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Settled;
@@ -7,7 +8,6 @@ import dev.polyqueue.engine.message.Settlement;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks.Times;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +19,7 @@ final class SettleJob extends MessageJob<List<Settled>> {
     private final Queue queue;
     private final ReceiptRule rule;
     private final @Nullable List<Long> timeoutsMillis;
-    private final Consumer<List<Settled>> committed;
+    private final WriteListener<List<Settled>> listener;
 
     /** @param timeoutsMillis the new visibility timeout for each receipt, or null to delete */
     SettleJob(
@@ -27,13 +27,13 @@ final class SettleJob extends MessageJob<List<Settled>> {
             List<Receipt> receipts,
             @Nullable List<Long> timeoutsMillis,
             ReceiptRule rule,
-            Consumer<List<Settled>> committed) {
+            WriteListener<List<Settled>> listener) {
         super(queue.id());
         this.queue = queue;
         this.receipts = receipts;
         this.timeoutsMillis = timeoutsMillis;
         this.rule = rule;
-        this.committed = committed;
+        this.listener = listener;
     }
 
     boolean isFifo() {
@@ -57,8 +57,12 @@ final class SettleJob extends MessageJob<List<Settled>> {
         return receipts.size();
     }
 
+    void written() {
+        listener.written(result());
+    }
+
     @Override
     void report() {
-        committed.accept(result());
+        listener.committed(result());
     }
 }

@@ -1,7 +1,13 @@
 package dev.polyqueue.engine.message.standard;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import dev.polyqueue.engine.time.Clocks.Times;
+import java.util.Objects;
+import java.util.IdentityHashMap;
+import java.util.HashMap;
+import java.util.Map;
+import static dev.polyqueue.engine.database.SqlArrays.booleans;
+import static java.util.stream.Collectors.toMap;
+import static java.util.stream.Collectors.toSet;
 import java.util.HashSet;
 import java.util.ArrayList;
 import dev.polyqueue.engine.queue.ActiveConsumerGroupRepository;
@@ -37,59 +43,87 @@ import org.springframework.stereotype.Repository;
 @Repository
 public class DeliveryRepository {
 
+    // Leaves out what is sent to an outdated version of a queue, so that messages reach all current consumer groups.
     private static final String INSERT = """
             INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at, channel, message_group_hash, attributes, body)
-            SELECT queue_id, consumer_group_id, bucket, visible_at, id, sent_at, channel, nullif(message_group_hash, 0), attributes, body
-            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[], :sentAt::int8[],
-                        :channel::text[], :messageGroupHash::int8[], :attributes::bytea[], :body::bytea[])
-                 AS sent(queue_id, consumer_group_id, bucket, visible_at, id, sent_at, channel, message_group_hash, attributes, body)
+            SELECT active.queue_id, active.consumer_group_id, bucket, visible_at, id, sent_at, channel, nullif(message_group_hash, 0),
+                   attributes, body
+            FROM unnest(:queueIds::int8[], :queueVersion::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[],
+                        :sentAt::int8[], :channel::text[], :messageGroupHash::int8[], :attributes::bytea[], :body::bytea[])
+                 AS sent(queue_id, queue_version, consumer_group_id, bucket, visible_at, id, sent_at, channel, message_group_hash, attributes, body)
+            JOIN active_consumer_group AS active ON active.queue_id = sent.queue_id AND active.consumer_group_id = sent.consumer_group_id
+            WHERE (:anyQueue OR active.queue_id = :queueId) AND (sent.queue_version < 0 OR active.queue_version = sent.queue_version)
             """;
 
+    // Here and below, the join lets Citus run the statement on the node of the queue.
     private static final String INSERT_PAYLOADS = """
             INSERT INTO payload (queue_id, id, attributes, body)
-            SELECT * FROM unnest(:queueIds::int8[], :id::int8[], :attributes::bytea[], :body::bytea[])
-            """;
-
-    // Reads the buckets in the given order until it has enough rows. PostgreSQL knows the size of a body without
-    // reading it. If the consumer group is not active, it was purged or removed, perhaps by another server.
-    private static final String LOCK_VISIBLE = """
-            SELECT visible.*
-            FROM unnest(:bucket::int4[], :startVisibleAt::int8[], :startId::int8[]) AS start(bucket, visible_at, id)
-            CROSS JOIN LATERAL (
-              SELECT bucket, visible_at, id, sent_at, receive_count - previous_receives AS receives,
-                     coalesce(octet_length(body) + coalesce(octet_length(attributes), 0),
-                              (SELECT octet_length(payload.body) + coalesce(octet_length(payload.attributes), 0)
-                               FROM payload WHERE payload.queue_id = :queueId AND payload.id = delivery.id)) AS bytes,
-                     message_group_hash
-              FROM delivery
-              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket = start.bucket
-                AND (visible_at, id) >= (start.visible_at, start.id) AND visible_at <= :now AND (:anyChannel OR channel = :channel)
-              ORDER BY visible_at, id LIMIT :limit FOR UPDATE SKIP LOCKED) AS visible
-            WHERE EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
-            LIMIT :limit
-            """;
-
-    // Unless the buckets have a meaning, received messages move to one of their own.
-    private static final String CLAIM = """
-            WITH claimed AS (
-              UPDATE delivery
-              SET bucket = CASE WHEN NOT :receivedApart THEN delivery.bucket WHEN message_group_hash IS NULL THEN -1 ELSE -3 END,
-                  visible_at = :hiddenUntil, receive_count = receive_count + 1, first_received_at = coalesce(first_received_at, :now)
-              FROM unnest(:consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[]) AS key(consumer_group_id, bucket, visible_at, id)
-              WHERE (:anyQueue OR delivery.queue_id = :queueId) AND delivery.consumer_group_id = key.consumer_group_id
-                AND delivery.bucket = key.bucket AND delivery.visible_at = key.visible_at AND delivery.id = key.id
-              RETURNING delivery.*)
-            SELECT bucket, visible_at, id, receive_count, first_received_at, sent_at, source, channel,
-                   coalesce(claimed.attributes, shared.attributes), coalesce(claimed.body, shared.body)
-            FROM claimed LEFT JOIN LATERAL (
-              SELECT attributes, body FROM payload
-              WHERE claimed.body IS NULL AND payload.queue_id = :queueId AND payload.id = claimed.id LIMIT 1) AS shared ON true
+            SELECT active.queue_id, id, attributes, body
+            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :id::int8[], :attributes::bytea[], :body::bytea[])
+                 AS sent(queue_id, consumer_group_id, id, attributes, body)
+            JOIN active_consumer_group AS active ON active.queue_id = sent.queue_id AND active.consumer_group_id = sent.consumer_group_id
+            WHERE :anyQueue OR active.queue_id = :queueId
             """;
 
     private static final String RECORD_MOVED = """
             INSERT INTO moved_delivery (queue_id, consumer_group_id, bucket, visible_at, id)
-            SELECT * FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
+            SELECT active.queue_id, active.consumer_group_id, bucket, visible_at, id
+            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
+                 AS key(queue_id, consumer_group_id, bucket, visible_at, id)
+            JOIN active_consumer_group AS active ON active.queue_id = key.queue_id AND active.consumer_group_id = key.consumer_group_id
+            WHERE :anyQueue OR active.queue_id = :queueId
             ON CONFLICT (consumer_group_id, id, queue_id) DO UPDATE SET bucket = EXCLUDED.bucket, visible_at = EXCLUDED.visible_at
+            """;
+
+    // For each search, reads its buckets in the given order until it has enough rows. It starts at the watermark, or
+    // at the first released delivery. PostgreSQL knows the size of a body without reading it. If the consumer group
+    // is not active, it was purged or removed, perhaps by another server.
+    private static final String LOCK_VISIBLE = """
+            SELECT found.*, search.number
+            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :channel::text[], :releases::bool[], :now::int8[], :wanted::int4[],
+                        :lastScan::int4[], :scans::int4[])
+                 WITH ORDINALITY AS search(queue_id, consumer_group_id, channel, releases, now, wanted, last_scan, scans, number)
+            CROSS JOIN LATERAL (
+              SELECT visible.*
+              FROM generate_series(search.last_scan - search.scans + 1, search.last_scan) AS scan
+              CROSS JOIN LATERAL (
+                SELECT bucket, visible_at, id, sent_at, receive_count - previous_receives AS receives,
+                       coalesce(octet_length(body) + coalesce(octet_length(attributes), 0),
+                                (SELECT octet_length(payload.body) + coalesce(octet_length(payload.attributes), 0) FROM payload
+                                 WHERE (:anyQueue OR queue_id = :queueId) AND queue_id = search.queue_id AND id = delivery.id)) AS bytes,
+                       message_group_hash
+                FROM delivery
+                WHERE (:anyQueue OR queue_id = :queueId) AND consumer_group_id = search.consumer_group_id AND bucket = (:bucket::int4[])[scan]
+                  AND (visible_at, id) >= (
+                    least((:startVisibleAt::int8[])[scan], CASE WHEN search.releases THEN (
+                      SELECT min(visible_at) FROM delivery
+                      WHERE (:anyQueue OR queue_id = :queueId) AND consumer_group_id + 0 = search.consumer_group_id
+                        AND bucket = (:bucket::int4[])[scan] AND receive_count > 0 AND visible_at <= sent_at) END),
+                    (:startId::int8[])[scan])
+                  AND visible_at <= search.now AND (search.channel IS NULL OR channel = search.channel)
+                ORDER BY visible_at, id LIMIT search.wanted FOR UPDATE SKIP LOCKED) AS visible
+              WHERE EXISTS (
+                SELECT 1 FROM active_consumer_group
+                WHERE (:anyQueue OR queue_id = :queueId) AND queue_id = search.queue_id AND consumer_group_id = search.consumer_group_id)
+              LIMIT search.wanted) AS found
+            """;
+
+    private static final String CLAIM = """
+            WITH claimed AS (
+              UPDATE delivery
+              SET bucket = key.next_bucket, visible_at = key.hidden_until, receive_count = receive_count + 1,
+                  first_received_at = coalesce(first_received_at, key.now)
+              FROM unnest(:consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[], :nextBucket::int4[],
+                          :hiddenUntil::int8[], :now::int8[]) AS key(consumer_group_id, bucket, visible_at, id, next_bucket, hidden_until, now)
+              WHERE (:anyQueue OR delivery.queue_id = :queueId) AND delivery.consumer_group_id = key.consumer_group_id
+                AND delivery.bucket = key.bucket AND delivery.visible_at = key.visible_at AND delivery.id = key.id
+              RETURNING delivery.*)
+            SELECT bucket, visible_at, id, receive_count, first_received_at, sent_at, source, channel,
+                   coalesce(claimed.attributes, shared.attributes), coalesce(claimed.body, shared.body), queue_id, consumer_group_id
+            FROM claimed LEFT JOIN LATERAL (
+              SELECT attributes, body FROM payload
+              WHERE claimed.body IS NULL AND (:anyQueue OR queue_id = :queueId) AND queue_id = claimed.queue_id AND id = claimed.id
+              LIMIT 1) AS shared ON true
             """;
 
     private static final String DELETE = """
@@ -175,23 +209,36 @@ public class DeliveryRepository {
             """;
 
     // Steps through the index from the first entry of one bucket to that of the next, however many deliveries each has.
-    private static final String VISIBLE_BUCKETS = """
-            SELECT used.bucket FROM (
+    // Leaves out bucket 0, whose dead entries only a watermark gets past.
+    private static final String VISIBLE_CHANNELS = """
+            SELECT used.bucket, wanted.consumer_group_id
+            FROM unnest(:consumerGroupId::int4[], :now::int8[]) AS wanted(consumer_group_id, now)
+            CROSS JOIN (VALUES (-2147483648, -1), (1, 2147483647)) AS buckets(low, high)
+            CROSS JOIN LATERAL (
               WITH RECURSIVE walk AS (
-                (SELECT bucket FROM delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId ORDER BY bucket LIMIT 1)
+                SELECT buckets.low::int8 - 1 AS bucket
                 UNION ALL
                 SELECT (SELECT bucket FROM delivery
-                        WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket > walk.bucket
+                        WHERE (:anyQueue OR queue_id = :queueId) AND consumer_group_id = wanted.consumer_group_id
+                          AND bucket > walk.bucket AND bucket <= buckets.high
                         ORDER BY bucket LIMIT 1)
                 FROM walk WHERE walk.bucket IS NOT NULL)
-              SELECT bucket FROM walk WHERE bucket IS NOT NULL) AS used(bucket)
-            WHERE EXISTS (
+              SELECT bucket FROM walk WHERE bucket >= buckets.low) AS used
+            CROSS JOIN LATERAL (
               SELECT 1 FROM delivery
-              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket = used.bucket AND visible_at <= :now)
+              WHERE (:anyQueue OR queue_id = :queueId) AND consumer_group_id = wanted.consumer_group_id AND bucket = used.bucket
+                AND visible_at <= wanted.now
+              LIMIT 1) AS visible
             """;
 
-    /** A message that went to two or more consumer groups, and is stored once. */
-    record Payload(long queueId, long id, byte @Nullable [] attributes, byte[] body) {}
+    private static final long ANY_VERSION = -1;
+
+    /**
+     * A message that went to two or more consumer groups, and is stored once.
+     *
+     * @param consumerGroupId any of them
+     */
+    record Payload(long queueId, int consumerGroupId, long id, byte @Nullable [] attributes, byte[] body) {}
 
     /**
      * A visible delivery that this transaction has locked.
@@ -203,7 +250,8 @@ public class DeliveryRepository {
     record Locked(DeliveryKey key, long sentAt, int receives, long bytes, long messageGroupHash) {
 
         static Locked read(ClaimRequest request, ResultSet row) throws SQLException {
-            DeliveryKey key = keyIn(request, row.getInt(1), row.getLong(2), row.getLong(3));
+            DeliveryKey key = new DeliveryKey(
+ request.queue().id(), request.consumerGroup().id(), row.getInt(1), row.getLong(2), row.getLong(3), DeliveryKey.ANY_COUNT);
             return new Locked(key, row.getLong(4), row.getInt(5), row.getLong(6), row.getLong(7));
         }
 
@@ -222,65 +270,115 @@ public class DeliveryRepository {
         this.active = active;
     }
 
-    /** @throws QueueChanged if one of the queues is outdated; the transaction must then roll back */
-    public void insert(Collection<Queue> queues, List<NewDelivery> rows) {
-        active.requireCurrent(queues);
-        jdbc.sql(INSERT)
-                .param("queueIds", longs(rows, NewDelivery::queueId))
-                .param("consumerGroupId", ints(rows, NewDelivery::consumerGroupId))
-                .param("bucket", ints(rows, NewDelivery::bucket))
-                .param("visibleAt", longs(rows, NewDelivery::visibleAt))
-                .param("id", longs(rows, NewDelivery::id))
-                .param("sentAt", longs(rows, NewDelivery::sentAt))
-                .param("channel", texts(rows, NewDelivery::channel))
-                .param("messageGroupHash", longs(rows, NewDelivery::messageGroupHash))
-                .param("attributes", bytes(rows, NewDelivery::attributes))
-                .param("body", bytes(rows, NewDelivery::body))
-                .update();
+    /**
+     * Inserts deliveries.
+     *
+     * @param queues those that must be up to date, whether they get a delivery or not
+     * @throws QueueChanged if one of them is outdated, or a consumer group is gone; the transaction must then roll back
+     */
+    public void insert(Collection<Queue> queues, List<NewDelivery> deliveries) {
+        Map<Long, Long> versions = queues.stream().collect(toMap(Queue::id, Queue::version, Math::min));
+        for (Part<NewDelivery> part : distribution.split(deliveries, NewDelivery::queueId)) {
+            List<NewDelivery> rows = part.rows();
+            int inserted = part.sql(jdbc, INSERT)
+                    .param("queueIds", longs(rows, NewDelivery::queueId))
+                    .param("queueVersion", longs(rows, row -> versions.getOrDefault(row.queueId(), ANY_VERSION)))
+                    .param("consumerGroupId", ints(rows, NewDelivery::consumerGroupId))
+                    .param("bucket", ints(rows, NewDelivery::bucket))
+                    .param("visibleAt", longs(rows, NewDelivery::visibleAt))
+                    .param("id", longs(rows, NewDelivery::id))
+                    .param("sentAt", longs(rows, NewDelivery::sentAt))
+                    .param("channel", texts(rows, NewDelivery::channel))
+                    .param("messageGroupHash", longs(rows, NewDelivery::messageGroupHash))
+                    .param("attributes", bytes(rows, NewDelivery::attributes))
+                    .param("body", bytes(rows, NewDelivery::body))
+                    .update();
+            requireAll(inserted, rows);
+        }
+        Set<Long> checked = deliveries.stream().map(NewDelivery::queueId).collect(toSet());
+        active.requireCurrent(
+                queues.stream().filter(queue -> !checked.contains(queue.id())).toList());
     }
 
-    void insertPayloads(List<Payload> rows) {
-        jdbc.sql(INSERT_PAYLOADS)
-                .param("queueIds", longs(rows, Payload::queueId))
-                .param("id", longs(rows, Payload::id))
-                .param("attributes", bytes(rows, Payload::attributes))
-                .param("body", bytes(rows, Payload::body))
-                .update();
+    /** @throws QueueChanged like {@link #insert} */
+    void insertPayloads(List<Payload> payloads) {
+        for (Part<Payload> part : distribution.split(payloads, Payload::queueId)) {
+            List<Payload> rows = part.rows();
+            int inserted = part.sql(jdbc, INSERT_PAYLOADS)
+                    .param("queueIds", longs(rows, Payload::queueId))
+                    .param("consumerGroupId", ints(rows, Payload::consumerGroupId))
+                    .param("id", longs(rows, Payload::id))
+                    .param("attributes", bytes(rows, Payload::attributes))
+                    .param("body", bytes(rows, Payload::body))
+                    .update();
+            requireAll(inserted, rows);
+        }
     }
 
-    /** Locks visible deliveries that nobody else has locked: the first bucket first, each in the order in which they became visible. */
-    List<Locked> lockVisible(ClaimRequest request, List<Scan> scans, long now, int limit) {
-        Channel channel = request.channel();
-        return jdbc.sql(LOCK_VISIBLE)
-                .param("queueId", request.queue().id())
-                .param("consumerGroupId", request.consumerGroup().id())
-                .param("bucket", ints(scans, Scan::bucket))
-                .param("startVisibleAt", longs(scans, Scan::startVisibleAt))
-                .param("startId", longs(scans, Scan::startId))
-                .param("anyChannel", channel == null)
-                .param("channel", channel == null ? "" : channel.name())
-                .param("now", now)
-                .param("limit", limit)
-                .query((row, n) -> Locked.read(request, row))
-                .list();
+    private static void requireAll(int inserted, List<?> rows) {
+        if (inserted < rows.size()) {
+            throw new QueueChanged();
+        }
     }
 
-    /** Hides locked deliveries for the visibility timeout and counts the receive. Returns them in any order. */
-    List<DeliveryRow> claim(ClaimRequest request, List<DeliveryKey> keys, long now) {
-        List<DeliveryRow> rows = withKeys(CLAIM, keys)
-                .flatMap(statement -> statement
-                        .param("receivedApart", request.queue().settings().bucketing() == Bucketing.NONE)
-                        .param("hiddenUntil", now + request.visibilityTimeoutMillis())
-                        .param("now", now)
-                        .query(DeliveryRow::read)
-                        .list()
-                        .stream())
-                .toList();
-        recordMoved(rows.stream()
-                .filter(row -> row.receiveCount() > 1)
-                .map(row -> keyIn(request, row.bucket(), row.visibleAt(), row.id()))
-                .toList());
-        return rows;
+    /**
+     * Locks visible deliveries that no other transaction has locked: the first bucket first, each in the order in which they became
+     * visible. Searches of the same consumer group would find the same ones.
+     */
+    Map<Search, List<Locked>> lockVisible(List<Search> all) {
+        Map<Search, List<Locked>> locked = new IdentityHashMap<>();
+        all.forEach(search -> locked.put(search, new ArrayList<>()));
+        for (Part<Search> part : distribution.split(all, Search::queueId)) {
+            List<Search> searches = part.rows();
+            List<Scan> scans =
+                    searches.stream().flatMap(search -> search.scans().stream()).toList();
+            int[] scanCounts = ints(searches, search -> search.scans().size());
+            int[] lastScans = scanCounts.clone();
+            for (int i = 1; i < lastScans.length; i++) {
+                lastScans[i] += lastScans[i - 1];
+            }
+            part.sql(jdbc, LOCK_VISIBLE)
+                    .param("queueIds", longs(searches, Search::queueId))
+                    .param("consumerGroupId", ints(searches, Search::consumerGroupId))
+                    .param("channel", texts(searches, Search::channelName))
+                    .param("releases", booleans(searches, Search::hasReleases))
+                    .param("now", longs(searches, Search::now))
+                    .param("wanted", ints(searches, Search::limit))
+                    .param("lastScan", lastScans)
+                    .param("scans", scanCounts)
+                    .param("bucket", ints(scans, Scan::bucket))
+                    .param("startVisibleAt", longs(scans, Scan::startVisibleAt))
+                    .param("startId", longs(scans, Scan::startId))
+                    .query(row -> {
+                        Search search = searches.get(row.getInt(8) - 1);
+                        Objects.requireNonNull(locked.get(search)).add(Locked.read(search.request(), row));
+                    });
+        }
+        return locked;
+    }
+
+    /** Hides locked deliveries for their visibility timeouts and counts the receives. */
+    Map<DeliveryId, DeliveryRow> claim(List<Chosen> all) {
+        Map<DeliveryId, DeliveryRow> claimed = new HashMap<>();
+        List<DeliveryKey> again = new ArrayList<>();
+        for (Part<Chosen> part : distribution.split(all, chosen -> chosen.key().queueId())) {
+            List<Chosen> rows = part.rows();
+            withKeys(part.sql(jdbc, CLAIM), rows.stream().map(Chosen::key).toList())
+                    .param("nextBucket", ints(rows, Chosen::nextBucket))
+                    .param("hiddenUntil", longs(rows, Chosen::hiddenUntil))
+                    .param("now", longs(rows, Chosen::now))
+                    .query(result -> {
+                        DeliveryRow row = DeliveryRow.read(result, 0);
+                        DeliveryKey key = new DeliveryKey(
+                                result.getLong(11), result.getInt(12), row.bucket(), row.visibleAt(), row.id(), row.receiveCount());
+                        claimed.put(key.deliveryId(), row);
+                        if (row.receiveCount() > 1) {
+                            again.add(key);
+                        }
+                    });
+        }
+        recordMoved(again);
+        return claimed;
     }
 
     /** Stores where deliveries are now, so that the receipts of earlier receives still find them. */
@@ -315,7 +413,7 @@ public class DeliveryRepository {
                     .list());
         }
         recordMoved(hidden);
-        return hidden.stream().map(DeliveryKey::deliveryId).collect(Collectors.toSet());
+        return hidden.stream().map(DeliveryKey::deliveryId).collect(toSet());
     }
 
     /** Finds the current keys of deliveries that are no longer where their receipts say. */
@@ -342,12 +440,14 @@ public class DeliveryRepository {
 
     /** Moves locked deliveries to a locked dead-letter target, where they are visible at once. */
     void deadLetter(List<DeliveryKey> keys, DeadLetterTarget target, long now) {
-        withKeys(DEAD_LETTER, keys).forEach(statement -> statement
-                .param("targetQueueId", target.queue().id())
-                .param("targetConsumerGroupId", target.consumerGroupId())
-                .param("source", target.source(), Types.VARCHAR)
-                .param("now", now)
-                .update());
+        for (Part<DeliveryKey> part : distribution.split(keys, DeliveryKey::queueId)) {
+            withKeys(DEAD_LETTER, part)
+                    .param("targetQueueId", target.queue().id())
+                    .param("targetConsumerGroupId", target.consumerGroupId())
+                    .param("source", target.source(), Types.VARCHAR)
+                    .param("now", now)
+                    .update();
+        }
     }
 
     /**
@@ -379,31 +479,29 @@ public class DeliveryRepository {
                 .update();
     }
 
-    /** The buckets of a consumer group that have a visible delivery. */
-    List<Integer> visibleBuckets(ClaimRequest request, long now) {
-        return jdbc.sql(VISIBLE_BUCKETS)
-                .param("queueId", request.queue().id())
-                .param("consumerGroupId", request.consumerGroup().id())
-                .param("now", now)
-                .query((row, n) -> row.getInt(1))
-                .list();
-    }
-
-    private Stream<StatementSpec> withKeys(String sql, Collection<DeliveryKey> keys) {
-        return distribution.split(keys, DeliveryKey::queueId).stream().map(part -> withKeys(sql, part));
+    /** The buckets of channels that have a visible delivery, by the ID of their consumer group. */
+    Map<Integer, Set<Integer>> visibleChannels(List<ClaimRequest> requests, Times times) {
+        Map<Integer, Set<Integer>> buckets = new HashMap<>();
+        for (Part<ClaimRequest> part : distribution.split(requests, request -> request.queue().id())) {
+            part.sql(jdbc, VISIBLE_CHANNELS)
+                    .param("consumerGroupId", ints(part.rows(), request -> request.consumerGroup().id()))
+                    .param("now", longs(part.rows(), request -> times.of(request.queue().account())))
+                    .query(row -> {
+                        buckets.computeIfAbsent(row.getInt(2), id -> new HashSet<>()).add(row.getInt(1));
+                    });
+        }
+        return buckets;
     }
 
     private StatementSpec withKeys(String sql, Part<DeliveryKey> part) {
-        List<DeliveryKey> keys = part.rows();
-        return part.sql(jdbc, sql)
+        return withKeys(part.sql(jdbc, sql), part.rows());
+    }
+
+    private static StatementSpec withKeys(StatementSpec statement, List<DeliveryKey> keys) {
+        return statement
                 .param("consumerGroupId", ints(keys, DeliveryKey::consumerGroupId))
                 .param("bucket", ints(keys, DeliveryKey::bucket))
                 .param("visibleAt", longs(keys, DeliveryKey::visibleAt))
                 .param("id", longs(keys, DeliveryKey::id));
-    }
-
-    private static DeliveryKey keyIn(ClaimRequest request, int bucket, long visibleAt, long id) {
-        return new DeliveryKey(
-                request.queue().id(), request.consumerGroup().id(), bucket, visibleAt, id, DeliveryKey.ANY_COUNT);
     }
 }

@@ -1,5 +1,7 @@
 package dev.polyqueue.engine.message.standard;
 
+import dev.polyqueue.engine.message.ClaimBudget;
+import java.util.Collection;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
@@ -13,7 +15,6 @@ import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * One claim on a standard queue. Locks the next visible deliveries, and hides those that it delivers. Those in its way that have expired
  * or were received too often, it deletes or moves to the dead-letter queue.
+ *
+ * <p>The claims of a batch share their statements, so {@link StandardMessages#claim} takes them through the same steps until each is
+ * done: {@link #nextSearch}, {@link #choose}, {@link #deliver}.
  */
 final class StandardClaim {
 
@@ -43,7 +47,7 @@ final class StandardClaim {
     private final ClaimRequest request;
     private final Bucketing bucketing;
     private final long now;
-    private final long maxBytes;
+    private final ClaimBudget budget;
     private final List<List<Delivery>> shares = new ArrayList<>();
     private final List<Long> expired = new ArrayList<>();
     private final List<Long> deadLettered = new ArrayList<>();
@@ -53,99 +57,138 @@ final class StandardClaim {
     /** Whether it has stopped although more messages may be visible. */
     private boolean stopped;
 
+    /** What is left to read. Each element is the buckets of one search. */
+    private final List<List<Integer>> open = new ArrayList<>();
+
+    /** The element of {@link #open} that the current search reads. */
+    private int current;
+
+    /** The number of shares after the current search, if each of its receivers gets something. */
+    private int goal;
+
+    /** @param channelBuckets those of its consumer group with a visible delivery, if it {@link #takesAnyChannel} */
     StandardClaim(
             DeliveryRepository deliveries,
             FairQueues fairQueues,
             Watermarks watermarks,
             ClaimRequest request,
+            Collection<Integer> channelBuckets,
             long now,
-            long maxBytes) {
+            ClaimBudget budget) {
         this.deliveries = deliveries;
         this.fairQueues = fairQueues;
         this.watermarks = watermarks;
         this.request = request;
         this.bucketing = request.queue().settings().bucketing();
         this.now = now;
-        this.maxBytes = Math.min(maxBytes, request.maxBytes());
+        this.budget = budget;
         this.target = request.deadLetters().get();
+        open.add(firstBuckets());
+        if (takesAnyChannel(request)) {
+            channelBuckets.forEach(bucket -> open.add(List.of(bucket)));
+            begin(Channel.NO_BUCKET); // lowers its watermark, even if other buckets satisfy this claim
+        }
     }
 
-    ClaimResult run() {
+    /** Whether each of its receivers gets messages of a single channel, or without one, chosen at random among those available. */
+    static boolean takesAnyChannel(ClaimRequest request) {
+        return request.channel() == null && request.queue().settings().bucketing() == Bucketing.CHANNEL;
+    }
+
+    private List<Integer> firstBuckets() {
         Channel channel = request.channel();
-        if (channel != null) {
-            serve(List.of(channel.bucket()), unserved());
-        } else if (bucketing == Bucketing.CHANNEL) {
-            serveFromAnyChannel();
-        } else {
-            serve(bucketing == Bucketing.NONE ? PLAIN_BUCKETS : PRIORITY_BUCKETS, unserved());
-        }
-        while (!stopped && unserved() > 0) {
-            shares.add(List.of());
-        }
-        return new ClaimResult(shares, bytes, expired, deadLettered, target);
+        return switch (bucketing) {
+            case CHANNEL -> List.of(channel == null ? Channel.NO_BUCKET : channel.bucket());
+            case PRIORITY -> PRIORITY_BUCKETS;
+            case NONE -> PLAIN_BUCKETS;
+        };
     }
 
-    private int unserved() {
-        return request.limits().length - shares.size();
+    int consumerGroupId() {
+        return request.consumerGroup().id();
     }
 
-    /** Gives each receiver messages of a single channel, or messages without a channel, chosen at random among those available. */
-    private void serveFromAnyChannel() {
-        List<Integer> open = new ArrayList<>(
-                deliveries.visibleBuckets(request, now));
-        while (!stopped && unserved() > 0 && !open.isEmpty()) {
-            int chosen = ThreadLocalRandom.current().nextInt(open.size());
-            int before = shares.size();
-            int receivers = open.size() == 1 ? unserved() : 1;
-            serve(List.of(open.get(chosen)), receivers);
-            if (shares.size() < before + receivers) {
-                open.remove(chosen);
-            }
+    boolean isDone() {
+        return stopped || open.isEmpty() || shares.size() == request.limits().length;
+    }
+
+    /** Where to look for the messages of the next receivers. */
+    Search nextSearch() {
+        current = ThreadLocalRandom.current().nextInt(open.size());
+        goal = open.size() == 1 ? request.limits().length : shares.size() + 1;
+        return search(open.get(current), Arrays.stream(request.limits(), shares.size(), goal).sum());
+    }
+
+    private Search search(List<Integer> buckets, int wanted) {
+        return new Search(request, buckets.stream().map(this::begin).toList(), now, wanted);
+    }
+
+    /**
+     * Dead letters of OCI keep their position when they arrive. And a claim for any channel does not read them all, so it could not
+     * pass on to their watermarks what it was told about late commits.
+     */
+    private Scan begin(int bucket) {
+        Channel channel = request.channel();
+        if (request.consumerGroup().isDeadLetterGroup() || takesAnyChannel(request) && bucket != Channel.NO_BUCKET) {
+            return watermarks.fromBeginning(bucket);
         }
+        return watermarks.begin(request, bucket, channel == null ? List.of() : List.of(channel));
     }
 
-    /** Claims for the next receivers, and adds a share for each one that gets something. */
-    private void serve(List<Integer> buckets, int receivers) {
-        int wanted = Arrays.stream(request.limits(), shares.size(), shares.size() + receivers)
-                .sum();
-        List<Delivery> claimed = claim(next(buckets, wanted));
+    /** The deliveries to claim, in the order of the response. That is the order of sending, unless buckets or noisy groups decide. */
+    List<Chosen> choose(Search search, List<Locked> found) {
+        int wanted = search.limit();
+        List<Locked> locked = reachPastObstacles(search, found);
+        boolean fair = locked.size() >= wanted && locked.get(0).hasMessageGroup();
+        if (fair) {
+            Search ungrouped = search(UNGROUPED_BUCKETS, wanted);
+            List<Locked> oldest = Stream.concat(
+                            locked.stream().filter(Locked::hasMessageGroup),
+                            reachPastObstacles(ungrouped, lock(ungrouped)).stream())
+                    .toList();
+            locked = fairQueues.choose(request, now, oldest, wanted, this::isDeliverable);
+        }
+        Stream<DeliveryKey> keys = deliverable(locked, wanted).stream();
+        return (bucketing == Bucketing.NONE && !fair ? keys.sorted(Comparator.comparingLong(DeliveryKey::id)) : keys)
+                .map(key -> new Chosen(key, request, now))
+                .toList();
+    }
+
+    /** Adds a share for each receiver of the current search that gets something. */
+    void deliver(List<Chosen> chosen, Map<DeliveryId, DeliveryRow> rows) {
+        List<Delivery> claimed = chosen.stream()
+                .map(each -> Objects.requireNonNull(rows.get(each.key().deliveryId())))
+                .map(row ->
+                        request.delivery(row.message(), row.bucket(), row.receiveCount(), row.firstReceivedAt(), now))
+                .toList();
         for (int from = 0; from < claimed.size(); ) {
             int to = Math.min(from + request.limits()[shares.size()], claimed.size());
             shares.add(List.copyOf(claimed.subList(from, to)));
             from = to;
         }
+        if (shares.size() < goal) {
+            open.remove(current);
+        }
     }
 
-    /** The deliveries to claim, in the order of the response. That is the order of sending, unless buckets or noisy groups decide. */
-    private List<DeliveryKey> next(List<Integer> buckets, int wanted) {
-        List<Locked> locked = lock(buckets, wanted);
-        if (locked.size() >= wanted && locked.get(0).hasMessageGroup()) {
-            List<Locked> oldest = Stream.concat(
-                            locked.stream().filter(Locked::hasMessageGroup), lock(UNGROUPED_BUCKETS, wanted).stream())
-                    .toList();
-            return choose(fairQueues.choose(request, now, oldest, wanted, this::isDeliverable), wanted);
+    /** What it has done, once it {@link #isDone}. */
+    ClaimResult result() {
+        while (!stopped && shares.size() < request.limits().length) {
+            shares.add(List.of());
         }
-        List<DeliveryKey> keys = choose(locked, wanted);
-        return bucketing == Bucketing.NONE
-                ? keys.stream()
-                        .sorted(Comparator.comparingLong(DeliveryKey::id))
-                        .toList()
-                : keys;
+        return new ClaimResult(shares, bytes, expired, deadLettered, target);
     }
 
-    private List<Locked> lock(List<Integer> buckets, int wanted) {
-        List<Scan> scans = buckets.stream()
-                .map(bucket -> watermarks.begin(request, bucket))
-                .toList();
-        List<Locked> locked = deliveries.lockVisible(request, scans, now, wanted);
-        // The messages of queues with channels may return to their original position, before any watermark.
-        if (bucketing != Bucketing.CHANNEL) {
-            recordWatermarks(scans, locked, wanted);
-        }
-        boolean obstructed = !locked.stream().allMatch(this::isDeliverable);
-        return obstructed && locked.size() == wanted
-                ? deliveries.lockVisible(request, scans, now, wanted + ClaimResult.MAX_REMOVALS)
-                : locked;
+    /** Records how far a search has come. If it has found what cannot be delivered, there may be much more of that, so it locks more. */
+    private List<Locked> reachPastObstacles(Search search, List<Locked> found) {
+        recordWatermarks(search.scans(), found, search.limit());
+        return found.size() == search.limit() && !found.stream().allMatch(this::isDeliverable)
+                ? lock(search.withLimit(search.limit() + ClaimResult.MAX_REMOVALS))
+                : found;
+    }
+
+    private List<Locked> lock(Search search) {
+        return Objects.requireNonNull(deliveries.lockVisible(List.of(search)).get(search));
     }
 
     private void recordWatermarks(List<Scan> scans, List<Locked> locked, int limit) {
@@ -159,16 +202,14 @@ final class StandardClaim {
             if (read == first) {
                 scan.foundNothing(now);
             } else {
-                scan.found(
-                        locked.get(first).key().visibleAt(),
-                        locked.get(first).key().id(),
-                        now);
+                DeliveryKey key = locked.get(first).key();
+                scan.found(key.visibleAt(), bucketing == Bucketing.CHANNEL ? 0 : key.id(), now); // a released one may have any ID
             }
         }
     }
 
     /** Returns the deliveries to claim, and removes those before them that must not be delivered. */
-    private List<DeliveryKey> choose(List<Locked> locked, int wanted) {
+    private List<DeliveryKey> deliverable(List<Locked> locked, int wanted) {
         LockResult targetLock = locked.stream().anyMatch(this::isExhausted)
                 ? tryLock(Objects.requireNonNull(target))
                 : LockResult.LOCKED;
@@ -191,9 +232,10 @@ final class StandardClaim {
                     exhausted.add(row.key());
                     removedBytes += row.bytes();
                 }
-            } else if (bytes + row.bytes() <= maxBytes) {
+            } else if (row.bytes() <= Math.min(budget.left(), request.maxBytes() - bytes)) {
                 chosen.add(row.key());
                 bytes += row.bytes();
+                budget.spend(row.bytes());
             } else {
                 stopped = true;
                 break;
@@ -230,19 +272,5 @@ final class StandardClaim {
 
     private boolean isExhausted(Locked row) {
         return target != null && row.receives() >= target.maxReceiveCount();
-    }
-
-    /** Returns the deliveries in the order of the keys. */
-    private List<Delivery> claim(List<DeliveryKey> keys) {
-        if (keys.isEmpty()) {
-            return List.of();
-        }
-        Map<Long, DeliveryRow> rows = new HashMap<>();
-        deliveries.claim(request, keys, now).forEach(row -> rows.put(row.id(), row));
-        return keys.stream()
-                .map(key -> Objects.requireNonNull(rows.get(key.id())))
-                .map(row ->
-                        request.delivery(row.message(), row.bucket(), row.receiveCount(), row.firstReceivedAt(), now))
-                .toList();
     }
 }

@@ -1,5 +1,11 @@
 package dev.polyqueue.engine.message.standard;
 
+import dev.polyqueue.engine.message.standard.DeliveryRepository.Locked;
+import dev.polyqueue.engine.message.ClaimBudget;
+import java.util.Objects;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.Map;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
 import dev.polyqueue.engine.message.NewMessage;
@@ -48,7 +54,7 @@ public class StandardMessages {
             byte[] attributes = PackedAttributes.pack(message.attributes());
             boolean shared = routed.recipients().size() > 1;
             if (shared) {
-                payloads.add(new Payload(routed.queue().id(), id, attributes, message.body()));
+                payloads.add(new Payload(routed.queue().id(), routed.recipients().get(0).id(), id, attributes, message.body()));
             }
             for (ConsumerGroup consumerGroup : routed.recipients()) {
                 rows.add(new NewDelivery(
@@ -65,9 +71,7 @@ public class StandardMessages {
             }
             sent.add(new SentMessage(id, 0, false, routed.recipients().isEmpty(), visibleAt));
         }
-        if (!payloads.isEmpty()) {
-            deliveries.insertPayloads(payloads);
-        }
+        deliveries.insertPayloads(payloads);
         deliveries.insert(queues, rows);
         return sent;
     }
@@ -77,9 +81,47 @@ public class StandardMessages {
         return new StandardSettlement(deliveries, settlements).run();
     }
 
-    /** @param maxBytes how much of bodies and attributes to read at most */
-    public ClaimResult claim(ClaimRequest request, long now, long maxBytes) {
-        return new StandardClaim(deliveries, fairQueues, watermarks, request, now, maxBytes).run();
+    /** Runs claims with two statements for all of them, unless channels, fair queues, dead letters or expired messages need more. */
+    public List<ClaimResult> claim(List<ClaimRequest> requests, Times times, ClaimBudget budget) {
+        Map<Integer, Set<Integer>> channels = deliveries.visibleChannels(
+                requests.stream().filter(StandardClaim::takesAnyChannel).toList(), times);
+        List<StandardClaim> claims = requests.stream()
+                .map(request -> new StandardClaim(
+                        deliveries,
+                        fairQueues,
+                        watermarks,
+                        request,
+                        channels.getOrDefault(request.consumerGroup().id(), Set.of()),
+                        times.of(request.queue().account()),
+                        budget))
+                .toList();
+        for (List<StandardClaim> next = next(claims); !next.isEmpty(); next = next(claims)) {
+            advance(next);
+        }
+        return claims.stream().map(StandardClaim::result).toList();
+    }
+
+    /** One of each consumer group, because a transaction does not skip the rows that it has locked itself. */
+    private static List<StandardClaim> next(List<StandardClaim> claims) {
+        Set<Integer> consumerGroups = new HashSet<>();
+        return claims.stream()
+                .filter(claim -> !claim.isDone() && consumerGroups.add(claim.consumerGroupId()))
+                .toList();
+    }
+
+    private void advance(List<StandardClaim> claims) {
+        List<Search> searches = claims.stream().map(StandardClaim::nextSearch).toList();
+        Map<Search, List<Locked>> locked = deliveries.lockVisible(searches);
+        List<List<Chosen>> chosen = new ArrayList<>();
+        for (int i = 0; i < claims.size(); i++) {
+            Search search = searches.get(i);
+            chosen.add(claims.get(i).choose(search, Objects.requireNonNull(locked.get(search))));
+        }
+        Map<DeliveryId, DeliveryRow> rows =
+                deliveries.claim(chosen.stream().flatMap(List::stream).toList());
+        for (int i = 0; i < claims.size(); i++) {
+            claims.get(i).deliver(chosen.get(i), rows);
+        }
     }
 
     /** Stores and deletes a message that belongs to no queue. */
