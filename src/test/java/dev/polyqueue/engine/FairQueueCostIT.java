@@ -201,9 +201,10 @@ class FairQueueCostIT {
                 .jdbc()
                 .update(
                         """
-                INSERT INTO delivery (consumer_group_id, bucket, visible_at, id, sent_at, receive_count, message_group_hash, body)
-                SELECT ?, ?, ? + n * ? / ?, ? + n, ?, ?, %s, ? FROM generate_series(1::int8, ?) AS n
+                INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at, receive_count, message_group_hash, body)
+                SELECT ?, ?, ?, ? + n * ? / ?, ? + n, ?, ?, %s, ? FROM generate_series(1::int8, ?) AS n
                 """.formatted(hash),
+                        queue.id(),
                         queue.primary().id(),
                         bucket,
                         now + first,
