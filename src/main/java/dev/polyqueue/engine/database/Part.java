@@ -15,8 +15,29 @@ import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
  */
 public record Part<R>(List<R> rows, long queueId, boolean anyQueue) {
 
+    /**
+     * Goes before a {@code SELECT} that takes the first row lock of a transaction on a queue, and deletes nothing. Citus would otherwise
+     * move the shard to another node without waiting for the transaction, and leave the lock behind.
+     */
+    public static final String HOLD_SHARD = """
+            WITH held AS (DELETE FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id < 0)
+            """;
+
     /** Begins a statement with the parameters {@code queueId} and {@code anyQueue}. */
     public StatementSpec sql(JdbcClient jdbc, String statement) {
         return jdbc.sql(statement).param("queueId", queueId).param("anyQueue", anyQueue);
+    }
+
+    /** Like {@link #sql}, for a {@link Pipeline}. */
+    public BoundStatement bind(String statement) {
+        return new BoundStatement(statement).param("queueId", queueId).param("anyQueue", anyQueue);
+    }
+
+    /**
+     * The text of an {@code INSERT ... VALUES (:queueId, unnest(...), ...)}, which Citus passes on to one shard without planning it. For
+     * rows of several queues, it takes their IDs from the array {@code queueIds} instead.
+     */
+    public String insert(String statement) {
+        return anyQueue ? statement.replace("VALUES (:queueId,", "VALUES (unnest(:queueIds::int8[]),") : statement;
     }
 }
