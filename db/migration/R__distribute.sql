@@ -22,5 +22,12 @@ BEGIN
             colocate_with => CASE WHEN name = 'active_consumer_group'::regclass THEN 'none' ELSE 'active_consumer_group' END);
         PERFORM truncate_local_data_after_distributing_table(name);
     END LOOP;
+
+    -- Always empty. A transaction that writes to it commits in two phases, see TransactionSettings.
+    IF to_regclass('coordinator_write') IS NULL THEN
+        CREATE TABLE coordinator_write (filler bytea);
+        ALTER TABLE coordinator_write ALTER filler SET STORAGE EXTERNAL;
+        PERFORM citus_add_local_table_to_metadata('coordinator_write');
+    END IF;
 END
 $$;

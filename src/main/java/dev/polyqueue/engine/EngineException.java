@@ -66,6 +66,11 @@ public abstract sealed class EngineException extends RuntimeException {
             return new StoreUnavailable(new IllegalStateException("the server is stopping"));
         }
 
+        /** The failure of a request for a queue whose Citus worker does not answer. */
+        public static StoreUnavailable unreachable() {
+            return new StoreUnavailable(new IllegalStateException("the worker with these messages cannot be reached"));
+        }
+
         /** The failure of a request that has waited too long for the database. */
         public static StoreUnavailable timedOut() {
             return new StoreUnavailable(new TimeoutException("the database did not get to the request in time"));

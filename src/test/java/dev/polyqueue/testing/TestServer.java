@@ -1,6 +1,7 @@
 package dev.polyqueue.testing;
 
 import dev.polyqueue.PolyqueueApplication;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +85,12 @@ public final class TestServer implements AutoCloseable {
 
     /** Starts a server with an empty database and properties such as {@code polyqueue.data-dir=somewhere}. */
     public static TestServer start(String... properties) {
-        return on(TestPostgres.newDatabase(), properties);
+        List<String> all = new ArrayList<>(List.of(properties));
+        if (PostgresChoice.isCitus()) { // servers on a given database cover the way through the coordinator
+            all.add("polyqueue.database.nodes="
+                    + CitusCluster.addresses(CitusCluster.get().workers()));
+        }
+        return on(TestPostgres.newDatabase(), all.toArray(String[]::new));
     }
 
     /** Starts a server on an existing database, to restart on old data or to run several nodes. */

@@ -1,7 +1,5 @@
 package dev.polyqueue.engine.database;
 
-import java.util.function.Predicate;
-import java.util.Iterator;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.EngineException.Overloaded;
 import dev.polyqueue.engine.EngineException.StoreUnavailable;
@@ -12,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +19,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -47,6 +48,7 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
 
     private final Consumer<Batch<J>> transaction;
     private final DatabaseTimeouts timeouts;
+    private final LongPredicate reachable;
     private final List<Writer> writers = new ArrayList<>();
     private final Retrier retrier;
 
@@ -61,9 +63,16 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
     /**
      * @param name for threads and metrics
      * @param writerCount the number of batches that can run at once; those of one key never do
+     * @param reachable whether the rows of a key can be reached. If not, its jobs fail without a transaction
      * @param transaction runs a batch in one transaction, and sets the result of each job
      */
-    public BatchExecutor(String name, int writerCount, DatabaseTimeouts timeouts, Consumer<Batch<J>> transaction) {
+    public BatchExecutor(
+            String name,
+            int writerCount,
+            DatabaseTimeouts timeouts,
+            LongPredicate reachable,
+            Consumer<Batch<J>> transaction) {
+        this.reachable = reachable;
         this.transaction = transaction;
         this.timeouts = timeouts;
         for (int i = 1; i <= writerCount; i++) {
@@ -206,7 +215,7 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
         }
 
         private void run(Batch<J> batch) {
-            List<J> jobs = withoutOverdue(batch.jobs());
+            List<J> jobs = withoutHopeless(batch.jobs());
             RuntimeException failure = jobs.isEmpty() ? null : attempt(new Batch<>(jobs, batch.lockTimeout(), batch.latecomers()));
             boolean again = failure != null && !closed && isWorthRepeating(jobs, failure);
             if (again) {
@@ -227,12 +236,14 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
             }
         }
 
-        final List<J> withoutOverdue(List<J> jobs) {
+        final List<J> withoutHopeless(List<J> jobs) {
             long oldest = System.nanoTime() - timeouts.request().toNanos();
             List<J> timely = new ArrayList<>(jobs.size());
             for (J job : jobs) {
                 if (job.submittedAt - oldest < 0) {
                     job.fail(StoreUnavailable.timedOut());
+                } else if (!reachable.test(job.key())) {
+                    job.fail(StoreUnavailable.unreachable());
                 } else {
                     timely.add(job);
                 }
@@ -257,7 +268,8 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
                 return false; // it was the commit that failed
             }
             Outage outage = Outage.of(failure);
-            boolean hitsEveryJob = outage != null && outage != Outage.DISK_FULL; // on a full disk, deletions may work
+            // On a full disk, deletions may work. Without one Citus worker, the queues on the others do.
+            boolean hitsEveryJob = outage != null && outage != Outage.DISK_FULL && !Outage.isOnOtherNode(failure);
             return TransactionRetry.isLockConflict(failure) || jobs.size() > 1 && !hitsEveryJob;
         }
 
@@ -314,7 +326,7 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
         }
 
         private List<J> latecomers(Predicate<J> condition) {
-            return withoutOverdue(locked(() -> take(waiting, condition)));
+            return withoutHopeless(locked(() -> take(waiting, condition)));
         }
 
         @Override

@@ -5,16 +5,50 @@ import static java.util.stream.Collectors.toList;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
 /**
  * Says how many queues one statement may serve. Citus runs a statement as PostgreSQL would only if it stays within one shard, so there
  * it gets one queue at a time. The text of the statement is the same.
- *
- * @param citus whether Citus distributes the tables of messages
  */
-public record Distribution(boolean citus) {
+public final class Distribution {
+
+    private volatile boolean citus;
+    private volatile Set<Long> unreachable = Set.of();
+
+    public Distribution(boolean citus) {
+        this.citus = citus;
+    }
+
+    /** Whether the database has Citus. It may get it while this server runs, and another server then distributes the tables. */
+    public boolean citus() {
+        return citus;
+    }
+
+    public void switchToCitus() {
+        citus = true;
+    }
+
+    /** False for the ID of a queue or topic whose messages are on a worker that is known not to answer. */
+    public boolean isReachable(long id) {
+        Set<Long> ids = unreachable;
+        return ids.isEmpty() || !ids.contains(id);
+    }
+
+    public void setUnreachable(Set<Long> ids) {
+        unreachable = ids;
+    }
+
+    /** Runs a transaction that uses only distributed tables. On Citus, it may go to {@link AnyNode}. */
+    public void onAnyNode(Runnable transaction) {
+        if (citus) {
+            AnyNode.run(transaction);
+        } else {
+            transaction.run();
+        }
+    }
 
     /**
      * Splits the rows of a batch into those of each execution of a statement: all of them on plain PostgreSQL, and those of one queue on

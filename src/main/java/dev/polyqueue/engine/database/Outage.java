@@ -1,11 +1,15 @@
 package dev.polyqueue.engine.database;
 
 import java.sql.SQLException;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Why the database fails although the statement is correct. Only this class interprets the error codes of outages. */
 public enum Outage {
     UNREACHABLE("The database cannot be reached", "Requests work again as soon as it responds"),
+    WORKER_UNREACHABLE(
+            "A Citus worker cannot be reached",
+            "The queues on it work again as soon as it responds, and the others are not affected"),
     DISK_FULL(
             "The database has no disk space left",
             "Messages cannot be sent until there is: free or add space on the disk of PostgreSQL, which is that of "
@@ -29,6 +33,13 @@ public enum Outage {
             "Add prepareThreshold=0 to the parameters of POLYQUEUE_DATABASE_URL"),
     SYSTEM_ERROR("The database has trouble with its files", "Look at the log of PostgreSQL and at its disk");
 
+    /** Citus has no error code of its own for these, and does not translate them. */
+    private static final Pattern WORKER_LOST = Pattern.compile("(ERROR: )?(connection to the remote node"
+            + "|could not establish any connections to the node|connection establishment for node"
+            + "|failure on connection marked as essential|could not commit transaction for shard|failed to execute task)");
+
+    private static final String RELAYED = "while executing command on ";
+
     private final String summary;
     private final String advice;
 
@@ -40,7 +51,25 @@ public enum Outage {
     /** Returns the outage that caused a failure, or null if the failure has another cause. */
     public static @Nullable Outage of(Throwable failure) {
         SQLException sql = sql(failure);
-        return sql == null ? null : of(sql.getSQLState());
+        if (sql == null) {
+            return null;
+        }
+        Outage outage = of(sql.getSQLState());
+        // A worker's connection that breaks within a result is reported as an internal error
+        boolean lost = isRelayed(sql)
+                ? outage == UNREACHABLE || "XX000".equals(sql.getSQLState())
+                : WORKER_LOST.matcher(String.valueOf(sql.getMessage())).lookingAt();
+        return lost ? WORKER_UNREACHABLE : outage;
+    }
+
+    /** Whether a failure is that of another Citus node than the one that the connection leads to. */
+    public static boolean isOnOtherNode(Throwable failure) {
+        SQLException sql = sql(failure);
+        return sql != null && (isRelayed(sql) || of(sql) == WORKER_UNREACHABLE);
+    }
+
+    private static boolean isRelayed(SQLException failure) {
+        return String.valueOf(failure.getMessage()).contains(RELAYED);
     }
 
     /** @param state an SQLSTATE; a connection pool without connections gives none */
@@ -90,7 +119,8 @@ public enum Outage {
         return summary + ": " + reason(failure) + ". " + advice + ".";
     }
 
-    private static String reason(Throwable failure) {
+    /** The first line of PostgreSQL's error message. */
+    public static String reason(Throwable failure) {
         SQLException sql = sql(failure);
         Throwable cause = sql == null ? failure : sql;
         while (cause.getCause() instanceof SQLException deeper) { // the pool's exception wraps that of PostgreSQL

@@ -25,7 +25,9 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 public final class TransactionRetry implements MethodInterceptor {
 
-    private static final Set<String> LOCK_CONFLICTS = Set.of("55P03", "40P01"); // lock timeout, deadlock
+    /** A lock timeout, a deadlock, and a shard that Citus has split while the statement waited for it. */
+    private static final Set<String> LOCK_CONFLICTS = Set.of("55P03", "40P01", "40001");
+
     private static final String UNIQUE_VIOLATION = "23505";
     private static final String STATEMENT_TIMEOUT = "57014";
 

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.queue;
 
+import dev.polyqueue.engine.database.AnyNode;
 import dev.polyqueue.engine.database.Transactions;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +38,9 @@ public class QueueCache {
             return Optional.of(queue);
         }
         long before = changes.get();
-        Optional<Queue> found = loader.find(key);
+        // A claim looks up its dead-letter queue, which only the coordinator of a Citus cluster has
+        Optional<Queue> found =
+                AnyNode.isAllowed() ? AnyNode.suspend(() -> loader.findSeparately(key)) : loader.find(key);
         Transactions.afterCommit(
                 () -> remember(key, found, before)); // a transaction also sees what it may yet roll back
         return found;

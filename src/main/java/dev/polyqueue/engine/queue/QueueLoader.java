@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /** Reads what {@link QueueCache} does not have. */
@@ -25,6 +26,12 @@ public class QueueLoader {
     @Transactional(readOnly = true)
     public Optional<Queue> find(QueueKey key) {
         return repository.findByQueueKey(key).map(this::detach);
+    }
+
+    /** Like {@link #find}, in a transaction of its own. */
+    @Transactional(readOnly = true, propagation = Propagation.REQUIRES_NEW)
+    public Optional<Queue> findSeparately(QueueKey key) {
+        return find(key);
     }
 
     /** The queues that name a dead-letter queue, of the dialects with {@link Dialect#deadLettersOnTimeout}. */

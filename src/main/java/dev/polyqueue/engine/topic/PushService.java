@@ -2,6 +2,7 @@ package dev.polyqueue.engine.topic;
 
 import dev.polyqueue.engine.database.BatchExecutor;
 import dev.polyqueue.engine.database.DatabaseTimeouts;
+import dev.polyqueue.engine.database.Distribution;
 import dev.polyqueue.engine.database.TransactionExecutor;
 import dev.polyqueue.engine.message.JointWrite;
 import dev.polyqueue.engine.message.MemoryBudget;
@@ -40,11 +41,12 @@ class PushService implements MeterBinder, AutoCloseable {
             MessageService messages,
             TransactionExecutor shortTransactions,
             MemoryBudget memory,
-            DatabaseTimeouts timeouts) {
+            DatabaseTimeouts timeouts,
+            Distribution distribution) {
         this.repository = repository;
         this.service = service;
         this.messages = messages;
-        this.batches = new BatchExecutor<>("push", 1, timeouts, service::execute);
+        this.batches = new BatchExecutor<>("push", 1, timeouts, distribution::isReachable, service::execute);
         this.shortTransactions = shortTransactions;
         this.memory = memory;
     }

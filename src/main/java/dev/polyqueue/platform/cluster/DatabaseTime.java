@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.cluster;
 
+import dev.polyqueue.engine.database.Distribution;
 import dev.polyqueue.engine.time.SteadyClock.ReferenceTime;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -16,7 +17,7 @@ class DatabaseTime implements ReferenceTime {
     private static final Logger log = LoggerFactory.getLogger(DatabaseTime.class);
 
     // The only statement that reads the database's time. The age of a row's xmin is 1 if no transaction has written
-    // anything since, in any database of the server.
+    // anything since, in any database of the server. What Citus writes on its workers does not show in it.
     private static final String READ = """
             SELECT (extract(epoch FROM clock_timestamp()) * 1000)::bigint, since, millis, age(xmin) > 1 FROM clock_lead
             """;
@@ -27,16 +28,20 @@ class DatabaseTime implements ReferenceTime {
             """;
 
     private final JdbcClient jdbc;
+    private final Distribution distribution;
 
-    DatabaseTime(JdbcClient jdbc) {
+    DatabaseTime(JdbcClient jdbc, Distribution distribution) {
+        this.distribution = distribution;
         this.jdbc = jdbc;
     }
 
     @Override
     public Reading read() {
         return jdbc.sql(READ)
-                .query((row, n) ->
-                        new Reading(row.getLong(1), new Lead(row.getLong(2), row.getLong(3)), row.getBoolean(4)))
+                .query((row, n) -> new Reading(
+                        row.getLong(1),
+                        new Lead(row.getLong(2), row.getLong(3)),
+                        row.getBoolean(4) || distribution.citus()))
                 .single();
     }
 

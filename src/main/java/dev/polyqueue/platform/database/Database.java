@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Matcher;
@@ -27,6 +28,9 @@ record Database(
     /** Long enough for a database that is very busy. */
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(30);
 
+    /** A host that is silent leaves time to try the next one. */
+    private static final String ANY_HOST = "loadBalanceHosts=true&connectTimeout=2&sslResponseTimeout=2000";
+
     private static final String JDBC = "jdbc:postgresql:";
     private static final String VALID_FORMS =
             "a URL such as jdbc:postgresql://host:5432/name or postgres://user:password@host:5432/name";
@@ -45,6 +49,22 @@ record Database(
 
     Database withProperties(Map<String, String> value) {
         return new Database(jdbcUrl, user, password, Map.copyOf(value));
+    }
+
+    /**
+     * The same database and login on other hosts. Each connection goes to one that responds, chosen at random.
+     *
+     * @throws DatabaseFailure if one is not a host with an optional port
+     */
+    Database at(List<String> hosts) {
+        for (String host : hosts) {
+            if (!HOST.matcher(host).matches() || Driver.parseURL(JDBC + "//" + host + "/", null) == null) {
+                throw new DatabaseFailure("POLYQUEUE_DATABASE_NODES must be hosts with optional ports, such as "
+                        + "worker-1:5432,worker-2:5432, but contains " + hidden(host) + ".");
+            }
+        }
+        String url = JDBC + "//" + String.join(",", hosts) + jdbcUrl.substring(jdbcUrl.indexOf('/', JDBC.length() + 2));
+        return new Database(url + (url.contains("?") ? "&" : "?") + ANY_HOST, user, password, properties);
     }
 
     /**

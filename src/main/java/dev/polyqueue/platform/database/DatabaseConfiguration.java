@@ -1,14 +1,16 @@
 package dev.polyqueue.platform.database;
 
-import dev.polyqueue.engine.database.Distribution;
+import dev.polyqueue.engine.database.AnyNode;
 import dev.polyqueue.engine.database.Batch;
 import dev.polyqueue.engine.database.DatabaseTimeouts;
+import dev.polyqueue.engine.database.Distribution;
 import dev.polyqueue.engine.database.Outage;
 import dev.polyqueue.engine.database.TransactionExecutor;
 import dev.polyqueue.engine.database.TransactionRetry;
 import dev.polyqueue.engine.database.Transactions;
 import dev.polyqueue.engine.message.batch.MessageWriter;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import java.lang.reflect.Method;
 import java.util.List;
 import org.springframework.aop.Advisor;
@@ -19,6 +21,7 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.persistence.autoconfigure.EntityScan;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
@@ -42,20 +45,34 @@ class DatabaseConfiguration {
     }
 
     @Bean
-    Distribution distribution() {
-        return new Distribution(false);
+    Distribution distribution(DatabaseStart start) {
+        return new Distribution(start.hasCitus());
     }
 
     @Bean
-    DatabaseStatus databaseStatus(PoolSupervisor pool, ObjectProvider<DatabaseMaintenance> maintenance) {
+    DatabaseStatus databaseStatus(
+            PoolSupervisor pool,
+            ObjectProvider<DatabaseMaintenance> maintenance,
+            ObjectProvider<WorkerMonitor> workers) {
         return new DatabaseStatus(
                 outage -> {
                     if (outage == Outage.READ_ONLY) {
                         pool.renewConnections(); // after a failover, old connections may still lead to a standby
                     }
                     maintenance.getObject().tryToStore();
+                    if (pool.hasNodes()) {
+                        AnyNode.run(() -> maintenance.getObject().tryToConnect());
+                    }
                 },
+                new DatabaseStatus(outage -> workers.getObject().tryWorkers(), null, System::nanoTime),
                 System::nanoTime);
+    }
+
+    /** Spring Boot does this for the pool that it has configured. */
+    @Bean
+    @DependsOn("dataSource")
+    MeterBinder nodePoolMeters(PoolSupervisor pool) {
+        return pool::measureNodePool;
     }
 
     /** Puts {@link TransactionRetry} around every transactional method, except those that a batch executor calls. */

@@ -11,7 +11,10 @@ import java.util.function.Supplier;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
-/** Part of the server's readiness: whether a send would work now, and if not, why. */
+/**
+ * Part of the server's readiness: whether a send would work now, and if not, why. While a Citus worker is down, a server stays
+ * ready for the queues on the others: no other server could do better.
+ */
 final class DatabaseHealth implements HealthIndicator {
 
     static final int MAX_WAITING = 4;
@@ -36,7 +39,8 @@ final class DatabaseHealth implements HealthIndicator {
 
     @Override
     public Health health() {
-        if (status.isAvailable() && canStore()) {
+        // The probe may be the first to meet a failed worker
+        if (status.outage() == null && (status.hasFailedWorker() || canStore() || status.hasFailedWorker())) {
             return Health.up().build();
         }
         return Health.down()

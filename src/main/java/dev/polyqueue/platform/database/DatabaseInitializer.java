@@ -16,14 +16,17 @@ public final class DatabaseInitializer implements ApplicationContextInitializer<
 
     @Override
     public void initialize(GenericApplicationContext context) {
-        DatabaseStart start = new DatabaseStart(source(context.getEnvironment())).start();
+        Environment environment = context.getEnvironment();
+        PolyqueueSettings settings = PolyqueueSettings.of(environment);
+        DatabaseStart start = new DatabaseStart(
+                        source(settings, environment), settings.database().nodes())
+                .start();
         context.getDefaultListableBeanFactory().registerSingleton(BEAN, start);
         // also if the start fails before any bean has asked for it
         context.getDefaultListableBeanFactory().registerDisposableBean(BEAN, start::close);
     }
 
-    private static DatabaseSource source(Environment environment) {
-        PolyqueueSettings settings = PolyqueueSettings.of(environment);
+    private static DatabaseSource source(PolyqueueSettings settings, Environment environment) {
         PolyqueueSettings.Database given = settings.database();
         if (given.url() == null || !given.isGiven()) {
             return new EmbeddedDatabase(settings.dataDirectory());

@@ -1,6 +1,11 @@
 package dev.polyqueue.platform.database;
 
 import dev.polyqueue.engine.database.DatabaseTimeouts;
+import dev.polyqueue.engine.database.Distribution;
+import dev.polyqueue.platform.database.CitusRepository.Answer;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -15,26 +20,33 @@ class DatabaseMaintenance {
 
     private static final Logger log = LoggerFactory.getLogger(DatabaseMaintenance.class);
 
-    // A role may end its own sessions. Only transactions that have written or locked rows have a transaction ID.
+    // A role may end its own sessions. Only transactions that have written or locked rows have a transaction ID, but on Citus
+    // not if those rows are on other nodes. Workers get the text, so it has no parameters.
     private static final String END_FROZEN = """
-            SELECT pg_terminate_backend(pid) FROM pg_stat_activity
+            SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity
             WHERE datname = current_database() AND usename = session_user
-              AND application_name = current_setting('application_name') AND backend_xid IS NOT NULL
+              AND application_name = %s AND %s IS NOT NULL
               AND wait_event IN ('ClientRead', 'ClientWrite')
-              AND state_change < clock_timestamp() - :millis * interval '1 millisecond'
+              AND state_change < clock_timestamp() - %d * interval '1 millisecond'
             """;
+
+    private static final String OWN_NAME = "current_setting('application_name')";
 
     /** The message belongs to no queue. It is large enough to need new space on the disk. */
     private static final String STORE = """
             INSERT INTO delivery (queue_id, consumer_group_id, id, visible_at, sent_at, body)
-            VALUES (0, 0, pg_backend_pid(), -1, 0, decode(repeat('00', 65536), 'hex'))
+            VALUES (:queueId, 0, :id, -1, 0, decode(repeat('00', 65536), 'hex'))
             """;
 
     private final JdbcClient jdbc;
+    private final CitusRepository citus;
+    private final Distribution distribution;
     private final DatabaseTimeouts timeouts;
 
-    DatabaseMaintenance(JdbcClient jdbc, DatabaseTimeouts timeouts) {
+    DatabaseMaintenance(JdbcClient jdbc, CitusRepository citus, Distribution distribution, DatabaseTimeouts timeouts) {
         this.jdbc = jdbc;
+        this.citus = citus;
+        this.distribution = distribution;
         this.timeouts = timeouts;
     }
 
@@ -45,20 +57,65 @@ class DatabaseMaintenance {
     @Transactional
     @Scheduled(fixedDelay = 1_000, initialDelay = 1_000)
     void endFrozenTransactions() {
-        int ended = jdbc.sql(END_FROZEN)
-                .param("millis", timeouts.idleTransaction().toMillis())
-                .query(Boolean.class)
-                .list()
-                .size();
-        if (ended > 0) {
-            log.warn("Ended {} database sessions of a server that has gone silent in a transaction", ended);
+        logEnded(jdbc.sql(endFrozen(OWN_NAME)).query(Long.class).single());
+    }
+
+    /** Does the same on the workers of a Citus cluster, and returns how each has answered. */
+    @Transactional
+    List<Answer> endFrozenTransactionsOnWorkers() {
+        String name = jdbc.sql("SELECT quote_literal(" + OWN_NAME + ")")
+                .query(String.class)
+                .single();
+        List<Answer> answers = citus.askWorkers(endFrozen(name));
+        answers.stream().filter(Answer::success).forEach(answer -> logEnded(Long.parseLong(answer.result())));
+        return answers;
+    }
+
+    private String endFrozen(String applicationName) {
+        return String.format(
+                Locale.ROOT,
+                END_FROZEN,
+                applicationName,
+                distribution.citus() ? "xact_start" : "backend_xid",
+                timeouts.idleTransaction().toMillis());
+    }
+
+    private static void logEnded(long sessions) {
+        if (sessions > 0) {
+            log.warn("Ended {} database sessions of a server that has gone silent in a transaction", sessions);
         }
     }
 
-    /** Inserts a message and rolls back; throws if messages cannot be stored. */
+    /** Writes and rolls back; throws if messages cannot be stored. On Citus, it tries only the coordinator. */
     @Transactional
     void tryToStore() {
-        jdbc.sql(STORE).update();
+        if (distribution.citus() && citus.areTablesDistributed()) {
+            citus.writeOnCoordinator();
+        } else {
+            store(0);
+        }
         TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();
+    }
+
+    /** Inserts a message on each node of a Citus cluster and rolls back; throws if one cannot store messages. */
+    @Transactional
+    void tryToStoreOnEachNode() {
+        if (citus.areTablesDistributed()) {
+            citus.unusedQueueIdOfEachNode().forEach(this::store);
+        }
+        TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();
+    }
+
+    /** Throws unless a node answers. */
+    @Transactional
+    void tryToConnect() {
+        jdbc.sql("SELECT 1").query(row -> {});
+    }
+
+    private void store(long queueId) {
+        jdbc.sql(STORE)
+                .param("queueId", queueId)
+                .param("id", ThreadLocalRandom.current().nextLong())
+                .update();
     }
 }

@@ -3,12 +3,15 @@ package dev.polyqueue.platform.database;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
+import org.springframework.dao.DataAccessException;
 
 /**
  * Starts the bundled database or waits for an external one, in a background thread. The getters block until it accepts connections.
@@ -20,13 +23,16 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
     private static final Logger log = LoggerFactory.getLogger(DatabaseStart.class);
 
     private final DatabaseSource source;
+    private final List<String> nodes;
     private final CompletableFuture<Database> ready = new CompletableFuture<>();
     private final Thread thread = new Thread(this::run, "database-start");
     private volatile boolean sharesSessions;
     private volatile boolean hasCitus;
     private volatile int version;
 
-    DatabaseStart(DatabaseSource source) {
+    /** @param nodes of a Citus cluster, as hosts with optional ports */
+    DatabaseStart(DatabaseSource source, List<String> nodes) {
+        this.nodes = nodes;
         this.source = source;
         thread.setDaemon(true);
     }
@@ -76,7 +82,8 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
         try (Connection connection = database.connect()) {
             version = connection.getMetaData().getDatabaseMajorVersion();
             hasCitus = Citus.isInstalled(connection);
-        } catch (SQLException e) {
+            Citus.check(database, connection, nodes);
+        } catch (SQLException | DataAccessException e) {
             throw new DatabaseFailure("Cannot query the database " + database.display() + ": " + e.getMessage(), e);
         }
     }
@@ -85,6 +92,11 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
     boolean hasCitus() {
         database();
         return hasCitus;
+    }
+
+    /** The database on the nodes that may take the writer's transactions, if there are such. */
+    Optional<Database> nodes() {
+        return nodes.isEmpty() ? Optional.empty() : Optional.of(database().at(nodes));
     }
 
     /** The major version of PostgreSQL. */

@@ -1,16 +1,26 @@
 package dev.polyqueue.platform.database;
 
+import dev.polyqueue.engine.database.Distribution;
+import dev.polyqueue.platform.database.CitusRepository.Answer;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * What PostgreSQL knows about its own state. Reads only its statistics, which takes a few milliseconds however large it is. The
- * columns are named like the components of the records.
+ * columns are named like the components of the records. On Citus, the workers' figures are added.
  */
 @Service
 @Transactional(readOnly = true)
@@ -32,26 +42,43 @@ public class DatabaseStatistics {
     private static final String OLDEST_TRANSACTION = """
             SELECT * FROM (
               SELECT pid AS process, usename AS owner, application_name AS client,
-                extract(epoch FROM xact_start) * 1000 AS since
+                round(extract(epoch FROM xact_start) * 1000) AS since
               FROM pg_stat_activity WHERE xact_start IS NOT NULL AND backend_type = 'client backend' AND pid <> pg_backend_pid()
               UNION ALL
-              SELECT NULL, owner, gid, extract(epoch FROM prepared) * 1000 FROM pg_prepared_xacts) AS transactions
+              SELECT NULL, owner, gid, round(extract(epoch FROM prepared) * 1000) FROM pg_prepared_xacts) AS transactions
             ORDER BY since LIMIT 1
             """;
 
+    /** A shard has the name of its table and a number. Workers get the text, and have a search path of their own. */
     private static final String TABLES = """
-            SELECT relname AS name, n_live_tup AS live, n_dead_tup AS dead,
-              extract(epoch FROM greatest(last_vacuum, last_autovacuum)) * 1000 AS vacuumed
+            SELECT regexp_replace(relname, '_[0-9]+$', '') AS name, sum(n_live_tup) AS live, sum(n_dead_tup) AS dead,
+              round(extract(epoch FROM max(greatest(last_vacuum, last_autovacuum))) * 1000) AS vacuumed
             FROM pg_stat_user_tables
-            WHERE schemaname = current_schema() AND relname IN
-              ('delivery', 'payload', 'moved_delivery', 'fifo_delivery', 'fifo_message_group', 'publication', 'push')
-            ORDER BY name
+            WHERE schemaname = %s AND relname ~
+              '^(delivery|payload|moved_delivery|fifo_delivery|fifo_message_group|publication|push)(_[0-9]+)?$'
+            GROUP BY name
             """;
 
     private final JdbcClient jdbc;
+    private final CitusRepository citus;
+    private final Distribution distribution;
 
-    DatabaseStatistics(JdbcClient jdbc) {
+    DatabaseStatistics(JdbcClient jdbc, CitusRepository citus, Distribution distribution) {
         this.jdbc = jdbc;
+        this.citus = citus;
+        this.distribution = distribution;
+    }
+
+    /** The rows of a query from each worker that answers, by its host and port. None without Citus. */
+    private <T> Map<String, List<T>> onWorkers(String query, Class<T> row) {
+        if (!distribution.citus()) {
+            return Map.of();
+        }
+        return citus.askWorkers("SELECT coalesce(json_agg(found), '[]') FROM (" + query + ") AS found").stream()
+                .filter(Answer::success)
+                .collect(Collectors.toMap(
+                        Answer::worker,
+                        answer -> JsonMapper.shared().readerForListOf(row).readValue(answer.result())));
     }
 
     /** @param bytes what it takes on the disk */
@@ -59,7 +86,12 @@ public class DatabaseStatistics {
 
     /** The version of PostgreSQL and the size of the database. */
     public Version version() {
-        return jdbc.sql(VERSION).query(Version.class).single();
+        Version own = jdbc.sql(VERSION).query(Version.class).single();
+        long elsewhere = onWorkers(VERSION, Version.class).values().stream()
+                .flatMap(List::stream)
+                .mapToLong(Version::bytes)
+                .sum();
+        return new Version(own.version(), own.bytes() + elsewhere);
     }
 
     /**
@@ -82,6 +114,7 @@ public class DatabaseStatistics {
      * An open transaction.
      *
      * @param process the number of its process; null if it is prepared and needs none
+     * @param owner its user, followed by the Citus worker if it is on one
      * @param client the name of the program, or of the prepared transaction
      * @param since epoch milliseconds
      */
@@ -99,7 +132,12 @@ public class DatabaseStatistics {
 
     /** The transaction that has been open for longest. PostgreSQL keeps all rows that were deleted since it began. */
     public Optional<Transaction> oldestTransaction() {
-        return jdbc.sql(OLDEST_TRANSACTION).query(Transaction.class).optional();
+        List<Transaction> oldest = new ArrayList<>(
+                jdbc.sql(OLDEST_TRANSACTION).query(Transaction.class).list());
+        onWorkers(OLDEST_TRANSACTION, Transaction.class)
+                .forEach((worker, found) -> found.forEach(one -> oldest.add(
+                        new Transaction(one.process(), one.owner() + " on " + worker, one.client(), one.since()))));
+        return oldest.stream().min(Comparator.comparingLong(Transaction::since));
     }
 
     /**
@@ -113,6 +151,24 @@ public class DatabaseStatistics {
             String name, long live, long dead, @Nullable Long vacuumed) {}
 
     public List<Table> tables() {
-        return jdbc.sql(TABLES).query(Table.class).list();
+        String schema = jdbc.sql("SELECT quote_literal(current_schema())")
+                .query(String.class)
+                .single();
+        String query = TABLES.formatted(schema);
+        Map<String, Table> tables = new TreeMap<>();
+        Stream.concat(
+                        jdbc.sql(query).query(Table.class).list().stream(),
+                        onWorkers(query, Table.class).values().stream().flatMap(List::stream))
+                .forEach(table -> tables.merge(table.name(), table, DatabaseStatistics::sum));
+        return List.copyOf(tables.values());
+    }
+
+    private static Table sum(Table a, Table b) {
+        Long vacuumed = Stream.of(a, b)
+                .map(Table::vacuumed)
+                .filter(Objects::nonNull)
+                .max(Comparator.naturalOrder())
+                .orElse(null);
+        return new Table(a.name(), a.live() + b.live(), a.dead() + b.dead(), vacuumed);
     }
 }

@@ -3,6 +3,7 @@ package dev.polyqueue.platform.database;
 import dev.polyqueue.engine.database.Outage;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -14,6 +15,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 /**
  * Tracks outages of the database. The connection pool reports that an outage has begun. A trial message shows that it is
  * over, because there may be no requests that could: load balancers send none to a server that is not ready.
+ *
+ * <p>The workers of a Citus cluster have a status of their own, since an outage there stops only some of the queues.
  */
 public final class DatabaseStatus {
 
@@ -21,6 +24,7 @@ public final class DatabaseStatus {
     private static final long BETWEEN_WARNINGS = TimeUnit.MINUTES.toNanos(1);
 
     private final Consumer<Outage> trial;
+    private final @Nullable DatabaseStatus workers;
     private final LongSupplier nanoTime;
     private final Map<Outage, Long> warnings = new EnumMap<>(Outage.class);
     private volatile @Nullable Outage outage;
@@ -31,14 +35,16 @@ public final class DatabaseStatus {
 
     /**
      * @param trial is told the current outage, and throws unless messages can be stored
+     * @param workers null if this is the status of the workers
      * @param nanoTime like {@link System#nanoTime}
      */
-    DatabaseStatus(Consumer<Outage> trial, LongSupplier nanoTime) {
+    DatabaseStatus(Consumer<Outage> trial, @Nullable DatabaseStatus workers, LongSupplier nanoTime) {
+        this.workers = workers;
         this.trial = trial;
         this.nanoTime = nanoTime;
     }
 
-    /** The current outage, or null if there is none. */
+    /** The current outage of all queues, or null if there is none. */
     @Nullable
     Outage outage() {
         return outage;
@@ -47,12 +53,23 @@ public final class DatabaseStatus {
     /** Why messages cannot be stored, and what to do; null if they can. */
     public @Nullable String explanation() {
         Outage current = outage;
-        return current == null ? null : current.explanation();
+        if (current != null) {
+            return current.explanation();
+        }
+        return workers == null ? null : workers.explanation();
     }
 
-    /** Whether messages can be stored. */
+    /** Whether messages can be stored, in all queues. */
     public boolean isAvailable() {
-        return outage == null;
+        return outage == null && !hasFailedWorker();
+    }
+
+    boolean hasFailedWorker() {
+        return workers != null && !workers.isAvailable();
+    }
+
+    void workerFailed(Outage kind, Throwable failure) {
+        Objects.requireNonNull(workers).failed(kind, failure);
     }
 
     /** Warns at most once a minute of the same kind of outage, even if it ends and begins again in between. */
@@ -78,6 +95,13 @@ public final class DatabaseStatus {
      */
     @Scheduled(fixedDelay = 1_000, initialDelay = 1_000)
     public void check() {
+        checkOwn();
+        if (workers != null) {
+            workers.check();
+        }
+    }
+
+    private void checkOwn() {
         started = true;
         Outage current = outage;
         if (current == null) {
@@ -101,7 +125,7 @@ public final class DatabaseStatus {
             outage = null;
             if (warned) {
                 long seconds = TimeUnit.NANOSECONDS.toSeconds(nanoTime.getAsLong() - outageStart);
-                log.info("The database works again, after {} s", seconds);
+                log.info("{} again, after {} s", workers == null ? "All workers store messages" : "The database works", seconds);
             }
         }
     }

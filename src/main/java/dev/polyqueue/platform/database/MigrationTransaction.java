@@ -24,6 +24,7 @@ final class MigrationTransaction {
     // PostgreSQL has transaction_timeout from version 17 on.
     private static final String BEGIN = """
             SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
+            %2$s
             SET LOCAL statement_timeout = %1$d;
             SET LOCAL lock_timeout = 0;
             SET LOCAL application_name = 'polyqueue migration';
@@ -31,6 +32,7 @@ final class MigrationTransaction {
             SELECT set_config(name, '0', true) FROM pg_settings WHERE name = 'transaction_timeout'
             """;
 
+    private static final String ON_ALL_NODES = "SET LOCAL citus.propagate_set_commands = local;";
     private static final String END = "RESET search_path; RESET ROLE";
     private static final Set<String> IGNORED_CALLS = Set.of("commit", "setAutoCommit");
 
@@ -38,14 +40,16 @@ final class MigrationTransaction {
 
     /**
      * @param timeout for each statement, and for each pause between two
+     * @param citus whether the database has that extension
      * @param migration gets a data source whose connections all take part in the transaction
      */
-    static void run(Connection connection, Duration timeout, Consumer<DataSource> migration) throws SQLException {
+    static void run(Connection connection, Duration timeout, boolean citus, Consumer<DataSource> migration)
+            throws SQLException {
         connection.setNetworkTimeout(Runnable::run, (int) timeout.toMillis());
         DataSource dataSource = new SingleConnectionDataSource(connection, true);
         JdbcTemplate jdbc = new JdbcTemplate(dataSource);
         new TransactionTemplate(new DataSourceTransactionManager(dataSource)).executeWithoutResult(status -> {
-            jdbc.execute(String.format(Locale.ROOT, BEGIN, timeout.toMillis()));
+            jdbc.execute(String.format(Locale.ROOT, BEGIN, timeout.toMillis(), citus ? ON_ALL_NODES : ""));
             migration.accept(new SingleConnectionDataSource(withoutCommits(connection), true));
             jdbc.execute(END);
         });

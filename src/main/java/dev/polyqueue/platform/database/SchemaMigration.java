@@ -69,7 +69,7 @@ class SchemaMigration implements FlywayMigrationStrategy {
         HikariDataSource pool = DataSourceUnwrapper.unwrap(dataSource, HikariDataSource.class);
         try (Connection connection = (pool == null ? dataSource : pool).getConnection()) {
             boolean citus = Citus.isInstalled(connection);
-            MigrationTransaction.run(connection, TIMEOUT, transaction -> migrate(flyway, transaction, citus));
+            MigrationTransaction.run(connection, TIMEOUT, citus, transaction -> migrate(flyway, transaction, citus));
         } catch (FlywayException | SQLException | DataAccessException | TransactionException e) {
             throw new DatabaseFailure(explain(e), e);
         }

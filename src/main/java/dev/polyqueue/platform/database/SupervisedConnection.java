@@ -35,6 +35,8 @@ final class SupervisedConnection implements InvocationHandler {
     /** When the running call must be over, on the scale of {@link System#nanoTime}; null between calls. */
     private volatile @Nullable Long deadline;
 
+    private volatile long callStart;
+
     SupervisedConnection(
             Connection target,
             TransactionSettings settings,
@@ -53,6 +55,11 @@ final class SupervisedConnection implements InvocationHandler {
     boolean isOverdue() {
         Long until = deadline;
         return until != null && System.nanoTime() - until > 0;
+    }
+
+    /** Whether a call has been running for longer than this. */
+    boolean hasWaited(Duration time) {
+        return deadline != null && System.nanoTime() - callStart > time.toNanos();
     }
 
     /** Whether a call is running whose transaction has a longer timeout than the usual one. */
@@ -79,6 +86,9 @@ final class SupervisedConnection implements InvocationHandler {
             case "hashCode" -> System.identityHashCode(proxy);
             case "prepareStatement", "prepareCall", "createStatement" -> statement(method, arguments);
             case "commit", "rollback" -> {
+                if (settingsSent && method.getName().equals("commit")) {
+                    beforeCommit();
+                }
                 settingsSent &=
                         method.getParameterCount() > 0; // a rollback to a savepoint does not end the transaction
                 yield supervise(settings.statementTimeout(), () -> forward(target, method, arguments));
@@ -92,6 +102,15 @@ final class SupervisedConnection implements InvocationHandler {
             }
             default -> forward(target, method, arguments);
         };
+    }
+
+    private void beforeCommit() throws Throwable {
+        String sql = settings.beforeCommit();
+        if (sql != null && !target.isReadOnly()) {
+            try (PreparedStatement statement = target.prepareStatement(sql)) {
+                supervise(settings.statementTimeout(), statement::execute);
+            }
+        }
     }
 
     private Object statement(Method method, Object[] arguments) throws Throwable {
@@ -119,7 +138,8 @@ final class SupervisedConnection implements InvocationHandler {
     }
 
     private @Nullable Object supervise(Duration timeout, Call call) throws Throwable {
-        deadline = System.nanoTime() + timeout.toNanos() + GRACE.toNanos();
+        callStart = System.nanoTime();
+        deadline = callStart + timeout.toNanos() + GRACE.toNanos();
         try {
             return call.run();
         } finally {

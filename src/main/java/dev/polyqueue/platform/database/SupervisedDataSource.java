@@ -1,16 +1,19 @@
 package dev.polyqueue.platform.database;
 
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.HikariPoolMXBean;
 import com.zaxxer.hikari.SQLExceptionOverride;
 import dev.polyqueue.engine.database.Outage;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.springframework.beans.factory.SmartInitializingSingleton;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 import org.springframework.scheduling.support.TaskUtils;
@@ -22,24 +25,31 @@ import org.springframework.scheduling.support.TaskUtils;
  * database does not answer in time is aborted by a watchdog. The driver's socket timeout cannot do that, because it does not apply
  * to writes. Outages are reported to {@link DatabaseStatus}.
  */
-final class SupervisedDataSource extends DelegatingDataSource implements SmartInitializingSingleton {
+final class SupervisedDataSource extends DelegatingDataSource {
 
     private static final long CHECK_MILLIS = 200;
+    private static final Duration A_WHILE = Duration.ofSeconds(1);
 
-    private final TransactionSettings settings;
+    private final Supplier<TransactionSettings> settings;
     private final HikariDataSource pool;
     private final DatabaseStatus status;
+    private final boolean toWorkers;
     private final Set<SupervisedConnection> inUse = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService watchdog;
     private volatile boolean started;
 
-    /** @param pool not started yet */
-    SupervisedDataSource(HikariDataSource pool, TransactionSettings settings, DatabaseStatus status) {
+    /**
+     * @param pool not started yet
+     * @param toWorkers whether its connections lead to any node of a Citus cluster, so that one's failure is not that of all
+     */
+    SupervisedDataSource(
+            HikariDataSource pool, Supplier<TransactionSettings> settings, DatabaseStatus status, boolean toWorkers) {
         super(pool);
         this.settings = settings;
         this.pool = pool;
         this.status = status;
-        pool.setExceptionOverride(new StatementFailures(status));
+        this.toWorkers = toWorkers;
+        pool.setExceptionOverride(new StatementFailures(status, toWorkers));
         CustomizableThreadFactory threads = new CustomizableThreadFactory("database-watchdog-");
         threads.setDaemon(true);
         this.watchdog = Executors.newSingleThreadScheduledExecutor(threads);
@@ -52,7 +62,7 @@ final class SupervisedDataSource extends DelegatingDataSource implements SmartIn
 
     @Override
     public Connection getConnection() throws SQLException {
-        SupervisedConnection connection = new SupervisedConnection(borrow(), settings, started, inUse::remove);
+        SupervisedConnection connection = new SupervisedConnection(borrow(), settings.get(), started, inUse::remove);
         inUse.add(connection);
         return connection.proxy();
     }
@@ -71,12 +81,19 @@ final class SupervisedDataSource extends DelegatingDataSource implements SmartIn
 
     /** Replaces all connections, because what one of them has met probably applies to the others too. */
     void renewConnections() {
-        pool.getHikariPoolMXBean().softEvictConnections();
+        HikariPoolMXBean running = pool.getHikariPoolMXBean();
+        if (running != null) {
+            running.softEvictConnections();
+        }
     }
 
-    /** Until now, Hibernate had to read the catalog outside transactions, to validate the schema. */
-    @Override
-    public void afterSingletonsInstantiated() {
+    /** Replaces all connections, and makes the calls fail that have been running for a while. */
+    void abandonWaitingCalls() {
+        renewConnections();
+        abort(connection -> connection.hasWaited(A_WHILE));
+    }
+
+    void requireTransactions() {
         started = true;
     }
 
@@ -84,12 +101,18 @@ final class SupervisedDataSource extends DelegatingDataSource implements SmartIn
     private void abortSilent() {
         if (inUse.stream().anyMatch(SupervisedConnection::isOverdue)) {
             renewConnections();
-            status.failed(Outage.UNREACHABLE, new SQLException("A connection has gone silent", "08006"));
-            for (SupervisedConnection connection : inUse) {
-                if (connection.isOverdue() || connection.isInLongCall()) {
-                    inUse.remove(connection);
-                    connection.abort();
-                }
+            if (!toWorkers && !status.hasFailedWorker()) {
+                status.failed(Outage.UNREACHABLE, new SQLException("A connection has gone silent", "08006"));
+            }
+            abort(connection -> connection.isOverdue() || connection.isInLongCall());
+        }
+    }
+
+    private void abort(Predicate<SupervisedConnection> which) {
+        for (SupervisedConnection connection : inUse) {
+            if (which.test(connection)) {
+                inUse.remove(connection);
+                connection.abort();
             }
         }
     }
@@ -99,13 +122,22 @@ final class SupervisedDataSource extends DelegatingDataSource implements SmartIn
     }
 
     /** Hikari passes all failures of statements and commits to this listener. */
-    private record StatementFailures(DatabaseStatus status) implements SQLExceptionOverride {
+    private record StatementFailures(DatabaseStatus status, boolean toWorkers) implements SQLExceptionOverride {
 
         @java.lang.Override
         public Override adjudicate(SQLException failure) {
             Outage outage = Outage.of(failure);
             // one broken connection does not prove that the database is unreachable; a failed new connection does
-            if (outage != null && outage != Outage.UNREACHABLE) {
+            if (outage == null || outage == Outage.UNREACHABLE) {
+                return Override.CONTINUE_EVICT;
+            }
+            if (Outage.isOnOtherNode(failure)) {
+                status.workerFailed(outage, failure);
+                return Override.DO_NOT_EVICT; // the error code is that of a broken connection, but not of this one
+            }
+            if (toWorkers) {
+                status.workerFailed(outage, failure);
+            } else {
                 status.failed(outage, failure);
             }
             return Override.CONTINUE_EVICT;

@@ -1,10 +1,12 @@
 package dev.polyqueue.platform.database;
 
+import dev.polyqueue.engine.database.AnyNode;
 import dev.polyqueue.engine.database.DatabaseTimeouts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What every transaction sets for itself, so that no default of the database or the role changes its behaviour, and nothing stays
@@ -35,17 +37,34 @@ final class TransactionSettings {
             new Setting("enable_material", "off"),
             new Setting("jit", "off"));
 
+    /**
+     * Citus commits in one phase if only one worker has written, even if the coordinator has changed ordinary tables too. A crash could
+     * then keep one half. Any write to a table that Citus manages on the coordinator makes it use two.
+     */
+    private static final String IN_TWO_PHASES = """
+            DO $$ BEGIN
+              IF pg_current_xact_id_if_assigned() IS NOT NULL AND to_regclass('coordinator_write') IS NOT NULL THEN
+                DELETE FROM coordinator_write;
+              END IF;
+            END $$""";
+
+    /** A busy node may need so long for a new connection. */
+    private static final Duration MIN_CONNECT_TIMEOUT = Duration.ofSeconds(2);
+
     private record Setting(String name, Object value) {}
 
     private final String sql;
     private final int statements;
+    private final @Nullable String beforeCommit;
     private final Duration statementTimeout;
 
     /**
      * @param everywhere for all nodes of a Citus cluster, which passes on {@code SET LOCAL} but not {@code set_config}
      * @param here for the node that the connection leads to
      */
-    private TransactionSettings(DatabaseTimeouts timeouts, List<Setting> everywhere, List<Setting> here) {
+    private TransactionSettings(
+            DatabaseTimeouts timeouts, List<Setting> everywhere, List<Setting> here, @Nullable String beforeCommit) {
+        this.beforeCommit = beforeCommit;
         List<String> all = new ArrayList<>(List.of(ISOLATION));
         everywhere.forEach(setting -> all.add("SET LOCAL " + setting.name() + " = '" + setting.value() + "'"));
         StringBuilder select = new StringBuilder(SELECT);
@@ -69,17 +88,32 @@ final class TransactionSettings {
         List<Setting> here = new ArrayList<>(PLANNER);
         here.add(new Setting("lock_timeout", timeouts.lock().toMillis()));
         here.add(new Setting("plan_cache_mode", "force_generic_plan"));
-        return new TransactionSettings(timeouts, List.of(), here);
+        return new TransactionSettings(timeouts, List.of(), here, null);
     }
 
     /**
-     * For a node of a Citus cluster. That node enforces the timeouts of statements and of a silent server. The other nodes are idle
+     * For the transactions of {@link AnyNode}, which are short.
+     *
+     * @param version the major version of PostgreSQL
+     */
+    static TransactionSettings anyNode(DatabaseTimeouts timeouts, int version) {
+        return citus(timeouts, timeouts.request(), version, null);
+    }
+
+    /** For all other transactions on Citus. */
+    static TransactionSettings coordinator(DatabaseTimeouts timeouts, int version) {
+        Duration longest = timeouts.request().plusSeconds(DatabaseTimeouts.WHOLE_QUEUE_SECONDS);
+        return citus(timeouts, longest, version, IN_TWO_PHASES);
+    }
+
+    /**
+     * The node that the connection leads to enforces the timeouts of statements and of a silent server. The other nodes are idle
      * while a transaction works elsewhere, so theirs only free the locks of a node that has gone silent.
      *
      * @param longest how long a transaction may take
-     * @param version the major version of PostgreSQL
      */
-    static TransactionSettings citus(DatabaseTimeouts timeouts, Duration longest, int version) {
+    private static TransactionSettings citus(
+            DatabaseTimeouts timeouts, Duration longest, int version, @Nullable String beforeCommit) {
         long silentNode = longest.plus(timeouts.idleTransaction()).toMillis();
         List<Setting> everywhere = new ArrayList<>(List.of(
                 new Setting("citus.propagate_set_commands", "local"),
@@ -95,8 +129,11 @@ final class TransactionSettings {
         // ours, their number is known.
         List<Setting> here = List.of(
                 new Setting("plan_cache_mode", "force_custom_plan"),
-                new Setting("citus.max_adaptive_executor_pool_size", 1));
-        return new TransactionSettings(timeouts, everywhere, here);
+                new Setting("citus.max_adaptive_executor_pool_size", 1),
+                new Setting(
+                        "citus.node_connection_timeout",
+                        Math.max(MIN_CONNECT_TIMEOUT.toMillis(), timeouts.request().toMillis() / 5)));
+        return new TransactionSettings(timeouts, everywhere, here, beforeCommit);
     }
 
     /** The statements. Their only parameter is the statement timeout in milliseconds, as a text. */
@@ -107,6 +144,12 @@ final class TransactionSettings {
     /** The number of statements in {@link #sql}, each of which has a result. */
     int statements() {
         return statements;
+    }
+
+    /** The last statement of a transaction that may have written; null if there is none. */
+    @Nullable
+    String beforeCommit() {
+        return beforeCommit;
     }
 
     /** For transactions that declare no timeout of their own. */

@@ -86,6 +86,8 @@ public record PolyqueueSettings(
      *     postgres://user:password@host:5432/name}
      * @param user the database user, if the URL does not contain it
      * @param password the password of that user, if the URL does not contain it
+     * @param nodes on Citus, the nodes to which sends, receives and deletions go, such as {@code worker-1:5432,worker-2:5432}. Each
+     *     connection chooses one that responds. If empty, all goes through the coordinator in the URL
      * @param patience how long to wait at startup for a database that does not respond
      * @param timeout how long a request waits for the database. A connection that stays silent for longer is replaced
      * @param idleTransactionTimeout how long a server that freezes in the middle of a transaction keeps its locks
@@ -96,6 +98,7 @@ public record PolyqueueSettings(
             @Nullable String url,
             @Nullable String user,
             @Nullable String password,
+            @DefaultValue List<String> nodes,
 
             @Name("wait") @DefaultValue("60s") @DurationMin(message = "must not be negative")
             Duration patience,
@@ -114,11 +117,12 @@ public record PolyqueueSettings(
             @Max(value = 4, message = "must be at most {value}")
             int writers) {
 
-        /** Refuses a user or a password without the URL of a database. */
+        /** Refuses a user, a password or nodes without the URL of a database. */
         public Database {
             if (!StringUtils.hasText(url)) {
                 refuseWithoutUrl("user", user);
                 refuseWithoutUrl("password", password);
+                refuseWithoutUrl("nodes", String.join(",", nodes));
             }
         }
 

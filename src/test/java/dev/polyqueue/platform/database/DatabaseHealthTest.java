@@ -16,7 +16,7 @@ class DatabaseHealthTest {
     void onlyAFewChecksWaitForAStalledDatabase() {
         CompletableFuture<Void> stalled = new CompletableFuture<>();
         DatabaseHealth health =
-                new DatabaseHealth(() -> stalled, new DatabaseStatus(outage -> {}, () -> 0), Duration.ofHours(1));
+                new DatabaseHealth(() -> stalled, new DatabaseStatus(outage -> {}, null, () -> 0), Duration.ofHours(1));
         List<Thread> checks =
                 Stream.generate(() -> new Thread(health::health)).limit(20).toList();
         try {

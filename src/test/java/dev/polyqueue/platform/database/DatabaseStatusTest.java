@@ -25,7 +25,8 @@ class DatabaseStatusTest {
     private @Nullable SQLException trial;
     private boolean requestsFail;
     private long now = TimeUnit.HOURS.toNanos(1);
-    private final DatabaseStatus status = new DatabaseStatus(outage -> store(), () -> now);
+    private final DatabaseStatus status = 
+            new DatabaseStatus(outage -> store(), new DatabaseStatus(outage -> {}, null, () -> now), () -> now);
 
     @BeforeEach
     void startChecking() {

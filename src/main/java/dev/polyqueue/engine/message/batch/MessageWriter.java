@@ -3,6 +3,7 @@ package dev.polyqueue.engine.message.batch;
 import dev.polyqueue.engine.EngineException.Overloaded;
 import dev.polyqueue.engine.database.BatchExecutor;
 import dev.polyqueue.engine.database.DatabaseTimeouts;
+import dev.polyqueue.engine.database.Distribution;
 import dev.polyqueue.engine.message.Claim;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageObserver;
@@ -42,11 +43,17 @@ public class MessageWriter implements MeterBinder, AutoCloseable {
             MemoryBudget memory,
             MessageObserver observer,
             DatabaseTimeouts timeouts,
+            Distribution distribution,
             @Value("${polyqueue.database.writers:1}") int writers) {
         this.standard = standard;
         this.memory = memory;
         this.observer = observer;
-        this.executor = new BatchExecutor<>("writer", writers, timeouts, service::execute);
+        this.executor = new BatchExecutor<>(
+                "writer",
+                writers,
+                timeouts,
+                distribution::isReachable,
+                batch -> distribution.onAnyNode(() -> service.execute(batch)));
     }
 
     <T> CompletableFuture<T> submit(MessageJob<T> job) {

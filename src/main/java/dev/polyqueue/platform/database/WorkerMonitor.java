@@ -1,0 +1,89 @@
+package dev.polyqueue.platform.database;
+
+import dev.polyqueue.engine.database.Distribution;
+import dev.polyqueue.engine.database.Outage;
+import dev.polyqueue.engine.database.Transactions;
+import dev.polyqueue.platform.database.CitusRepository.Answer;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+/**
+ * Notices when the database gets Citus, and from then on which of its workers do not answer. Requests for their queues then fail at
+ * once, and do not hold up the batches of the other queues.
+ */
+@Component
+class WorkerMonitor {
+
+    private static final Logger log = LoggerFactory.getLogger(WorkerMonitor.class);
+
+    private final JdbcClient jdbc;
+    private final CitusRepository citus;
+    private final Transactions transactions;
+    private final Distribution distribution;
+    private final DatabaseMaintenance maintenance;
+    private final DatabaseStatus status;
+    private final PoolSupervisor pools;
+    private volatile List<Answer> unreachable = List.of();
+
+    WorkerMonitor(
+            JdbcClient jdbc,
+            CitusRepository citus,
+            Transactions transactions,
+            Distribution distribution,
+            DatabaseMaintenance maintenance,
+            DatabaseStatus status,
+            PoolSupervisor pools) {
+        this.jdbc = jdbc;
+        this.citus = citus;
+        this.transactions = transactions;
+        this.distribution = distribution;
+        this.maintenance = maintenance;
+        this.status = status;
+        this.pools = pools;
+    }
+
+    @Scheduled(fixedDelay = 2_000, initialDelay = 2_000)
+    void check() {
+        if (distribution.citus()) {
+            checkWorkers();
+        } else if (transactions.call(() -> Citus.isInstalled(jdbc))) {
+            distribution.switchToCitus();
+            log.info("The database has got the extension citus. The next server that starts distributes the tables");
+        }
+    }
+
+    private void checkWorkers() {
+        List<Answer> failed = maintenance.endFrozenTransactionsOnWorkers().stream()
+                .filter(answer -> !answer.success())
+                .toList();
+        List<String> workers = failed.stream().map(Answer::worker).toList();
+        Set<Long> ids = failed.isEmpty()
+                ? Set.of()
+                : transactions.call(() -> citus.areTablesDistributed() ? citus.storedOn(workers) : Set.of());
+        boolean more = !unreachable.stream().map(Answer::worker).toList().containsAll(workers);
+        distribution.setUnreachable(ids);
+        unreachable = failed;
+        if (more) {
+            pools.abandonWaitingCalls();
+        }
+        if (!failed.isEmpty()) {
+            status.workerFailed(Outage.WORKER_UNREACHABLE, new SQLException(failed.get(0).result()));
+        }
+    }
+
+    /** Throws unless each worker can store messages. */
+    void tryWorkers() {
+        List<Answer> failed = unreachable;
+        if (!failed.isEmpty()) {
+            throw new IllegalStateException(
+                    new SQLException("connection to the remote node " + failed.get(0).worker() + " failed"));
+        }
+        maintenance.tryToStoreOnEachNode();
+    }
+}
