@@ -20,15 +20,22 @@ class DatabaseMaintenance {
 
     private static final Logger log = LoggerFactory.getLogger(DatabaseMaintenance.class);
 
-    // A role may end its own sessions. Only transactions that have written or locked rows have a transaction ID, but on Citus
-    // not if those rows are on other nodes. Workers get the text, so it has no parameters.
+    // A role may end its own sessions. Workers get the text, so it has no parameters.
     private static final String END_FROZEN = """
             SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity
             WHERE datname = current_database() AND usename = session_user
-              AND application_name = %s AND %s IS NOT NULL
-              AND wait_event IN ('ClientRead', 'ClientWrite')
-              AND state_change < clock_timestamp() - %d * interval '1 millisecond'
+              AND CASE WHEN application_name = %s AND wait_event IN ('ClientRead', 'ClientWrite')
+                  AND xact_start IS NOT NULL AND state_change < clock_timestamp() - %d * interval '1 millisecond'
+                THEN %s END
             """;
+
+    /** Only transactions that have written or locked rows have a transaction ID. */
+    private static final String HOLDS_LOCKS = "backend_xid IS NOT NULL";
+
+    /** On Citus, the rows may be on other nodes, and waiting for one of those is reported as waiting for the client. */
+    private static final String WAITS_FOR_NO_NODE = """
+            pid <> ALL (ARRAY(
+              SELECT citus_pid_for_gpid(global_pid) FROM citus_stat_activity WHERE is_worker_query AND state = 'active'))""";
 
     private static final String OWN_NAME = "current_setting('application_name')";
 
@@ -76,8 +83,8 @@ class DatabaseMaintenance {
                 Locale.ROOT,
                 END_FROZEN,
                 applicationName,
-                distribution.citus() ? "xact_start" : "backend_xid",
-                timeouts.idleTransaction().toMillis());
+                timeouts.idleTransaction().toMillis(),
+                distribution.citus() ? WAITS_FOR_NO_NODE : HOLDS_LOCKS);
     }
 
     private static void logEnded(long sessions) {
