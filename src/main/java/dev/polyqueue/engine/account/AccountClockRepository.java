@@ -2,6 +2,8 @@ package dev.polyqueue.engine.account;
 
 import static dev.polyqueue.engine.database.SqlArrays.ints;
 
+import dev.polyqueue.engine.database.Shard;
+import dev.polyqueue.engine.database.Shards;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
@@ -24,59 +26,64 @@ class AccountClockRepository {
     private static final String REMOVE =
             "DELETE FROM account_clock WHERE account = :account RETURNING account, lead_ms, frozen_at";
 
-    private static final String CONSUMER_GROUPS = """
-            SELECT consumer_group_id FROM consumer_group
-            WHERE queue_id IN (SELECT id FROM queue WHERE account = :account)
-            """;
-
-    // A deadline keeps the time that was left, and one that had passed stays passed. The time of a delivery is part of
-    // its
-    // key, so moved_delivery tells receipts where it is now. Message groups are locked in the same order as everywhere
-    // else.
+    // A deadline keeps the time that was left, and one that had passed stays passed. The time of a delivery is part of its key, so
+    // moved_delivery tells receipts where it is now. Message groups are locked in the same order as everywhere else.
     private static final String MOVE_BACK = """
             WITH moved AS (
               UPDATE delivery
               SET visible_at = greatest(visible_at - :lead, least(visible_at, :now)), sent_at = least(sent_at, :now),
                   first_received_at = CASE WHEN first_received_at > :now THEN :now ELSE first_received_at END
-              WHERE consumer_group_id = ANY (:consumerGroups::int4[]) AND (visible_at > :now OR sent_at > :now)
-              RETURNING consumer_group_id, id, bucket, visible_at, receive_count)
-            INSERT INTO moved_delivery (consumer_group_id, id, bucket, visible_at)
-            SELECT consumer_group_id, id, bucket, visible_at FROM moved WHERE receive_count > 0
-            ON CONFLICT (consumer_group_id, id) DO UPDATE SET bucket = EXCLUDED.bucket, visible_at = EXCLUDED.visible_at;
+              WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+                AND consumer_group_id = ANY (:consumerGroups::int4[]) AND (visible_at > :now OR sent_at > :now)
+              RETURNING queue_id, consumer_group_id, id, bucket, visible_at, receive_count)
+            INSERT INTO moved_delivery (queue_id, consumer_group_id, id, bucket, visible_at)
+            SELECT queue_id, consumer_group_id, id, bucket, visible_at FROM moved WHERE receive_count > 0
+            ON CONFLICT (consumer_group_id, id, queue_id) DO UPDATE SET bucket = EXCLUDED.bucket, visible_at = EXCLUDED.visible_at;
 
             WITH locked AS MATERIALIZED (
               SELECT consumer_group_id, message_group FROM fifo_message_group
-              WHERE consumer_group_id = ANY (:consumerGroups::int4[]) AND ready_at < 9000000000000000000
+              WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+                AND consumer_group_id = ANY (:consumerGroups::int4[]) AND ready_at < 9000000000000000000
               ORDER BY consumer_group_id, message_group FOR UPDATE)
             UPDATE fifo_message_group
             SET version = version + 1, ready_at = greatest(ready_at - :lead, least(ready_at, :now))
-            WHERE (consumer_group_id, message_group) IN (TABLE locked) AND ready_at < 9000000000000000000;
+            WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+              AND (consumer_group_id, message_group) IN (TABLE locked) AND ready_at < 9000000000000000000;
 
             UPDATE fifo_delivery
             SET visible_at = greatest(visible_at - :lead, least(visible_at, :now)), sent_at = least(sent_at, :now),
                 first_received_at = CASE WHEN first_received_at > :now THEN :now ELSE first_received_at END
-            WHERE consumer_group_id = ANY (:consumerGroups::int4[]) AND (visible_at > :now OR sent_at > :now);
+            WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+              AND consumer_group_id = ANY (:consumerGroups::int4[]) AND (visible_at > :now OR sent_at > :now);
 
             UPDATE fifo_deduplication SET expires_at = greatest(expires_at - :lead, :now)
-            WHERE consumer_group_id = ANY (:consumerGroups::int4[]) AND expires_at > :now;
+            WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+              AND consumer_group_id = ANY (:consumerGroups::int4[]) AND expires_at > :now;
 
-            DELETE FROM receive_attempt WHERE consumer_group_id = ANY (:consumerGroups::int4[]);
+            DELETE FROM receive_attempt WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+              AND consumer_group_id = ANY (:consumerGroups::int4[])
+            """;
 
+    private static final String MOVE_PUSHES_BACK = """
             UPDATE push SET due_at = greatest(due_at - :lead, :now)
-            WHERE topic_id IN (SELECT id FROM topic WHERE account = :account) AND due_at > :now;
+            WHERE topic_id = :topicId AND due_at > :now;
 
             UPDATE publication SET published_at = least(published_at, :now), expires_at = greatest(expires_at - :lead, :now)
-            WHERE topic_id IN (SELECT id FROM topic WHERE account = :account) AND expires_at > :now;
+            WHERE topic_id = :topicId AND expires_at > :now
+            """;
 
+    private static final String MOVE_WORK_REQUESTS_BACK = """
             UPDATE work_request
             SET accepted_at = least(accepted_at, to_timestamp(:now / 1000.0)), finished_at = to_timestamp(:now / 1000.0)
             WHERE account = :account AND finished_at > to_timestamp(:now / 1000.0)
             """;
 
     private final JdbcClient jdbc;
+    private final Shards shards;
 
-    AccountClockRepository(JdbcClient jdbc) {
+    AccountClockRepository(JdbcClient jdbc, Shards shards) {
         this.jdbc = jdbc;
+        this.shards = shards;
     }
 
     void save(SavedClock clock) {
@@ -105,15 +112,27 @@ class AccountClockRepository {
      * @param leadMillis how far it has gone back
      */
     void moveBack(String account, long now, long leadMillis) {
-        List<Integer> consumerGroups = jdbc.sql(CONSUMER_GROUPS)
+        for (Shard<AccountConsumerGroup> shard :
+                shards.split(AccountConsumerGroup.of(jdbc, account), AccountConsumerGroup::queueId)) {
+            shard.sql(jdbc, MOVE_BACK)
+                    .param("consumerGroups", ints(shard.rows(), AccountConsumerGroup::id))
+                    .param("now", now)
+                    .param("lead", leadMillis)
+                    .update();
+        }
+        for (long topicId : jdbc.sql(AccountRepository.TOPICS)
                 .param("account", account)
-                .query((row, n) -> row.getInt(1))
-                .list();
-        jdbc.sql(MOVE_BACK)
+                .query((row, n) -> row.getLong(1))
+                .list()) {
+            jdbc.sql(MOVE_PUSHES_BACK)
+                    .param("topicId", topicId)
+                    .param("now", now)
+                    .param("lead", leadMillis)
+                    .update();
+        }
+        jdbc.sql(MOVE_WORK_REQUESTS_BACK)
                 .param("account", account)
-                .param("consumerGroups", ints(consumerGroups, id -> id))
                 .param("now", now)
-                .param("lead", leadMillis)
                 .update();
     }
 

@@ -4,6 +4,9 @@ import static dev.polyqueue.engine.database.SqlArrays.ints;
 import static dev.polyqueue.engine.database.SqlArrays.longs;
 import static dev.polyqueue.engine.database.SqlArrays.texts;
 
+import dev.polyqueue.engine.database.Shard;
+import dev.polyqueue.engine.database.Shards;
+import dev.polyqueue.engine.queue.ActiveConsumerGroupRepository;
 import dev.polyqueue.engine.time.Clocks;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -17,7 +20,7 @@ import org.springframework.stereotype.Repository;
 
 /**
  * Deletes, keeps and restores everything that an account owns. In SQL, because it copies whole tables of rows. A snapshot consists of the definitions of queues and topics in {@code snapshot}, and of
- * copies of the messages in consumer groups of their own.
+ * copies of the messages in consumer groups of their own. The caller activates the queues that a purge or a restore leaves.
  */
 @Repository
 class AccountRepository {
@@ -48,14 +51,17 @@ class AccountRepository {
 
     private static final String BULK_TASKS = "DELETE FROM bulk_task WHERE account = :account";
 
+    static final String TOPICS = "SELECT id FROM topic WHERE account = :account ORDER BY id";
+
     /** One statement, so that a message that is published meanwhile stays or goes with all its pushes. */
     private static final String DISCARD_PUSHES = """
-            WITH pushes AS (DELETE FROM push WHERE topic_id IN (SELECT id FROM topic WHERE account = :account))
-            DELETE FROM publication WHERE topic_id IN (SELECT id FROM topic WHERE account = :account)
+            WITH pushes AS (DELETE FROM push WHERE topic_id = :topicId)
+            DELETE FROM publication WHERE topic_id = :topicId
             """;
 
+    private static final String DELETE_QUEUES = "DELETE FROM queue WHERE account = :account RETURNING id";
+
     private static final String DELETE_REST = """
-            DELETE FROM queue WHERE account = :account;
             DELETE FROM work_request WHERE account = :account;
             DELETE FROM account_attributes WHERE account = :account
             """;
@@ -76,7 +82,7 @@ class AccountRepository {
             """;
 
     private static final String COPIES = """
-            SELECT copy.queue_id, copy.source, copy.consumer_group_id FROM snapshot
+            SELECT copy.queue_id, copy.source, copy.queue_id, copy.consumer_group_id FROM snapshot
             CROSS JOIN LATERAL jsonb_array_elements(snapshot.queues) AS kept(queue)
             CROSS JOIN LATERAL jsonb_to_recordset(kept.queue -> 'consumer_groups')
                        AS copy(queue_id int8, source int4, consumer_group_id int4)
@@ -103,6 +109,7 @@ class AccountRepository {
               SELECT kept.dialect, kept.region, kept.name FROM snapshot
               CROSS JOIN LATERAL jsonb_populate_recordset(NULL::queue, snapshot.queues) AS kept
               WHERE snapshot.account = :account AND snapshot.name = :name)
+            RETURNING id
             """;
 
     /** A queue that exists keeps its ID, so that receivers on other nodes recognize it. */
@@ -141,7 +148,7 @@ class AccountRepository {
               SELECT current_queue_id, name, new_id, dead_letters_of, enabled, filter, max_receive_count,
                 attributes, tags, created_at, modified_at
               FROM kept)
-            SELECT current_queue_id, consumer_group_id, new_id FROM kept
+            SELECT queue_id, consumer_group_id, current_queue_id, new_id FROM kept
             """;
 
     private static final String RESTORE_TOPICS = """
@@ -177,9 +184,9 @@ class AccountRepository {
               RETURNING queues),
             discarded AS (
               INSERT INTO discarded_consumer_group (consumer_group_id, queue_id, since)
-              SELECT copy.consumer_group_id, 0, :since FROM removed
+              SELECT copy.consumer_group_id, copy.queue_id, :since FROM removed
               CROSS JOIN LATERAL jsonb_array_elements(removed.queues) AS kept(queue)
-              CROSS JOIN LATERAL jsonb_to_recordset(kept.queue -> 'consumer_groups') AS copy(consumer_group_id int4))
+              CROSS JOIN LATERAL jsonb_to_recordset(kept.queue -> 'consumer_groups') AS copy(queue_id int8, consumer_group_id int4))
             SELECT count(*) FROM removed
             """;
 
@@ -189,40 +196,63 @@ class AccountRepository {
      */
     private static final long NEVER = 9_000_000_000_000_000_000L;
 
-    // One statement, so that it sees everything at the same moment. The copies contain their bodies, even if the
-    // originals share them with other consumer groups.
+    // Reads all four tables in one query, so that it sees them at the same moment also on Citus, which runs each part of a WITH by
+    // itself. The copies contain their bodies, even if the originals share them with other consumer groups.
     private static final String COPY = """
-            WITH copy AS MATERIALIZED (
-              SELECT * FROM unnest(:queueId::int8[], :source::int4[], :target::int4[]) AS copy(queue_id, source, target)),
+            WITH original AS MATERIALIZED (
+              SELECT copy.target_queue_id, copy.target, kept.*
+              FROM unnest(:sourceQueueId::int8[], :source::int4[], :targetQueueId::int8[], :target::int4[])
+                   AS copy(source_queue_id, source, target_queue_id, target)
+              CROSS JOIN LATERAL (
+                SELECT 'delivery' AS kind, visible_at + :shift AS time, id, sent_at + :shift AS sent_at,
+                       first_received_at + :shift AS first_received_at, bucket, receive_count, previous_receives, source,
+                       channel AS name, NULL::text AS deduplication, message_group_hash AS number, NULL::int8 AS last_sequence,
+                       coalesce(delivery.attributes, shared.attributes) AS attributes, coalesce(delivery.body, shared.body) AS body
+                FROM delivery LEFT JOIN LATERAL (
+                  SELECT attributes, body FROM payload
+                  WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+                    AND delivery.body IS NULL AND queue_id = copy.source_queue_id AND id = delivery.id LIMIT 1) AS shared ON true
+                WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND consumer_group_id = copy.source
+                UNION ALL
+                SELECT 'fifo_delivery', visible_at + :shift, id, sent_at + :shift, first_received_at + :shift, NULL, receive_count,
+                       previous_receives, source, message_group, NULL, sequence, NULL, attributes, body
+                FROM fifo_delivery WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND consumer_group_id = copy.source
+                UNION ALL
+                SELECT 'fifo_message_group', ready_at + :shift, version, NULL, NULL, NULL, NULL,
+                       NULL, NULL, message_group, NULL, first_sequence, last_sequence, NULL, NULL
+                FROM fifo_message_group WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND consumer_group_id = copy.source
+                  AND ready_at < 9000000000000000000
+                UNION ALL
+                SELECT 'fifo_deduplication', expires_at + :expiryShift, id, NULL, NULL, NULL, NULL,
+                       NULL, NULL, scope, deduplication, sequence, NULL, NULL, NULL
+                FROM fifo_deduplication WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND consumer_group_id = copy.source
+                OFFSET 0) AS kept),
             standard AS (
-              INSERT INTO delivery (visible_at, id, sent_at, first_received_at, consumer_group_id, bucket, receive_count,
+              INSERT INTO delivery (queue_id, consumer_group_id, visible_at, id, sent_at, first_received_at, bucket, receive_count,
                                     previous_receives, source, channel, message_group_hash, attributes, body)
-              SELECT delivery.visible_at + :shift, delivery.id, delivery.sent_at + :shift,
-                     delivery.first_received_at + :shift, copy.target, delivery.bucket, delivery.receive_count,
-                     delivery.previous_receives, delivery.source, delivery.channel, delivery.message_group_hash,
-                     coalesce(delivery.attributes, payload.attributes), coalesce(delivery.body, payload.body)
-              FROM copy JOIN delivery ON delivery.consumer_group_id = copy.source
-              LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = copy.queue_id AND payload.id = delivery.id
-              RETURNING 1),
+              SELECT target_queue_id, target, time, id, sent_at, first_received_at, bucket, receive_count,
+                     previous_receives, source, name, number, attributes, body
+              FROM original WHERE kind = 'delivery'),
             fifo AS (
-              INSERT INTO fifo_delivery (sequence, visible_at, id, sent_at, first_received_at, consumer_group_id, receive_count,
-                                         previous_receives, message_group, source, attributes, body)
-              SELECT message.sequence, message.visible_at + :shift, message.id, message.sent_at + :shift,
-                     message.first_received_at + :shift, copy.target, message.receive_count, message.previous_receives,
-                     message.message_group, message.source, message.attributes, message.body
-              FROM copy JOIN fifo_delivery AS message ON message.consumer_group_id = copy.source
-              RETURNING 1),
+              INSERT INTO fifo_delivery (queue_id, consumer_group_id, visible_at, id, sent_at, first_received_at, receive_count,
+                                         previous_receives, source, message_group, sequence, attributes, body)
+              SELECT target_queue_id, target, time, id, sent_at, first_received_at, receive_count,
+                     previous_receives, source, name, number, attributes, body
+              FROM original WHERE kind = 'fifo_delivery'),
             message_groups AS (
-              INSERT INTO fifo_message_group (version, ready_at, first_sequence, consumer_group_id, message_group, last_sequence)
-              SELECT fifo_message_group.version, fifo_message_group.ready_at + :shift, fifo_message_group.first_sequence, copy.target,
-                     fifo_message_group.message_group, fifo_message_group.last_sequence
-              FROM copy JOIN fifo_message_group ON fifo_message_group.consumer_group_id = copy.source
-              WHERE fifo_message_group.ready_at < 9000000000000000000),
+              INSERT INTO fifo_message_group (queue_id, consumer_group_id, ready_at, version, message_group, first_sequence, last_sequence)
+              SELECT target_queue_id, target, time, id, name, number, last_sequence FROM original WHERE kind = 'fifo_message_group'),
             deduplication AS (
-              INSERT INTO fifo_deduplication (expires_at, id, sequence, consumer_group_id, scope, deduplication)
-              SELECT used.expires_at + :expiryShift, used.id, used.sequence, copy.target, used.scope, used.deduplication
-              FROM copy JOIN fifo_deduplication AS used ON used.consumer_group_id = copy.source)
-            SELECT (SELECT count(*) FROM standard) + (SELECT count(*) FROM fifo)
+              INSERT INTO fifo_deduplication (queue_id, consumer_group_id, expires_at, id, scope, deduplication, sequence)
+              SELECT target_queue_id, target, time, id, name, deduplication, number FROM original WHERE kind = 'fifo_deduplication')
+            SELECT count(*) FROM original WHERE kind IN ('delivery', 'fifo_delivery')
+            """;
+
+    /** Stops redrives and dead letters, which lock the consumer groups that they move messages to. */
+    private static final String LOCK_CONSUMER_GROUPS = """
+            SELECT 1 FROM active_consumer_group
+            WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND queue_id = ANY (:queueIds::int8[])
+            ORDER BY consumer_group_id FOR UPDATE
             """;
 
     /** Identifies a snapshot. */
@@ -236,23 +266,23 @@ class AccountRepository {
     /** A snapshot and when it was taken, by the clock of the account. */
     private record Taken(Snapshot snapshot, long at) {}
 
-    /**
-     * A consumer group and the group that gets copies of its messages.
-     *
-     * @param queueId the queue of the source
-     */
-    private record Copy(long queueId, int source, int target) {
+    /** A consumer group and the group that gets copies of its messages. Those in a snapshot are with the queue that they come from. */
+    private record Copy(long sourceQueueId, int source, long targetQueueId, int target) {
 
         private static Copy of(ResultSet row) throws SQLException {
-            return new Copy(row.getLong(1), row.getInt(2), row.getInt(3));
+            return new Copy(row.getLong(1), row.getInt(2), row.getLong(3), row.getInt(4));
         }
     }
 
     private final JdbcClient jdbc;
+    private final Shards shards;
+    private final ActiveConsumerGroupRepository active;
     private final Clocks clocks;
 
-    AccountRepository(JdbcClient jdbc, Clocks clocks) {
+    AccountRepository(JdbcClient jdbc, Shards shards, ActiveConsumerGroupRepository active, Clocks clocks) {
         this.jdbc = jdbc;
+        this.shards = shards;
+        this.active = active;
         this.clocks = clocks;
     }
 
@@ -261,6 +291,7 @@ class AccountRepository {
         long since = clocks.service().now();
         discardPushes(account);
         empty(account, since);
+        deactivate(jdbc.sql(DELETE_QUEUES).param("account", account));
         jdbc.sql(DELETE_REST).param("account", account).update();
         remove(account, null, Long.MAX_VALUE, since);
     }
@@ -278,7 +309,11 @@ class AccountRepository {
 
     /** Deletes the messages of topics that are still to be pushed. */
     void discardPushes(String account) {
-        jdbc.sql(DISCARD_PUSHES).param("account", account).update();
+        jdbc.sql(TOPICS)
+                .param("account", account)
+                .query((row, n) -> row.getLong(1))
+                .list()
+                .forEach(id -> jdbc.sql(DISCARD_PUSHES).param("topicId", id).update());
     }
 
     /** Deletes all messages, consumer groups, topics and move tasks. The queues remain, locked until the end of the transaction. */
@@ -299,7 +334,10 @@ class AccountRepository {
         long realNow = clocks.service().now();
         remove(account, name, Long.MAX_VALUE, realNow);
         key.on(jdbc, KEEP).param("now", now).param("usedAt", realNow).update();
-        List<Copy> copies = key.on(jdbc, COPIES).query((row, n) -> Copy.of(row)).list();
+        List<Shard<Copy>> copies = copies(key.on(jdbc, COPIES));
+        if (copies.size() > 1) { // shards are read one after another, and no message may move between them meanwhile
+            copies.forEach(shard -> shard.sql(jdbc, LOCK_CONSUMER_GROUPS).query(row -> {}));
+        }
         return key.on(jdbc, SET_MESSAGES)
                 .param("messages", copy(copies, 0, NEVER))
                 .query((row, n) -> AccountRepository.snapshot(row))
@@ -320,29 +358,37 @@ class AccountRepository {
                 .optional();
         if (taken.isPresent()) {
             empty(account, clocks.service().now());
-            key.on(jdbc, DELETE_OTHER_QUEUES).update();
+            deactivate(key.on(jdbc, DELETE_OTHER_QUEUES));
             key.on(jdbc, RESTORE_QUEUES).update();
             key.on(jdbc, RESTORE_TOPICS).update();
             key.on(jdbc, RESTORE_SUBSCRIPTIONS).update();
-            List<Copy> copies =
-                    key.on(jdbc, RESTORE_GROUPS).query((row, n) -> Copy.of(row)).list();
             long shift = now - taken.get().at();
-            copy(copies, shift, shift - NEVER);
+            copy(copies(key.on(jdbc, RESTORE_GROUPS)), shift, shift - NEVER);
         }
         return taken.map(Taken::snapshot);
     }
 
+    private void deactivate(StatementSpec deletedQueues) {
+        deletedQueues.query((row, n) -> row.getLong(1)).list().stream().sorted().forEach(active::deactivate);
+    }
+
+    private List<Shard<Copy>> copies(StatementSpec select) {
+        return shards.split(select.query((row, n) -> Copy.of(row)).list(), Copy::sourceQueueId);
+    }
+
     /** Copies messages to other groups, which are empty; returns how many. */
-    private long copy(List<Copy> copies, long shift, long expiryShift) {
-        return jdbc.sql(COPY)
-                .param("queueId", longs(copies, Copy::queueId))
-                .param("source", ints(copies, Copy::source))
-                .param("target", ints(copies, Copy::target))
-                .param("shift", shift)
-                .param("expiryShift", expiryShift)
-                .query((row, n) -> row.getLong(1))
-                .list()
-                .get(0);
+    private long copy(List<Shard<Copy>> copies, long shift, long expiryShift) {
+        return copies.stream()
+                .mapToLong(shard -> shard.sql(jdbc, COPY)
+                        .param("sourceQueueId", longs(shard.rows(), Copy::sourceQueueId))
+                        .param("source", ints(shard.rows(), Copy::source))
+                        .param("targetQueueId", longs(shard.rows(), Copy::targetQueueId))
+                        .param("target", ints(shard.rows(), Copy::target))
+                        .param("shift", shift)
+                        .param("expiryShift", expiryShift)
+                        .query((row, n) -> row.getLong(1))
+                        .single())
+                .sum();
     }
 
     /** The snapshots of an account by name. */

@@ -3,6 +3,7 @@ package dev.polyqueue.engine.account;
 import dev.polyqueue.engine.database.ChangeCounter;
 import dev.polyqueue.engine.database.DatabaseTimeouts;
 import dev.polyqueue.engine.database.Transactions;
+import dev.polyqueue.engine.queue.ActiveConsumerGroupRepository;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
@@ -22,6 +23,7 @@ public class AccountService {
     private final AccountRepository repository;
     private final DueMessageRepository dueMessages;
     private final QueueService queues;
+    private final ActiveConsumerGroupRepository active;
     private final TopicCache topics;
     private final ChangeCounter changes;
     private final Clocks clocks;
@@ -32,6 +34,7 @@ public class AccountService {
             AccountRepository repository,
             DueMessageRepository dueMessages,
             QueueService queues,
+            ActiveConsumerGroupRepository active,
             TopicCache topics,
             ChangeCounter changes,
             Clocks clocks,
@@ -40,6 +43,7 @@ public class AccountService {
         this.repository = repository;
         this.dueMessages = dueMessages;
         this.queues = queues;
+        this.active = active;
         this.topics = topics;
         this.changes = changes;
         this.clocks = clocks;
@@ -87,6 +91,7 @@ public class AccountService {
     }
 
     private void replaced(List<Queue> before, List<Queue> after) {
+        after.forEach(active::activate);
         changes.raise();
         Transactions.afterCommit(() -> {
             topics.forgetAll();

@@ -1,16 +1,22 @@
 package dev.polyqueue.engine.account;
 
+import static dev.polyqueue.engine.database.SqlArrays.booleans;
 import static dev.polyqueue.engine.database.SqlArrays.ints;
+import static dev.polyqueue.engine.database.SqlArrays.longs;
 import static dev.polyqueue.engine.database.SqlArrays.texts;
 
 import dev.polyqueue.engine.database.CommitOrder;
+import dev.polyqueue.engine.database.Shard;
+import dev.polyqueue.engine.database.Shards;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
 
 /**
@@ -22,67 +28,71 @@ class DueMessageRepository {
 
     private static final String COUNT = """
             SELECT count(*) FILTER (WHERE message.visible_at > :now AND message.visible_at <= :until
-                                      AND message.sent_at > :until - queue.retention_ms),
-                   count(*) FILTER (WHERE message.sent_at <= :until - queue.retention_ms)
-            FROM queue
-            JOIN consumer_group ON consumer_group.queue_id = queue.id
+                                      AND message.sent_at > :until - kept.retention),
+                   count(*) FILTER (WHERE message.sent_at <= :until - kept.retention)
+            FROM unnest(:consumerGroupId::int4[], :fifo::bool[], :retention::int8[]) AS kept(consumer_group_id, fifo, retention)
             CROSS JOIN LATERAL (
               SELECT visible_at, sent_at FROM delivery
-              WHERE queue.kind = 'STANDARD' AND consumer_group_id = consumer_group.consumer_group_id
+              WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND NOT kept.fifo AND consumer_group_id = kept.consumer_group_id
               UNION ALL
               SELECT visible_at, sent_at FROM fifo_delivery
-              WHERE queue.kind = 'FIFO' AND consumer_group_id = consumer_group.consumer_group_id) AS message
-            WHERE queue.account = :account
+              WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND kept.fifo AND consumer_group_id = kept.consumer_group_id
+              ) AS message
             """;
 
     private static final String REMOVE_EXPIRED = """
             WITH gone AS (
-              DELETE FROM delivery WHERE ctid = ANY (ARRAY(
-                SELECT delivery.ctid FROM queue
-                JOIN consumer_group ON consumer_group.queue_id = queue.id
-                JOIN delivery ON delivery.consumer_group_id = consumer_group.consumer_group_id
-                WHERE queue.account = :account AND queue.kind = 'STANDARD'
-                  AND delivery.sent_at <= :now - queue.retention_ms
-                FOR UPDATE OF delivery SKIP LOCKED))
-              RETURNING consumer_group_id, id)
-            SELECT consumer_group.queue_id, array_agg(gone.id)
-            FROM gone JOIN consumer_group ON consumer_group.consumer_group_id = gone.consumer_group_id
-            GROUP BY consumer_group.queue_id
+              DELETE FROM delivery WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND ctid = ANY (ARRAY(
+                SELECT expired.row_id
+                FROM unnest(:consumerGroupId::int4[], :fifo::bool[], :retention::int8[]) AS kept(consumer_group_id, fifo, retention)
+                CROSS JOIN LATERAL (
+                  SELECT ctid AS row_id FROM delivery
+                  WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+                    AND NOT kept.fifo AND consumer_group_id = kept.consumer_group_id AND sent_at <= :now - kept.retention
+                  FOR UPDATE SKIP LOCKED) AS expired))
+              RETURNING queue_id, id)
+            SELECT queue_id, array_agg(id) FROM gone GROUP BY queue_id
             """;
 
     /** Locks message groups in the same order as everywhere else to avoid deadlocks. */
     private static final String LOCK_EXPIRED_GROUPS = """
-            SELECT fifo_message_group.consumer_group_id, fifo_message_group.message_group FROM queue
-            JOIN consumer_group ON consumer_group.queue_id = queue.id
-            JOIN fifo_message_group ON fifo_message_group.consumer_group_id = consumer_group.consumer_group_id
-            WHERE queue.account = :account AND queue.kind = 'FIFO' AND EXISTS (
-              SELECT 1 FROM fifo_delivery
-              WHERE fifo_delivery.consumer_group_id = fifo_message_group.consumer_group_id
-                AND fifo_delivery.message_group = fifo_message_group.message_group
-                AND fifo_delivery.sent_at <= :now - queue.retention_ms)
-            ORDER BY fifo_message_group.consumer_group_id, fifo_message_group.message_group FOR UPDATE OF fifo_message_group
+            SELECT locked.*, :now - kept.retention
+            FROM unnest(:consumerGroupId::int4[], :fifo::bool[], :retention::int8[]) AS kept(consumer_group_id, fifo, retention)
+            CROSS JOIN LATERAL (
+              SELECT queue_id, consumer_group_id, message_group FROM fifo_message_group AS candidate
+              WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+                AND kept.fifo AND consumer_group_id = kept.consumer_group_id AND (
+                  SELECT true FROM fifo_delivery
+                  WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND consumer_group_id = candidate.consumer_group_id
+                    AND message_group = candidate.message_group AND sent_at <= :now - kept.retention LIMIT 1)
+              ORDER BY message_group FOR UPDATE) AS locked
             """;
 
     private static final String REMOVE_EXPIRED_FIFO = """
             WITH gone AS (
               DELETE FROM fifo_delivery
-              USING unnest(:consumerGroupId::int4[], :messageGroup::text[]) AS locked(consumer_group_id, message_group),
-                    consumer_group, queue
-              WHERE fifo_delivery.consumer_group_id = locked.consumer_group_id AND fifo_delivery.message_group = locked.message_group
-                AND consumer_group.consumer_group_id = locked.consumer_group_id AND queue.id = consumer_group.queue_id
-                AND fifo_delivery.sent_at <= :now - queue.retention_ms
-              RETURNING queue.id AS queue_id, fifo_delivery.id)
+              USING unnest(:consumerGroupId::int4[], :messageGroup::text[], :expiredUntil::int8[])
+                    AS locked(consumer_group_id, message_group, expired_until)
+              WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND fifo_delivery.consumer_group_id = locked.consumer_group_id
+                AND fifo_delivery.message_group = locked.message_group AND fifo_delivery.sent_at <= locked.expired_until
+              RETURNING queue_id, id)
             SELECT queue_id, array_agg(id) FROM gone GROUP BY queue_id
             """;
 
     private final JdbcClient jdbc;
+    private final Shards shards;
     private final MessageGroupRepository messageGroups;
     private final CommitOrder commitOrder;
     private final MessageObserver observer;
 
     DueMessageRepository(
-            JdbcClient jdbc, MessageGroupRepository messageGroups, CommitOrder commitOrder, MessageObserver observer) {
+            JdbcClient jdbc,
+            Shards shards,
+            MessageGroupRepository messageGroups,
+            CommitOrder commitOrder,
+            MessageObserver observer) {
         this.jdbc = jdbc;
+        this.shards = shards;
         this.messageGroups = messageGroups;
         this.commitOrder = commitOrder;
         this.observer = observer;
@@ -96,38 +106,53 @@ class DueMessageRepository {
         }
     }
 
-    Due count(String account, long now, long until) {
+    /** @param expiredUntil messages that were sent at this time or earlier have expired */
+    private record Locked(MessageGroupKey key, long expiredUntil) {}
 
-        return jdbc.sql(COUNT)
-                .param("account", account)
-                .param("now", now)
-                .param("until", until)
-                .query((row, n) -> new Due(row.getLong(1), row.getLong(2)))
-                .list()
-                .get(0);
+    Due count(String account, long now, long until) {
+        return shardsOf(account).stream()
+                .map(shard -> sql(COUNT, shard, now)
+                        .param("until", until)
+                        .query((row, n) -> new Due(row.getLong(1), row.getLong(2)))
+                        .single())
+                .reduce(
+                        new Due(0, 0),
+                        (sum, due) -> new Due(sum.visible() + due.visible(), sum.expired() + due.expired()));
     }
 
     void removeExpired(String account, long now) {
-        List<Expired> removed = jdbc.sql(REMOVE_EXPIRED)
-                .param("account", account)
-                .param("now", now)
-                .query((row, n) -> Expired.of(row))
-                .list();
-        List<MessageGroupKey> groups = jdbc.sql(LOCK_EXPIRED_GROUPS)
-                .param("account", account)
-                .param("now", now)
-                .query((row, n) -> new MessageGroupKey(0, row.getInt(1), row.getString(2)))
-                .list();
-        if (!groups.isEmpty()) {
-            removed.addAll(jdbc.sql(REMOVE_EXPIRED_FIFO)
-                    .param("consumerGroupId", ints(groups, MessageGroupKey::consumerGroupId))
-                    .param("messageGroup", texts(groups, MessageGroupKey::name))
-                    .param("now", now)
+        List<Expired> removed = new ArrayList<>();
+        for (Shard<AccountConsumerGroup> shard : shardsOf(account)) {
+            removed.addAll(sql(REMOVE_EXPIRED, shard, now)
                     .query((row, n) -> Expired.of(row))
                     .list());
-            messageGroups.updateHeads(groups, now);
+            List<Locked> locked = sql(LOCK_EXPIRED_GROUPS, shard, now)
+                    .query((row, n) -> new Locked(
+                            new MessageGroupKey(row.getLong(1), row.getInt(2), row.getString(3)), row.getLong(4)))
+                    .list();
+            if (!locked.isEmpty()) {
+                List<MessageGroupKey> groups = locked.stream().map(Locked::key).toList();
+                removed.addAll(shard.sql(jdbc, REMOVE_EXPIRED_FIFO)
+                        .param("consumerGroupId", ints(groups, MessageGroupKey::consumerGroupId))
+                        .param("messageGroup", texts(groups, MessageGroupKey::name))
+                        .param("expiredUntil", longs(locked, Locked::expiredUntil))
+                        .query((row, n) -> Expired.of(row))
+                        .list());
+                messageGroups.updateHeads(groups, now);
+            }
         }
-
         commitOrder.afterCommit(() -> removed.forEach(queue -> observer.expired(queue.queueId(), queue.ids())));
+    }
+
+    private List<Shard<AccountConsumerGroup>> shardsOf(String account) {
+        return shards.split(AccountConsumerGroup.of(jdbc, account), AccountConsumerGroup::queueId);
+    }
+
+    private StatementSpec sql(String statement, Shard<AccountConsumerGroup> shard, long now) {
+        return shard.sql(jdbc, statement)
+                .param("consumerGroupId", ints(shard.rows(), AccountConsumerGroup::id))
+                .param("fifo", booleans(shard.rows(), AccountConsumerGroup::fifo))
+                .param("retention", longs(shard.rows(), AccountConsumerGroup::retention))
+                .param("now", now);
     }
 }

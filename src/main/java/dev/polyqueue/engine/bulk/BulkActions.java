@@ -89,7 +89,7 @@ class BulkActions {
         BulkStep step = step(
                 messages,
                 selected.returnToConsumerGroup(
-                        selection.consumerGroup().id(), target.get().id(), messages, now));
+                        queue, selection.consumerGroup().id(), target.get().id(), messages, now));
         List<Moved> moved = step.done().stream()
                 .map(message -> new Moved(message.id(), message.id(), queue, target.get()))
                 .toList();

@@ -4,14 +4,18 @@ import static dev.polyqueue.engine.database.SqlArrays.ints;
 import static dev.polyqueue.engine.database.SqlArrays.longs;
 import static dev.polyqueue.engine.database.SqlArrays.texts;
 
+import dev.polyqueue.engine.database.Shard;
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
 import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.standard.DeliveryKey;
+import dev.polyqueue.engine.message.standard.DeliveryRepository;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
@@ -24,49 +28,47 @@ import org.springframework.stereotype.Repository;
 class SelectedMessageRepository {
 
     private static final String DELETE = """
-            DELETE FROM delivery WHERE ctid = ANY (ARRAY(
+            DELETE FROM delivery WHERE (:anyQueue OR queue_id = :queueId) AND ctid = ANY (ARRAY(
               SELECT delivery.ctid
               FROM unnest(:consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
                    AS seen(consumer_group_id, bucket, visible_at, id)
               JOIN delivery ON delivery.consumer_group_id = seen.consumer_group_id AND delivery.bucket = seen.bucket
                 AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
+              WHERE :anyQueue OR delivery.queue_id = :queueId
               FOR UPDATE OF delivery SKIP LOCKED))
             RETURNING id
             """;
 
     private static final String RELEASE = """
-            WITH released AS (
-              UPDATE delivery SET visible_at = CASE WHEN :toOriginalPosition::boolean THEN sent_at ELSE :now END
-              WHERE ctid = ANY (ARRAY(
-                SELECT delivery.ctid
-                FROM unnest(:consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
-                     AS seen(consumer_group_id, bucket, visible_at, id)
-                JOIN delivery ON delivery.consumer_group_id = seen.consumer_group_id AND delivery.bucket = seen.bucket
-                  AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
-                FOR UPDATE OF delivery SKIP LOCKED))
-              RETURNING consumer_group_id, id, bucket, visible_at),
-            moved AS (
-              INSERT INTO moved_delivery (consumer_group_id, id, bucket, visible_at)
-              SELECT consumer_group_id, id, bucket, visible_at FROM released
-              ON CONFLICT (consumer_group_id, id) DO UPDATE SET bucket = EXCLUDED.bucket, visible_at = EXCLUDED.visible_at)
-            SELECT id FROM released
+            UPDATE delivery SET visible_at = CASE WHEN :toOriginalPosition::boolean THEN sent_at ELSE :now END
+            WHERE (:anyQueue OR queue_id = :queueId) AND ctid = ANY (ARRAY(
+              SELECT delivery.ctid
+              FROM unnest(:consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
+                   AS seen(consumer_group_id, bucket, visible_at, id)
+              JOIN delivery ON delivery.consumer_group_id = seen.consumer_group_id AND delivery.bucket = seen.bucket
+                AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
+              WHERE :anyQueue OR delivery.queue_id = :queueId
+              FOR UPDATE OF delivery SKIP LOCKED))
+            RETURNING bucket, visible_at, id
             """;
 
     // Locks the row of the group that they return to, because messages moved there during a purge would be lost.
     private static final String RETURN_TO_GROUP = """
-            WITH target AS (SELECT consumer_group_id FROM consumer_group WHERE consumer_group_id = :targetConsumerGroupId FOR SHARE),
-            removed AS (
-              DELETE FROM delivery WHERE visible_at <= :now AND EXISTS (SELECT 1 FROM target) AND ctid = ANY (ARRAY(
+            WITH removed AS (
+              DELETE FROM delivery
+              WHERE (:anyQueue OR queue_id = :queueId) AND visible_at <= :now AND EXISTS (
+                SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :targetConsumerGroupId FOR KEY SHARE
+              ) AND ctid = ANY (ARRAY(
                 SELECT delivery.ctid
                 FROM unnest(:consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
                      AS seen(consumer_group_id, bucket, visible_at, id)
                 JOIN delivery ON delivery.consumer_group_id = seen.consumer_group_id AND delivery.bucket = seen.bucket
                   AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
+                WHERE :anyQueue OR delivery.queue_id = :queueId
                 FOR UPDATE OF delivery SKIP LOCKED))
               RETURNING delivery.*)
-            INSERT INTO delivery (consumer_group_id, bucket, visible_at, id, sent_at, channel, attributes, body)
-            SELECT target.consumer_group_id, removed.bucket, :now, removed.id, :now, removed.channel, removed.attributes, removed.body
-            FROM removed, target
+            INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at, channel, attributes, body)
+            SELECT queue_id, :targetConsumerGroupId, bucket, :now, id, :now, channel, attributes, body FROM removed
             RETURNING id
             """;
 
@@ -74,7 +76,8 @@ class SelectedMessageRepository {
             DELETE FROM fifo_delivery AS message
             USING unnest(:consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[], :visibleAt::int8[])
                   AS seen(consumer_group_id, message_group, sequence, visible_at)
-            WHERE message.consumer_group_id = seen.consumer_group_id AND message.message_group = seen.message_group
+            WHERE (:anyQueue OR message.queue_id = :queueId)
+              AND message.consumer_group_id = seen.consumer_group_id AND message.message_group = seen.message_group
               AND message.sequence = seen.sequence AND message.visible_at = seen.visible_at
             RETURNING message.id
             """;
@@ -83,7 +86,8 @@ class SelectedMessageRepository {
             UPDATE fifo_delivery AS message SET visible_at = :now
             FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[], :visibleAt::int8[])
                  AS seen(consumer_group_id, message_group, sequence, visible_at)
-            WHERE message.consumer_group_id = seen.consumer_group_id AND message.message_group = seen.message_group
+            WHERE (:anyQueue OR message.queue_id = :queueId)
+              AND message.consumer_group_id = seen.consumer_group_id AND message.message_group = seen.message_group
               AND message.sequence = seen.sequence AND message.visible_at = seen.visible_at
             RETURNING message.id
             """;
@@ -107,10 +111,12 @@ class SelectedMessageRepository {
             """;
 
     private final JdbcClient jdbc;
+    private final DeliveryRepository deliveries;
     private final MessageGroupRepository groups;
 
-    SelectedMessageRepository(JdbcClient jdbc, MessageGroupRepository groups) {
+    SelectedMessageRepository(JdbcClient jdbc, DeliveryRepository deliveries, MessageGroupRepository groups) {
         this.jdbc = jdbc;
+        this.deliveries = deliveries;
         this.groups = groups;
     }
 
@@ -146,34 +152,45 @@ class SelectedMessageRepository {
     /** Deletes messages and returns the ids of those that were there. */
     Set<Long> delete(Queue queue, int consumerGroupId, List<MessagePosition> seen, long now) {
         return queue.isFifo()
-                ? changeFifo(jdbc.sql(FIFO_DELETE), consumerGroupId, seen, now)
-                : ids(standard(jdbc.sql(DELETE), consumerGroupId, seen));
+                ? changeFifo(sql(FIFO_DELETE, queue), queue, consumerGroupId, seen, now)
+                : ids(standard(sql(DELETE, queue), consumerGroupId, seen));
     }
 
     /** Makes messages visible and returns the ids of those that were there. */
     Set<Long> release(Queue queue, int consumerGroupId, List<MessagePosition> seen, long now) {
         if (queue.isFifo()) {
-            return changeFifo(jdbc.sql(FIFO_RELEASE).param("now", now), consumerGroupId, seen, now);
+            return changeFifo(sql(FIFO_RELEASE, queue).param("now", now), queue, consumerGroupId, seen, now);
         }
         // As after a change of visibility, messages of OCI queues return to their original position.
         boolean toOriginalPosition = queue.settings().bucketing() == Bucketing.CHANNEL;
+        List<DeliveryKey> released = standard(sql(RELEASE, queue), consumerGroupId, seen)
+                .param("toOriginalPosition", toOriginalPosition)
+                .param("now", now)
+                .query((row, n) -> new DeliveryKey(
+                        queue.id(),
+                        consumerGroupId,
+                        row.getInt(1),
+                        row.getLong(2),
+                        row.getLong(3),
+                        DeliveryKey.ANY_COUNT))
+                .list();
+        deliveries.recordMoved(released);
+        return released.stream().map(DeliveryKey::id).collect(Collectors.toSet());
+    }
+
+    /** Moves visible dead letters back to the group that they come from, as new messages. Returns the ids of those that were there. */
+    Set<Long> returnToConsumerGroup(
+            Queue queue, int consumerGroupId, int targetConsumerGroupId, List<MessagePosition> seen, long now) {
         return ids(standard(
-                jdbc.sql(RELEASE)
-                        .param("toOriginalPosition", toOriginalPosition)
+                sql(RETURN_TO_GROUP, queue)
+                        .param("targetConsumerGroupId", targetConsumerGroupId)
                         .param("now", now),
                 consumerGroupId,
                 seen));
     }
 
-    /** Moves visible dead letters back to the group that they come from, as new messages. Returns the ids of those that were there. */
-    Set<Long> returnToConsumerGroup(
-            int consumerGroupId, int targetConsumerGroupId, List<MessagePosition> seen, long now) {
-        return ids(standard(
-                jdbc.sql(RETURN_TO_GROUP)
-                        .param("targetConsumerGroupId", targetConsumerGroupId)
-                        .param("now", now),
-                consumerGroupId,
-                seen));
+    private StatementSpec sql(String statement, Queue queue) {
+        return Shard.of(queue.id(), List.of()).sql(jdbc, statement);
     }
 
     private static StatementSpec standard(StatementSpec change, int consumerGroupId, List<MessagePosition> seen) {
@@ -183,9 +200,10 @@ class SelectedMessageRepository {
                 .param("id", longs(seen, MessagePosition::id));
     }
 
-    private Set<Long> changeFifo(StatementSpec change, int consumerGroupId, List<MessagePosition> seen, long now) {
+    private Set<Long> changeFifo(
+            StatementSpec change, Queue queue, int consumerGroupId, List<MessagePosition> seen, long now) {
         List<MessageGroupKey> keys = seen.stream()
-                .map(message -> new MessageGroupKey(0, consumerGroupId, message.messageGroup()))
+                .map(message -> new MessageGroupKey(queue.id(), consumerGroupId, message.messageGroup()))
                 .toList();
         groups.lock(keys);
         Set<Long> changed = ids(change.param("consumerGroupId", ints(seen, message -> consumerGroupId))

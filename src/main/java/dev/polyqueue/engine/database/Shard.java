@@ -19,6 +19,16 @@ public record Shard<R>(List<R> rows, List<Long> queueIds) {
         return new Shard<>(rows, List.of());
     }
 
+    /** The rows of one queue or topic. */
+    public static <R> Shard<R> of(long queueId, List<R> rows) {
+        return new Shard<>(rows, List.of(queueId));
+    }
+
+    /** For statements on a table whose indexes begin with the distribution column, which must not be read by that column alone. */
+    public static <R> Shard<R> of(Part<R> part) {
+        return part.anyQueue() ? whole(part.rows()) : of(part.queueId(), part.rows());
+    }
+
     /** Begins a statement with the parameters {@code anyQueue}, {@code queueId} and {@code queueIds}. */
     public StatementSpec sql(JdbcClient jdbc, String statement) {
         return jdbc.sql(statement)

@@ -33,7 +33,8 @@ final class MessageMover {
               SELECT '', visible_at, id, sent_at, source,
                      coalesce(octet_length(attributes), 0) + coalesce(octet_length(body), 0), bucket
               FROM delivery
-              WHERE consumer_group_id = :consumerGroupId AND bucket = part.bucket AND (visible_at, id) > (:afterVisibleAt, :afterId) AND visible_at <= :visibleAt
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                AND bucket = part.bucket AND (visible_at, id) > (:afterVisibleAt, :afterId) AND visible_at <= :visibleAt
               ORDER BY visible_at, id LIMIT :limit) AS message
             ORDER BY visible_at, id LIMIT :limit
             """;
@@ -41,14 +42,16 @@ final class MessageMover {
     private static final String NEXT_FIFO = """
             SELECT message_group, visible_at, sequence, sent_at, source,
                    coalesce(octet_length(attributes), 0) + octet_length(body), 0
-            FROM fifo_delivery WHERE consumer_group_id = :consumerGroupId AND (message_group, sequence) > (:afterMessageGroup, :afterSequence)
+            FROM fifo_delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                AND (message_group, sequence) > (:afterMessageGroup, :afterSequence)
             ORDER BY message_group, sequence LIMIT :limit
             """;
 
     private static final String LOCK_MESSAGE_GROUPS = """
             SELECT wanted.message_group FROM unnest(:messageGroup::text[]) AS wanted(message_group)
             CROSS JOIN LATERAL (
-              SELECT 1 FROM fifo_message_group WHERE consumer_group_id = :consumerGroupId AND message_group = wanted.message_group
+              SELECT 1 FROM fifo_message_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                AND message_group = wanted.message_group
               ORDER BY version DESC LIMIT 1 FOR UPDATE SKIP LOCKED) AS latest
             """;
 
@@ -117,6 +120,7 @@ final class MessageMover {
         long visibleAt = latestVisibleAt();
         List<MoveCandidate> rows = source.isFifo()
                 ? jdbc.sql(NEXT_FIFO)
+                        .param("queueId", source.id())
                         .param("consumerGroupId", consumerGroupId)
                         .param("afterMessageGroup", after.messageGroup())
                         .param("afterSequence", after.id())
@@ -124,6 +128,7 @@ final class MessageMover {
                         .query((row, n) -> MoveCandidate.of(row))
                         .list()
                 : jdbc.sql(NEXT)
+                        .param("queueId", source.id())
                         .param("consumerGroupId", consumerGroupId)
                         .param("afterVisibleAt", after.visibleAt())
                         .param("afterId", after.id())
@@ -206,6 +211,7 @@ final class MessageMover {
                 .toList();
         return new HashSet<>(jdbc.sql(LOCK_MESSAGE_GROUPS)
                 .param("messageGroup", texts(wanted, group -> group))
+                .param("queueId", source.id())
                 .param("consumerGroupId", source.primary().id())
                 .query((row, n) -> row.getString(1))
                 .list());

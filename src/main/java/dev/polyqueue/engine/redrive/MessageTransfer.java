@@ -5,6 +5,7 @@ import static dev.polyqueue.engine.database.SqlArrays.longs;
 import static dev.polyqueue.engine.database.SqlArrays.texts;
 
 import dev.polyqueue.engine.EngineException.QueueChanged;
+import dev.polyqueue.engine.database.Shard;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.MessageObserver.Moved;
@@ -23,10 +24,11 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.UniqueIds;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Component;
 
 /** Removes messages from a queue and adds them to others as new messages, in a transaction of the caller. */
@@ -34,13 +36,12 @@ import org.springframework.stereotype.Component;
 public class MessageTransfer {
 
     /**
-     * Keeps queues from being purged or deleted until the end of the transaction, because messages moved there in the meantime would be
+     * Keeps a queue from being purged or deleted until the end of the transaction, because messages moved there in the meantime would be
      * lost.
      */
-    private static final String LOCK_QUEUES = """
-            SELECT queue.id FROM unnest(:queueIds::int8[], :queueVersions::int8[]) AS known(id, version)
-            JOIN queue ON queue.id = known.id AND queue.version = known.version
-            ORDER BY queue.id FOR SHARE OF queue
+    private static final String LOCK_QUEUE = """
+            SELECT 1 FROM active_consumer_group
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND queue_version = :queueVersion FOR KEY SHARE
             """;
 
     private static final String SEEN = """
@@ -50,6 +51,7 @@ public class MessageTransfer {
                  AS seen(consumer_group_id, bucket, visible_at, id)
             JOIN delivery ON delivery.consumer_group_id = seen.consumer_group_id AND delivery.bucket = seen.bucket
               AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
+            WHERE :anyQueue OR delivery.queue_id = :queueId
             """;
 
     // Of a message group, only the messages before the first hidden one can be moved, as in a receive.
@@ -59,27 +61,29 @@ public class MessageTransfer {
             FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[]) AS seen(consumer_group_id, message_group, sequence)
             JOIN fifo_delivery AS message ON message.consumer_group_id = seen.consumer_group_id AND message.message_group = seen.message_group
               AND message.sequence = seen.sequence
-            WHERE NOT EXISTS (
+            WHERE (:anyQueue OR message.queue_id = :queueId) AND NOT EXISTS (
               SELECT 1 FROM fifo_delivery AS earlier
-              WHERE earlier.consumer_group_id = seen.consumer_group_id AND earlier.message_group = seen.message_group
+              WHERE (:anyQueue OR earlier.queue_id = :queueId)
+                AND earlier.consumer_group_id = seen.consumer_group_id AND earlier.message_group = seen.message_group
                 AND earlier.sequence <= seen.sequence AND earlier.visible_at > :now)
             """;
 
     private static final String REMOVE = """
-            DELETE FROM delivery WHERE ctid = ANY (ARRAY(
+            DELETE FROM delivery WHERE (:anyQueue OR queue_id = :queueId) AND ctid = ANY (ARRAY(
               SELECT delivery.ctid
               FROM unnest(:consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
                    AS wanted(consumer_group_id, bucket, visible_at, id)
               JOIN delivery ON delivery.consumer_group_id = wanted.consumer_group_id AND delivery.bucket = wanted.bucket
                 AND delivery.visible_at = wanted.visible_at AND delivery.id = wanted.id
+              WHERE :anyQueue OR delivery.queue_id = :queueId
               FOR UPDATE OF delivery SKIP LOCKED))
             RETURNING bucket, visible_at, id, receive_count, coalesce(first_received_at, 0), sent_at, source,
                       channel, attributes, body, message_group_hash
             """;
 
     private static final String ORIGINS = """
-            SELECT source FROM delivery WHERE consumer_group_id = :consumerGroupId AND source IS NOT NULL
-            UNION SELECT source FROM fifo_delivery WHERE consumer_group_id = :consumerGroupId AND source IS NOT NULL
+            SELECT source FROM delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND source IS NOT NULL
+            UNION SELECT source FROM fifo_delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND source IS NOT NULL
             """;
 
     private record Removed(DeliveryRow row, long messageGroupHash) {}
@@ -110,7 +114,7 @@ public class MessageTransfer {
     public List<MoveCandidate> seen(Queue source, List<MessagePosition> messages, long now) {
         int consumerGroupId = source.primary().id();
         if (source.isFifo()) {
-            return jdbc.sql(SEEN_FIFO)
+            return sql(SEEN_FIFO, source)
                     .param("consumerGroupId", ints(messages, message -> consumerGroupId))
                     .param("messageGroup", texts(messages, MessagePosition::messageGroup))
                     .param("sequence", longs(messages, MessagePosition::sequence))
@@ -120,7 +124,7 @@ public class MessageTransfer {
         }
         List<MessagePosition> visible =
                 messages.stream().filter(message -> message.visibleAt() <= now).toList();
-        return jdbc.sql(SEEN)
+        return sql(SEEN, source)
                 .param("consumerGroupId", ints(visible, message -> consumerGroupId))
                 .param("bucket", ints(visible, MessagePosition::bucket))
                 .param("visibleAt", longs(visible, MessagePosition::visibleAt))
@@ -146,15 +150,16 @@ public class MessageTransfer {
         } else {
             moved = moveStandard(source, messages, destinations, now);
         }
-        Set<Queue> queues = new HashSet<>(List.of(source));
+        Set<Queue> queues = new TreeSet<>(Comparator.comparingLong(Queue::id).thenComparingLong(Queue::version));
+        queues.add(source);
         moved.forEach(message -> queues.add(message.destination()));
-        List<Long> current = jdbc.sql(LOCK_QUEUES)
-                .param("queueIds", longs(queues, Queue::id))
-                .param("queueVersions", longs(queues, Queue::version))
-                .query((row, n) -> row.getLong(1))
-                .list();
-        if (current.size() < queues.size()) {
-            throw new QueueChanged();
+        for (Queue queue : queues) {
+            sql(LOCK_QUEUE, queue)
+                    .param("consumerGroupId", queue.primary().id())
+                    .param("queueVersion", queue.version())
+                    .query(Integer.class)
+                    .optional()
+                    .orElseThrow(QueueChanged::new);
         }
         return moved;
     }
@@ -207,7 +212,7 @@ public class MessageTransfer {
      */
     private List<Removed> remove(Queue source, List<MoveCandidate> messages) {
         int consumerGroupId = source.primary().id();
-        List<Removed> removed = jdbc.sql(REMOVE)
+        List<Removed> removed = sql(REMOVE, source)
                 .param("consumerGroupId", ints(messages, message -> consumerGroupId))
                 .param("bucket", ints(messages, MoveCandidate::bucket))
                 .param("visibleAt", longs(messages, message -> message.key().visibleAt()))
@@ -251,9 +256,13 @@ public class MessageTransfer {
 
     /** The names of the queues that the messages of a queue were dead-lettered from. Reads all its messages. */
     List<String> origins(Queue queue) {
-        return jdbc.sql(ORIGINS)
+        return sql(ORIGINS, queue)
                 .param("consumerGroupId", queue.primary().id())
                 .query((row, n) -> row.getString(1))
                 .list();
+    }
+
+    private StatementSpec sql(String statement, Queue queue) {
+        return Shard.of(queue.id(), List.of()).sql(jdbc, statement);
     }
 }

@@ -37,6 +37,7 @@ public final class Dispatcher implements AutoCloseable {
     private static final long CLOSE_TIMEOUT_SECONDS = 3;
 
     private final PushService store;
+    private final BacklogService backlogs;
     private final TopicCache topics;
     private final InFlightPushes inFlight;
     private final PushAttempts deliveries;
@@ -49,12 +50,14 @@ public final class Dispatcher implements AutoCloseable {
 
     Dispatcher(
             PushService store,
+            BacklogService backlogs,
             TopicCache topics,
             PushAttempts deliveries,
             Optional<PushLimits> limits,
             Alarms alarms,
             Clocks clocks) {
         this.store = store;
+        this.backlogs = backlogs;
         this.topics = topics;
         this.inFlight = new InFlightPushes(limits.orElse(PushLimits.DEFAULT));
         this.deliveries = deliveries;
@@ -83,7 +86,7 @@ public final class Dispatcher implements AutoCloseable {
      * @param executor runs what may block for a database round trip
      */
     public CompletableFuture<?> fastForward(String account, long until, Executor executor) {
-        return new FastForward(store, topics, inFlight, deliveries, clocks, account, until, executor).run();
+        return new FastForward(store, backlogs, topics, inFlight, deliveries, clocks, account, until, executor).run();
     }
 
     /** How many pushes of an account this node is attempting now. */
@@ -114,22 +117,26 @@ public final class Dispatcher implements AutoCloseable {
                 return;
             } catch (RuntimeException e) {
                 log.debug("Cannot dispatch pushes", e);
-                if (!closed && !(e.getCause() instanceof StoreUnavailable)) { // the connection pool reports outages
+                if (!closed && !isOutage(e)) { // the connection pool reports outages
                     log.warn("Cannot push messages of topics to their subscriptions: {}", e.getMessage());
                 }
             }
         }
     }
 
+    private static boolean isOutage(RuntimeException failure) {
+        return failure instanceof StoreUnavailable || failure.getCause() instanceof StoreUnavailable;
+    }
+
     private void dispatch() {
         wakeWhenPushEnds = true;
-        List<Backlog> backlogs = new ArrayList<>(store.backlogs().join());
-        Collections.shuffle(backlogs); // gives every subscription a chance if the limits do not allow all pushes
+        List<Backlog> found = new ArrayList<>(backlogs.findAvailable());
+        Collections.shuffle(found); // gives every subscription a chance if the limits do not allow all pushes
         List<DuePushes> wanted = new ArrayList<>();
         boolean full = false;
         int started;
         try {
-            for (Backlog backlog : backlogs) {
+            for (Backlog backlog : found) {
                 full |= !addRequest(backlog, wanted);
             }
             started = leaseAndStart(wanted);

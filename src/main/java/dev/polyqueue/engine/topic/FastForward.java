@@ -24,6 +24,7 @@ final class FastForward {
     private static final long NO_ROOM_MILLIS = 5;
 
     private final PushService store;
+    private final BacklogService backlogs;
     private final TopicCache topics;
     private final InFlightPushes inFlight;
     private final PushAttempts attempts;
@@ -37,6 +38,7 @@ final class FastForward {
 
     FastForward(
             PushService store,
+            BacklogService backlogs,
             TopicCache topics,
             InFlightPushes inFlight,
             PushAttempts attempts,
@@ -45,6 +47,7 @@ final class FastForward {
             long until,
             Executor executor) {
         this.store = store;
+        this.backlogs = backlogs;
         this.topics = topics;
         this.inFlight = inFlight;
         this.attempts = attempts;
@@ -57,13 +60,12 @@ final class FastForward {
     /** Completes when no push is due any more until the end. */
     CompletableFuture<?> run() {
         return inFlight.ended(account)
-                .thenCompose(ended -> store.backlogs())
-                .thenComposeAsync(this::lease, executor)
+                .thenComposeAsync(ended -> lease(backlogs.findAll()), executor)
                 .thenCompose(leased -> leased.isEmpty() ? CompletableFuture.completedFuture(null) : attempt(leased));
     }
 
-    private CompletableFuture<List<Leased>> lease(List<Backlog> backlogs) {
-        List<LeaseRequest> requests = backlogs.stream()
+    private CompletableFuture<List<Leased>> lease(List<Backlog> all) {
+        List<LeaseRequest> requests = all.stream()
                 .filter(backlog -> backlog.firstDueAt() <= until && isOfAccount(backlog))
                 .map(backlog -> new LeaseRequest(
                         backlog.topicId(),

@@ -5,6 +5,8 @@ import static dev.polyqueue.engine.database.SqlArrays.ints;
 import static dev.polyqueue.engine.database.SqlArrays.longs;
 import static dev.polyqueue.engine.database.SqlArrays.texts;
 
+import dev.polyqueue.engine.database.Distribution;
+import dev.polyqueue.engine.database.Shard;
 import dev.polyqueue.engine.message.PackedAttributes;
 import dev.polyqueue.engine.topic.PushChange.Add;
 import dev.polyqueue.engine.topic.PushChange.NewPush;
@@ -14,6 +16,9 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
@@ -36,15 +41,20 @@ class PushRepository {
                                  :failures::int4[])
             """;
 
+    private static final String TOPICS = "SELECT id FROM topic";
+
+    private static final String NEXT_TOPIC = "SELECT topic_id FROM push WHERE topic_id > :after ORDER BY topic_id LIMIT 1";
+
     // Steps through the index from one subscription to the next, however many pushes each one has.
     private static final String BACKLOGS = """
             WITH RECURSIVE walk AS (
-              (SELECT topic_id, subscription_id, due_at FROM push
+              (SELECT topic_id, subscription_id, due_at FROM push WHERE (:anyQueue OR topic_id = :queueId OR topic_id = ANY (:queueIds))
                ORDER BY topic_id, subscription_id, due_at LIMIT 1)
               UNION ALL
               SELECT next.topic_id, next.subscription_id, next.due_at FROM walk CROSS JOIN LATERAL (
                 SELECT push.topic_id, push.subscription_id, push.due_at FROM push
-                WHERE (push.topic_id, push.subscription_id) > (walk.topic_id, walk.subscription_id)
+                WHERE (:anyQueue OR push.topic_id = :queueId OR push.topic_id = ANY (:queueIds))
+                  AND (push.topic_id, push.subscription_id) > (walk.topic_id, walk.subscription_id)
                 ORDER BY push.topic_id, push.subscription_id, push.due_at LIMIT 1) AS next)
             SELECT topic_id, subscription_id, due_at FROM walk
             """;
@@ -56,11 +66,14 @@ class PushRepository {
                    AS wanted(topic_id, subscription_id, number, now, leased_until)
               CROSS JOIN LATERAL (
                 SELECT topic_id, publication_id, subscription_id, due_at FROM push
-                WHERE topic_id = wanted.topic_id AND subscription_id = wanted.subscription_id AND due_at <= wanted.now
+                WHERE (:anyQueue OR topic_id = :queueId OR topic_id = ANY (:queueIds))
+                  AND topic_id = wanted.topic_id AND subscription_id = wanted.subscription_id AND due_at <= wanted.now
                 ORDER BY due_at, publication_id LIMIT wanted.number FOR UPDATE SKIP LOCKED) AS next)
             UPDATE push SET due_at = due.leased_until
             FROM due, publication
-            WHERE push.topic_id = due.topic_id AND push.publication_id = due.publication_id
+            WHERE (:anyQueue OR push.topic_id = :queueId OR push.topic_id = ANY (:queueIds))
+              AND (:anyQueue OR publication.topic_id = :queueId OR publication.topic_id = ANY (:queueIds))
+              AND push.topic_id = due.topic_id AND push.publication_id = due.publication_id
               AND push.subscription_id = due.subscription_id
               AND publication.topic_id = due.topic_id AND publication.id = due.publication_id
             RETURNING push.topic_id, push.publication_id, push.subscription_id, push.due_at, push.failures,
@@ -85,7 +98,8 @@ class PushRepository {
             DELETE FROM push
             USING unnest(:topicId::int8[], :publicationId::int8[], :subscriptionId::int8[], :dueAt::int8[])
                   AS lease(topic_id, publication_id, subscription_id, due_at)
-            WHERE push.topic_id = lease.topic_id AND push.publication_id = lease.publication_id
+            WHERE (:anyQueue OR push.topic_id = :queueId OR push.topic_id = ANY (:queueIds))
+              AND push.topic_id = lease.topic_id AND push.publication_id = lease.publication_id
               AND push.subscription_id = lease.subscription_id AND push.due_at = lease.due_at
             RETURNING push.topic_id, push.publication_id, push.subscription_id, lease.due_at
             """;
@@ -95,7 +109,8 @@ class PushRepository {
             FROM unnest(:topicId::int8[], :publicationId::int8[], :subscriptionId::int8[], :dueAt::int8[],
                         :failures::int4[], :nextDueAt::int8[])
                  AS lease(topic_id, publication_id, subscription_id, due_at, failures, next_due_at)
-            WHERE push.topic_id = lease.topic_id AND push.publication_id = lease.publication_id
+            WHERE (:anyQueue OR push.topic_id = :queueId OR push.topic_id = ANY (:queueIds))
+              AND push.topic_id = lease.topic_id AND push.publication_id = lease.publication_id
               AND push.subscription_id = lease.subscription_id AND push.due_at = lease.due_at
             RETURNING push.topic_id, push.publication_id, push.subscription_id, lease.due_at
             """;
@@ -105,6 +120,7 @@ class PushRepository {
     private static final String LOCK = """
             SELECT 1 FROM unnest(:topicId::int8[], :publicationId::int8[]) AS ended(topic_id, publication_id)
             JOIN publication ON publication.topic_id = ended.topic_id AND publication.id = ended.publication_id
+            WHERE (:anyQueue OR publication.topic_id = :queueId OR publication.topic_id = ANY (:queueIds))
             ORDER BY publication.topic_id, publication.id FOR UPDATE OF publication
             """;
 
@@ -112,13 +128,15 @@ class PushRepository {
     private static final String FORGET = """
             DELETE FROM publication
             USING unnest(:topicId::int8[], :publicationId::int8[]) AS ended(topic_id, publication_id)
-            WHERE publication.topic_id = ended.topic_id AND publication.id = ended.publication_id AND NOT EXISTS (
+            WHERE (:anyQueue OR publication.topic_id = :queueId OR publication.topic_id = ANY (:queueIds))
+              AND publication.topic_id = ended.topic_id AND publication.id = ended.publication_id AND NOT EXISTS (
               SELECT 1 FROM push
-              WHERE push.topic_id = publication.topic_id AND push.publication_id = publication.id)
+              WHERE (:anyQueue OR push.topic_id = :queueId OR push.topic_id = ANY (:queueIds))
+                AND push.topic_id = publication.topic_id AND push.publication_id = publication.id)
             """;
 
     private static final String DISCARD = """
-            DELETE FROM push WHERE ctid = ANY (ARRAY(
+            DELETE FROM push WHERE (:anyQueue OR topic_id = :queueId OR topic_id = ANY (:queueIds)) AND ctid = ANY (ARRAY(
               SELECT ctid FROM push WHERE topic_id = :topicId AND subscription_id = :subscriptionId
               LIMIT :limit FOR UPDATE SKIP LOCKED))
             RETURNING topic_id, publication_id, subscription_id, due_at
@@ -127,9 +145,11 @@ class PushRepository {
     private record PublicationKey(long topicId, long publicationId) {}
 
     private final JdbcClient jdbc;
+    private final Distribution distribution;
 
-    PushRepository(JdbcClient jdbc) {
+    PushRepository(JdbcClient jdbc, Distribution distribution) {
         this.jdbc = jdbc;
+        this.distribution = distribution;
     }
 
     void insert(List<Add> adds) {
@@ -152,26 +172,43 @@ class PushRepository {
                 .update();
         List<NewPush> pushes =
                 adds.stream().flatMap(add -> add.pushes().stream()).toList();
-        withLeases(PUSHES, pushes.stream().map(NewPush::lease).toList())
+        withLeases(jdbc.sql(PUSHES), pushes.stream().map(NewPush::lease).toList())
                 .param("failures", ints(pushes, NewPush::failures))
                 .update();
     }
 
-    List<Backlog> backlogs() {
-        return jdbc.sql(BACKLOGS)
+    /** The IDs of all topics. */
+    List<Long> topics() {
+        return jdbc.sql(TOPICS).query((row, n) -> row.getLong(1)).list();
+    }
+
+    /** The ID of the next topic that has pushes, whether it still exists or not. Asks all shards. */
+    Optional<Long> nextTopicWithPushes(long afterTopicId) {
+        return jdbc.sql(NEXT_TOPIC)
+                .param("after", afterTopicId)
+                .query((row, n) -> row.getLong(1))
+                .optional();
+    }
+
+    List<Backlog> backlogs(Shard<Long> topics) {
+        return topics.sql(jdbc, BACKLOGS)
                 .query((row, n) -> new Backlog(row.getLong(1), row.getLong(2), row.getLong(3)))
                 .list();
     }
 
     List<Leased> lease(List<LeaseRequest> requests) {
-        return jdbc.sql(LEASE)
-                .param("topicId", longs(requests, LeaseRequest::topicId))
-                .param("subscriptionId", longs(requests, LeaseRequest::subscriptionId))
-                .param("limit", ints(requests, LeaseRequest::limit))
-                .param("now", longs(requests, LeaseRequest::now))
-                .param("leasedUntil", longs(requests, LeaseRequest::until))
-                .query((row, n) -> leased(row))
-                .list();
+        return byTopic(requests, LeaseRequest::topicId)
+                .flatMap(shard -> shard
+                        .sql(jdbc, LEASE)
+                        .param("topicId", longs(shard.rows(), LeaseRequest::topicId))
+                        .param("subscriptionId", longs(shard.rows(), LeaseRequest::subscriptionId))
+                        .param("limit", ints(shard.rows(), LeaseRequest::limit))
+                        .param("now", longs(shard.rows(), LeaseRequest::now))
+                        .param("leasedUntil", longs(shard.rows(), LeaseRequest::until))
+                        .query((row, n) -> leased(row))
+                        .list()
+                        .stream())
+                .toList();
     }
 
     private static Leased leased(ResultSet row) throws SQLException {
@@ -184,21 +221,25 @@ class PushRepository {
 
     /** Deletes the pushes that still have the given leases, and returns them. */
     List<Lease> end(List<Lease> leases) {
-        return forgetPublications(
-                withLeases(END, leases).query((row, n) -> leaseOf(row)).list());
+        return forgetPublications(byTopic(leases, Lease::topicId)
+                .flatMap(shard -> leases(withLeases(shard.sql(jdbc, END), shard.rows())))
+                .toList());
     }
 
     /** Postpones the pushes that still have the given leases, and returns them. */
     List<Lease> postpone(List<Postpone> changes) {
-        return withLeases(POSTPONE, changes.stream().map(Postpone::lease).toList())
-                .param("failures", ints(changes, Postpone::failures))
-                .param("nextDueAt", longs(changes, Postpone::dueAt))
-                .query((row, n) -> leaseOf(row))
-                .list();
+        return byTopic(changes, Postpone::topicId)
+                .flatMap(shard -> leases(withLeases(
+                                shard.sql(jdbc, POSTPONE),
+                                shard.rows().stream().map(Postpone::lease).toList())
+                        .param("failures", ints(shard.rows(), Postpone::failures))
+                        .param("nextDueAt", longs(shard.rows(), Postpone::dueAt))))
+                .toList();
     }
 
     int discard(long topicId, long subscriptionId) {
-        List<Lease> discarded = jdbc.sql(DISCARD)
+        List<Lease> discarded = Shard.of(topicId, List.of())
+                .sql(jdbc, DISCARD)
                 .param("topicId", topicId)
                 .param("subscriptionId", subscriptionId)
                 .param("limit", MAX_PER_STEP)
@@ -226,25 +267,34 @@ class PushRepository {
 
     /** Deletes the messages that had one of the pushes, which are gone, and have no others. Returns its argument. */
     private List<Lease> forgetPublications(List<Lease> ended) {
-        if (!ended.isEmpty()) {
-            List<PublicationKey> publications = ended.stream()
-                    .map(key -> new PublicationKey(key.topicId(), key.publicationId()))
-                    .distinct()
-                    .toList();
-            withPublications(LOCK, publications).query(row -> {});
-            withPublications(FORGET, publications).update();
-        }
+        List<PublicationKey> publications = ended.stream()
+                .map(key -> new PublicationKey(key.topicId(), key.publicationId()))
+                .distinct()
+                .toList();
+        byTopic(publications, PublicationKey::topicId).forEach(shard -> {
+            withPublications(LOCK, shard).query(row -> {});
+            withPublications(FORGET, shard).update();
+        });
         return ended;
     }
 
-    private StatementSpec withPublications(String sql, List<PublicationKey> publications) {
-        return jdbc.sql(sql)
-                .param("topicId", longs(publications, PublicationKey::topicId))
-                .param("publicationId", longs(publications, PublicationKey::publicationId));
+    private <R> Stream<Shard<R>> byTopic(List<R> rows, ToLongFunction<R> topicId) {
+        return distribution.split(rows, topicId).stream().map(Shard::of);
     }
 
-    private StatementSpec withLeases(String sql, List<Lease> leases) {
-        return jdbc.sql(sql)
+    private StatementSpec withPublications(String sql, Shard<PublicationKey> publications) {
+        return publications
+                .sql(jdbc, sql)
+                .param("topicId", longs(publications.rows(), PublicationKey::topicId))
+                .param("publicationId", longs(publications.rows(), PublicationKey::publicationId));
+    }
+
+    private static Stream<Lease> leases(StatementSpec statement) {
+        return statement.query((row, n) -> leaseOf(row)).list().stream();
+    }
+
+    private static StatementSpec withLeases(StatementSpec statement, List<Lease> leases) {
+        return statement
                 .param("topicId", longs(leases, Lease::topicId))
                 .param("publicationId", longs(leases, Lease::publicationId))
                 .param("subscriptionId", longs(leases, Lease::subscriptionId))

@@ -67,11 +67,6 @@ class PushService implements MeterBinder, AutoCloseable {
         return stored.thenRun(committed);
     }
 
-    /** All subscriptions that have pushes, due or not. */
-    CompletableFuture<List<Backlog>> backlogs() {
-        return shortTransactions.submit(repository::backlogs);
-    }
-
     /** Leases due pushes; for each subscription, those that have waited longest. */
     CompletableFuture<List<Leased>> lease(List<LeaseRequest> requests) {
         return shortTransactions.submit(() -> repository.lease(requests));

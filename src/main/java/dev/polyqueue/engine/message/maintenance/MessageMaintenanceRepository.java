@@ -1,10 +1,18 @@
 package dev.polyqueue.engine.message.maintenance;
 
-import dev.polyqueue.engine.database.AccountTimes;
+import static dev.polyqueue.engine.database.SqlArrays.booleans;
+import static dev.polyqueue.engine.database.SqlArrays.ints;
+import static dev.polyqueue.engine.database.SqlArrays.longs;
+import static java.util.stream.Collectors.toMap;
+
+import dev.polyqueue.engine.database.Shard;
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
 import dev.polyqueue.engine.time.Clocks.Times;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
@@ -13,8 +21,16 @@ import org.springframework.stereotype.Repository;
 @Repository
 class MessageMaintenanceRepository {
 
-    private static final int ROWS = 1_000;
+    static final int ROWS = 1_000;
     private static final int MESSAGE_GROUPS = 100;
+
+    private static final String CONSUMER_GROUPS = """
+            SELECT queue.id, consumer_group.consumer_group_id, queue.account, queue.retention_ms, queue.dialect = 'MNS',
+                   coalesce((SELECT queue.max_receive_count FROM queue AS target
+                             WHERE queue.dialect = 'MNS' AND (target.dialect, target.account, target.region, target.name)
+                                 = (queue.dialect, queue.account, queue.region, queue.dead_letter_queue)), 2147483647)
+            FROM queue JOIN consumer_group ON consumer_group.queue_id = queue.id WHERE queue.kind = :kind
+            """;
 
     /**
      * Deletes messages that have been visible for longer than the retention period, whenever they were sent. Leaves those of MNS that
@@ -22,184 +38,183 @@ class MessageMaintenanceRepository {
      */
     private static final String EXPIRED = """
             WITH gone AS (
-              DELETE FROM delivery WHERE ctid = ANY (ARRAY(
+              DELETE FROM delivery WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND ctid = ANY (ARRAY(
                 SELECT expired.row_id
-                FROM queue
-                LEFT JOIN unnest(:accounts::text[], :times::int8[]) AS own(account, time)
-                  ON own.account = queue.account
-                JOIN consumer_group ON consumer_group.queue_id = queue.id
+                FROM unnest(:consumerGroupId::int4[], :now::int8[], :retention::int8[], :deadLetterAfter::int4[])
+                     AS kept(consumer_group_id, now, retention, dead_letter_after)
                 CROSS JOIN LATERAL (
                   WITH RECURSIVE walk AS (
-                    (SELECT bucket FROM delivery WHERE consumer_group_id = consumer_group.consumer_group_id
+                    (SELECT bucket FROM delivery
+                     WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND consumer_group_id = kept.consumer_group_id
                      ORDER BY consumer_group_id, bucket LIMIT 1)
                     UNION ALL
-                    SELECT (SELECT delivery.bucket FROM delivery
-                            WHERE delivery.consumer_group_id = consumer_group.consumer_group_id AND delivery.bucket > walk.bucket
-                            ORDER BY delivery.consumer_group_id, delivery.bucket LIMIT 1)
+                    SELECT (SELECT bucket FROM delivery
+                            WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+                              AND consumer_group_id = kept.consumer_group_id AND bucket > walk.bucket
+                            ORDER BY consumer_group_id, bucket LIMIT 1)
                     FROM walk WHERE walk.bucket IS NOT NULL)
                   SELECT bucket FROM walk WHERE bucket IS NOT NULL) AS used(bucket)
                 CROSS JOIN LATERAL (
                   SELECT ctid AS row_id FROM delivery
-                  WHERE consumer_group_id = consumer_group.consumer_group_id AND bucket = used.bucket
-                    AND visible_at <= coalesce(own.time, :now) - queue.retention_ms
-                    AND (queue.dialect = 'MNS' AND receive_count >= queue.max_receive_count AND visible_at < sent_at + queue.retention_ms
-                         AND EXISTS (SELECT 1 FROM queue AS target
-                                     WHERE (target.dialect, target.account, target.region, target.name)
-                                         = (queue.dialect, queue.account, queue.region, queue.dead_letter_queue))) IS NOT TRUE
-                  ORDER BY visible_at, id LIMIT :limit FOR UPDATE SKIP LOCKED) AS expired
-                WHERE queue.kind = 'STANDARD'))
-              RETURNING consumer_group_id, id)
-            SELECT consumer_group.queue_id, array_agg(gone.id)
-            FROM gone JOIN consumer_group ON consumer_group.consumer_group_id = gone.consumer_group_id
-            GROUP BY consumer_group.queue_id
+                  WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+                    AND consumer_group_id = kept.consumer_group_id AND bucket = used.bucket AND visible_at <= kept.now - kept.retention
+                    AND NOT (receive_count >= kept.dead_letter_after AND visible_at < sent_at + kept.retention)
+                  ORDER BY visible_at, id LIMIT :limit FOR UPDATE SKIP LOCKED) AS expired))
+              RETURNING queue_id, id)
+            SELECT queue_id, array_agg(id) FROM gone GROUP BY queue_id
             """;
 
     /**
-     * Locks message groups whose first message has expired, and returns the time of their account with them. In MNS, a message may be
-     * delayed for days beyond its expiry, and must not block its group for so long.
+     * Locks message groups whose first message has expired. In MNS, a message may be delayed for days beyond its expiry,
+     * and must not block its group for so long.
      */
     private static final String LOCK_EXPIRED_GROUPS = """
-            SELECT fifo_message_group.consumer_group_id, fifo_message_group.message_group, coalesce(own.time, :now)
-            FROM fifo_message_group
-            JOIN consumer_group ON consumer_group.consumer_group_id = fifo_message_group.consumer_group_id
-            JOIN queue ON queue.id = consumer_group.queue_id
-            LEFT JOIN unnest(:accounts::text[], :times::int8[]) AS own(account, time) ON own.account = queue.account
-            WHERE (fifo_message_group.consumer_group_id, fifo_message_group.message_group) IN (
-              SELECT expired.consumer_group_id, expired.message_group
-              FROM queue
-              LEFT JOIN unnest(:accounts::text[], :times::int8[]) AS own(account, time) ON own.account = queue.account
-              JOIN consumer_group ON consumer_group.queue_id = queue.id
+            SELECT locked.* FROM (
+              SELECT DISTINCT expired.consumer_group_id, expired.message_group
+              FROM unnest(:consumerGroupId::int4[], :now::int8[], :retention::int8[], :mns::bool[]) AS kept(consumer_group_id, now, retention, mns)
               CROSS JOIN LATERAL (
                 (SELECT consumer_group_id, message_group FROM fifo_message_group
-                 WHERE consumer_group_id = consumer_group.consumer_group_id
-                   AND ready_at <= coalesce(own.time, :now) - queue.retention_ms AND ready_at < 9000000000000000000
+                 WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND consumer_group_id = kept.consumer_group_id
+                   AND ready_at <= kept.now - kept.retention AND ready_at < 9000000000000000000
                  ORDER BY ready_at LIMIT :limit)
                 UNION ALL
                 (SELECT consumer_group_id, message_group FROM fifo_message_group AS blocked
-                 WHERE queue.dialect = 'MNS' AND consumer_group_id = consumer_group.consumer_group_id
-                   AND ready_at > coalesce(own.time, :now) AND ready_at < 9000000000000000000
+                 WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND consumer_group_id = kept.consumer_group_id
+                   AND kept.mns AND ready_at > kept.now AND ready_at < 9000000000000000000
                    AND (SELECT sent_at FROM fifo_delivery
-                        WHERE consumer_group_id = blocked.consumer_group_id AND message_group = blocked.message_group
-                          AND sequence = blocked.first_sequence) <= coalesce(own.time, :now) - queue.retention_ms
+                        WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+                          AND consumer_group_id = blocked.consumer_group_id AND message_group = blocked.message_group
+                          AND sequence = blocked.first_sequence) <= kept.now - kept.retention
                  ORDER BY ready_at LIMIT :limit)) AS expired
-              WHERE queue.kind = 'FIFO')
-            ORDER BY fifo_message_group.consumer_group_id, fifo_message_group.message_group LIMIT :limit FOR UPDATE OF fifo_message_group SKIP LOCKED
+              ORDER BY expired.consumer_group_id, expired.message_group) AS wanted
+            CROSS JOIN LATERAL (
+              SELECT consumer_group_id, message_group FROM fifo_message_group
+              WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+                AND consumer_group_id = wanted.consumer_group_id AND message_group = wanted.message_group
+              ORDER BY version DESC LIMIT 1 FOR UPDATE SKIP LOCKED) AS locked
+            LIMIT :limit
             """;
 
     /** Deletes the expired messages of a locked message group, except dead letters as in {@link #EXPIRED}. */
     private static final String EXPIRED_FIFO = """
             WITH gone AS (
               DELETE FROM fifo_delivery
-              USING consumer_group, queue
-              WHERE fifo_delivery.consumer_group_id = :consumerGroupId AND fifo_delivery.message_group = :messageGroup
-                AND consumer_group.consumer_group_id = :consumerGroupId AND queue.id = consumer_group.queue_id
-                AND fifo_delivery.sent_at <= :now - queue.retention_ms
-                AND (queue.dialect = 'MNS' AND receive_count >= queue.max_receive_count AND visible_at < sent_at + queue.retention_ms
-                     AND EXISTS (SELECT 1 FROM queue AS target
-                                 WHERE (target.dialect, target.account, target.region, target.name)
-                                     = (queue.dialect, queue.account, queue.region, queue.dead_letter_queue))) IS NOT TRUE
-              RETURNING queue.id AS queue_id, fifo_delivery.id)
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = :messageGroup
+                AND sent_at <= :expiredUntil AND NOT (receive_count >= :deadLetterAfter AND visible_at < sent_at + :retention)
+              RETURNING queue_id, id)
             SELECT queue_id, array_agg(id) FROM gone GROUP BY queue_id
             """;
 
     /** Removes message groups that have been empty for a while. */
     private static final String EMPTY_GROUPS = """
-            DELETE FROM fifo_message_group WHERE ctid = ANY (ARRAY(
-              SELECT empty.row_id
-              FROM queue
-              JOIN consumer_group ON consumer_group.queue_id = queue.id
+            DELETE FROM fifo_message_group WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND ctid = ANY (ARRAY(
+              SELECT empty.row_id FROM unnest(:consumerGroupId::int4[]) AS kept(consumer_group_id)
               CROSS JOIN LATERAL (
                 SELECT ctid AS row_id FROM fifo_message_group
-                WHERE consumer_group_id = consumer_group.consumer_group_id
+                WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND consumer_group_id = kept.consumer_group_id
                   AND ready_at > 9000000000000000000 + :from AND ready_at <= 9000000000000000000 + :until
                   AND ready_at >= 9000000000000000000
-                ORDER BY ready_at LIMIT :limit FOR UPDATE SKIP LOCKED) AS empty
-              WHERE queue.kind = 'FIFO'))
+                ORDER BY ready_at LIMIT :limit FOR UPDATE SKIP LOCKED) AS empty))
             """;
+
+    private static final String QUEUES_WITH_DISCARDED =
+            "SELECT DISTINCT queue_id FROM discarded_consumer_group WHERE since <= :until";
 
     /** Locks a discarded group that no node uses any more. */
     private static final String DISCARDED = """
-            SELECT consumer_group_id, queue_id FROM discarded_consumer_group WHERE since <= :until
+            SELECT consumer_group_id, queue_id FROM discarded_consumer_group
+            WHERE (:anyQueue OR queue_id = ANY (:queueIds::int8[])) AND since <= :until
             ORDER BY since LIMIT 1 FOR UPDATE SKIP LOCKED
             """;
 
     /** Each deletes some rows of a discarded group. */
-    private static final List<String> DISCARDED_ROWS = List.of(
-            "DELETE FROM delivery WHERE ctid = ANY (ARRAY("
-                    + "SELECT ctid FROM delivery WHERE consumer_group_id = :consumerGroupId LIMIT :limit))",
-            "DELETE FROM fifo_delivery WHERE ctid = ANY (ARRAY("
-                    + "SELECT ctid FROM fifo_delivery WHERE consumer_group_id = :consumerGroupId LIMIT :limit))",
-            "DELETE FROM fifo_message_group WHERE ctid = ANY (ARRAY("
-                    + "SELECT ctid FROM fifo_message_group WHERE consumer_group_id = :consumerGroupId LIMIT :limit))",
-            "DELETE FROM fifo_deduplication WHERE ctid = ANY (ARRAY("
-                    + "SELECT ctid FROM fifo_deduplication WHERE consumer_group_id = :consumerGroupId LIMIT :limit))",
-            "DELETE FROM moved_delivery WHERE ctid = ANY (ARRAY("
-                    + "SELECT ctid FROM moved_delivery WHERE consumer_group_id = :consumerGroupId LIMIT :limit))",
-            "DELETE FROM receive_attempt WHERE ctid = ANY (ARRAY("
-                    + "SELECT ctid FROM receive_attempt WHERE consumer_group_id = :consumerGroupId LIMIT :limit))");
+    private static final List<String> DISCARDED_ROWS = Stream.of(
+                    "delivery",
+                    "fifo_delivery",
+                    "fifo_message_group",
+                    "fifo_deduplication",
+                    "moved_delivery",
+                    "receive_attempt")
+            .map("""
+                    DELETE FROM %1$s WHERE (:anyQueue OR queue_id = :queueId) AND ctid = ANY (ARRAY(
+                      SELECT ctid FROM %1$s WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId LIMIT :limit))
+                    """::formatted)
+            .toList();
 
     /** Deletes some payloads of a deleted queue. */
     private static final String DISCARDED_PAYLOADS = """
             DELETE FROM payload
-            WHERE NOT EXISTS (SELECT 1 FROM queue WHERE id = :queueId) AND ctid = ANY (ARRAY(
-              SELECT ctid FROM payload WHERE queue_id = :queueId LIMIT :limit))
+            WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND ctid = ANY (ARRAY(
+              SELECT ctid FROM payload
+              WHERE queue_id = :queueId AND NOT EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId)
+              LIMIT :limit))
             """;
 
     private static final String FORGET_GROUP =
             "DELETE FROM discarded_consumer_group WHERE consumer_group_id = :consumerGroupId";
 
     private static final String OLD_DEDUPLICATION = """
-            DELETE FROM fifo_deduplication WHERE ctid = ANY (ARRAY(
-              SELECT ctid FROM fifo_deduplication WHERE expires_at > :from AND expires_at <= :until
+            DELETE FROM fifo_deduplication WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND ctid = ANY (ARRAY(
+              SELECT ctid FROM fifo_deduplication
+              WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND expires_at > :from AND expires_at <= :until
               ORDER BY expires_at LIMIT :limit FOR UPDATE SKIP LOCKED))
             """;
 
     private static final String OLD_ATTEMPTS = """
-            DELETE FROM receive_attempt WHERE ctid = ANY (ARRAY(
-              SELECT ctid FROM receive_attempt WHERE expires_at > :from AND expires_at <= :until
+            DELETE FROM receive_attempt WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND ctid = ANY (ARRAY(
+              SELECT ctid FROM receive_attempt
+              WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND expires_at > :from AND expires_at <= :until
               ORDER BY expires_at LIMIT :limit FOR UPDATE SKIP LOCKED))
             """;
 
     /** The next entries of moved_delivery, and whether each delivery is still at that position. */
     private static final String MOVES = """
-            SELECT consumer_group_id, id, EXISTS (
+            SELECT queue_id, consumer_group_id, id, EXISTS (
               SELECT 1 FROM delivery
-              WHERE delivery.consumer_group_id = moved_delivery.consumer_group_id AND delivery.bucket = moved_delivery.bucket
+              WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+                AND delivery.consumer_group_id = moved_delivery.consumer_group_id AND delivery.bucket = moved_delivery.bucket
                 AND delivery.visible_at = moved_delivery.visible_at AND delivery.id = moved_delivery.id)
-            FROM moved_delivery WHERE (consumer_group_id, id) > (:consumerGroupId, :id) ORDER BY consumer_group_id, id LIMIT :limit
+            FROM moved_delivery
+            WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND (consumer_group_id, id) > (:consumerGroupId, :id)
+            ORDER BY consumer_group_id, id LIMIT :limit
             """;
 
     /** Deletes an entry of moved_delivery if its delivery is still not at that position. */
     private static final String OLD_MOVE = """
             DELETE FROM moved_delivery
-            WHERE consumer_group_id = :consumerGroupId AND id = :id AND NOT EXISTS (
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND id = :id AND NOT EXISTS (
               SELECT 1 FROM delivery
-              WHERE delivery.consumer_group_id = moved_delivery.consumer_group_id AND delivery.bucket = moved_delivery.bucket
-                AND delivery.visible_at = moved_delivery.visible_at AND delivery.id = moved_delivery.id)
+              WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = moved_delivery.consumer_group_id
+                AND delivery.bucket = moved_delivery.bucket AND delivery.visible_at = moved_delivery.visible_at
+                AND delivery.id = moved_delivery.id)
             """;
 
-    private static final String NEXT_WITH_PAYLOADS = "SELECT min(queue_id) FROM payload WHERE queue_id > :queueId";
+    private static final String NEXT_WITH_PAYLOADS = """
+            SELECT queue_id FROM payload WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND queue_id > :after
+            ORDER BY queue_id LIMIT 1
+            """;
 
     /** Deletes the payloads of a queue for which none of its consumer groups has a delivery. Reads each of the two tables once. */
     private static final String SETTLED_PAYLOADS = """
             DELETE FROM payload WHERE queue_id = :queueId AND id = ANY (ARRAY(
               SELECT id FROM payload WHERE queue_id = :queueId
               EXCEPT
-              SELECT delivery.id FROM consumer_group JOIN delivery ON delivery.consumer_group_id = consumer_group.consumer_group_id
-              WHERE consumer_group.queue_id = :queueId))
+              SELECT kept.id FROM active_consumer_group AS active
+              CROSS JOIN LATERAL (
+                SELECT id FROM delivery WHERE queue_id = :queueId AND consumer_group_id = active.consumer_group_id OFFSET 0) AS kept
+              WHERE active.queue_id = :queueId))
             """;
 
     /** Messages of a queue that were deleted. */
     record Expired(long queueId, List<Long> ids) {}
 
-    /** @param now the time of its account */
-    record LockedMessageGroup(MessageGroupKey key, long now) {}
+    record LockedMessageGroup(MaintainedConsumerGroup consumerGroup, MessageGroupKey key) {}
 
     /** A consumer group that was purged or deleted. */
     record Discarded(int consumerGroupId, long queueId) {}
 
     /** @param current whether the delivery is still where the entry says */
-    record Move(int consumerGroupId, long id, boolean current) {}
+    record Move(long queueId, int consumerGroupId, long id, boolean current) {}
 
     private final JdbcClient jdbc;
 
@@ -207,24 +222,59 @@ class MessageMaintenanceRepository {
         this.jdbc = jdbc;
     }
 
-    List<Expired> deleteExpired(Times times) {
-        return expired(jdbc.sql(EXPIRED).params(AccountTimes.parameters(times)).param("limit", ROWS));
-    }
-
-    List<LockedMessageGroup> lockGroupsWithExpired(Times times) {
-        return jdbc.sql(LOCK_EXPIRED_GROUPS)
-                .params(AccountTimes.parameters(times))
-                .param("limit", MESSAGE_GROUPS)
-                .query((row, n) ->
-                        new LockedMessageGroup(new MessageGroupKey(0, row.getInt(1), row.getString(2)), row.getLong(3)))
+    /** The consumer groups of all FIFO queues, or of all standard queues. */
+    List<MaintainedConsumerGroup> consumerGroups(boolean fifo) {
+        return jdbc.sql(CONSUMER_GROUPS)
+                .param("kind", fifo ? "FIFO" : "STANDARD")
+                .query((row, n) -> new MaintainedConsumerGroup(
+                        row.getLong(1),
+                        row.getInt(2),
+                        row.getString(3),
+                        row.getLong(4),
+                        row.getBoolean(5),
+                        row.getInt(6)))
                 .list();
     }
 
-    List<Expired> deleteExpired(LockedMessageGroup group) {
+    /** Only for standard queues. */
+    List<Expired> deleteExpired(Shard<MaintainedConsumerGroup> shard, Times times) {
+        return expired(withRetention(EXPIRED, shard, times)
+                .param("deadLetterAfter", ints(shard.rows(), MaintainedConsumerGroup::deadLetterAfter))
+                .param("limit", ROWS));
+    }
+
+    /** Only for FIFO queues. */
+    List<LockedMessageGroup> lockGroupsWithExpired(Shard<MaintainedConsumerGroup> shard, Times times) {
+        Map<Integer, MaintainedConsumerGroup> byId =
+                shard.rows().stream().collect(toMap(MaintainedConsumerGroup::id, each -> each));
+        return withRetention(LOCK_EXPIRED_GROUPS, shard, times)
+                .param("mns", booleans(shard.rows(), MaintainedConsumerGroup::mns))
+                .param("limit", MESSAGE_GROUPS)
+                .query((row, n) -> {
+                    MaintainedConsumerGroup owner = Objects.requireNonNull(byId.get(row.getInt(1)));
+                    return new LockedMessageGroup(
+                            owner, new MessageGroupKey(owner.queueId(), owner.id(), row.getString(2)));
+                })
+                .list();
+    }
+
+    private StatementSpec withRetention(String statement, Shard<MaintainedConsumerGroup> shard, Times times) {
+        return shard.sql(jdbc, statement)
+                .param("consumerGroupId", ints(shard.rows(), MaintainedConsumerGroup::id))
+                .param("now", longs(shard.rows(), each -> times.of(each.account())))
+                .param("retention", longs(shard.rows(), MaintainedConsumerGroup::retention));
+    }
+
+    /** @param now the time of its account */
+    List<Expired> deleteExpired(LockedMessageGroup group, long now) {
+        MaintainedConsumerGroup owner = group.consumerGroup();
         return expired(jdbc.sql(EXPIRED_FIFO)
-                .param("consumerGroupId", group.key().consumerGroupId())
+                .param("queueId", owner.queueId())
+                .param("consumerGroupId", owner.id())
                 .param("messageGroup", group.key().name())
-                .param("now", group.now()));
+                .param("expiredUntil", now - owner.retention())
+                .param("retention", owner.retention())
+                .param("deadLetterAfter", owner.deadLetterAfter()));
     }
 
     private static List<Expired> expired(StatementSpec statement) {
@@ -234,8 +284,16 @@ class MessageMaintenanceRepository {
                 .list();
     }
 
-    Optional<Discarded> lockDiscarded(long until) {
-        return jdbc.sql(DISCARDED)
+    /** The IDs of the queues, deleted or not, with consumer groups that were discarded until the given time. */
+    List<Long> queuesWithDiscarded(long until) {
+        return jdbc.sql(QUEUES_WITH_DISCARDED)
+                .param("until", until)
+                .query((row, n) -> row.getLong(1))
+                .list();
+    }
+
+    Optional<Discarded> lockDiscarded(Shard<Long> shard, long until) {
+        return shard.sql(jdbc, DISCARDED)
                 .param("until", until)
                 .query((row, n) -> new Discarded(row.getInt(1), row.getLong(2)))
                 .optional();
@@ -243,8 +301,9 @@ class MessageMaintenanceRepository {
 
     /** Deletes some of the rows that a consumer group has left, and in the end the record of it. */
     int deleteSomeRows(Discarded discarded) {
+        Shard<Discarded> shard = Shard.of(discarded.queueId(), List.of(discarded));
         for (String statement : DISCARDED_ROWS) {
-            int rows = jdbc.sql(statement)
+            int rows = shard.sql(jdbc, statement)
                     .param("consumerGroupId", discarded.consumerGroupId())
                     .param("limit", ROWS)
                     .update();
@@ -252,10 +311,7 @@ class MessageMaintenanceRepository {
                 return rows;
             }
         }
-        int payloads = jdbc.sql(DISCARDED_PAYLOADS)
-                .param("queueId", discarded.queueId())
-                .param("limit", ROWS)
-                .update();
+        int payloads = shard.sql(jdbc, DISCARDED_PAYLOADS).param("limit", ROWS).update();
         return payloads > 0
                 ? payloads
                 : jdbc.sql(FORGET_GROUP)
@@ -263,48 +319,52 @@ class MessageMaintenanceRepository {
                         .update();
     }
 
-    int deleteDeduplicationIds(long expiredFrom, long until) {
-        return deleteBetween(OLD_DEDUPLICATION, expiredFrom, until);
+    int deleteDeduplicationIds(Shard<MaintainedConsumerGroup> shard, long expiredFrom, long until) {
+        return deleteBetween(shard.sql(jdbc, OLD_DEDUPLICATION), expiredFrom, until);
     }
 
-    int deleteReceiveAttempts(long expiredFrom, long until) {
-        return deleteBetween(OLD_ATTEMPTS, expiredFrom, until);
+    int deleteReceiveAttempts(Shard<MaintainedConsumerGroup> shard, long expiredFrom, long until) {
+        return deleteBetween(shard.sql(jdbc, OLD_ATTEMPTS), expiredFrom, until);
     }
 
-    int deleteMessageGroups(long emptiedFrom, long until) {
-        return deleteBetween(EMPTY_GROUPS, emptiedFrom, until);
+    int deleteMessageGroups(Shard<MaintainedConsumerGroup> shard, long emptiedFrom, long until) {
+        return deleteBetween(
+                shard.sql(jdbc, EMPTY_GROUPS).param("consumerGroupId", ints(shard.rows(), MaintainedConsumerGroup::id)),
+                emptiedFrom,
+                until);
     }
 
-    private int deleteBetween(String statement, long from, long until) {
-        return jdbc.sql(statement)
+    private static int deleteBetween(StatementSpec statement, long from, long until) {
+        return statement
                 .param("from", from)
                 .param("until", until)
                 .param("limit", ROWS)
                 .update();
     }
 
-    List<Move> movesAfter(Move last) {
-        return jdbc.sql(MOVES)
+    List<Move> movesAfter(Shard<MaintainedConsumerGroup> shard, Move last) {
+        return shard.sql(jdbc, MOVES)
                 .param("consumerGroupId", last.consumerGroupId())
                 .param("id", last.id())
                 .param("limit", ROWS)
-                .query((row, n) -> new Move(row.getInt(1), row.getLong(2), row.getBoolean(3)))
+                .query((row, n) -> new Move(row.getLong(1), row.getInt(2), row.getLong(3), row.getBoolean(4)))
                 .list();
     }
 
     int deleteIfOutdated(Move move) {
         return jdbc.sql(OLD_MOVE)
+                .param("queueId", move.queueId())
                 .param("consumerGroupId", move.consumerGroupId())
                 .param("id", move.id())
                 .update();
     }
 
-    /** The ID of the next queue that has payloads; 0 if there is none. */
-    long nextQueueWithPayloads(long afterQueueId) {
-        return jdbc.sql(NEXT_WITH_PAYLOADS)
-                .param("queueId", afterQueueId)
+    /** The ID of the next queue that has payloads, if there is one. */
+    List<Long> nextQueueWithPayloads(Shard<MaintainedConsumerGroup> shard, long afterQueueId) {
+        return shard.sql(jdbc, NEXT_WITH_PAYLOADS)
+                .param("after", afterQueueId)
                 .query((row, n) -> row.getLong(1))
-                .single();
+                .list();
     }
 
     int deleteSettledPayloads(long queueId) {

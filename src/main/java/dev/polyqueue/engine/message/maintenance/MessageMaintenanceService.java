@@ -1,7 +1,10 @@
 package dev.polyqueue.engine.message.maintenance;
 
 import dev.polyqueue.engine.database.CommitOrder;
-import dev.polyqueue.engine.database.DatabaseTimeouts;
+import dev.polyqueue.engine.database.Shard;
+import dev.polyqueue.engine.database.Shards;
+import dev.polyqueue.engine.database.Shards.Results;
+import dev.polyqueue.engine.database.Transactions;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
 import dev.polyqueue.engine.message.maintenance.MessageMaintenanceRepository.Expired;
@@ -10,24 +13,28 @@ import dev.polyqueue.engine.message.maintenance.MessageMaintenanceRepository.Mov
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.Clocks.Times;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.ToIntFunction;
 import org.springframework.stereotype.Service;
-import org.springframework.transaction.annotation.Transactional;
 
 /**
  * Removes data that is no longer needed. Each call is one bounded step and returns the number of rows removed, so that the caller can
- * pace itself. Several servers may do this at the same time.
+ * pace itself. Several servers may do this at the same time. On Citus a step has one transaction for each worker, and leaves out
+ * those that are down.
  */
 @Service
-@Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
 public class MessageMaintenanceService {
 
     private static final long LATE_WRITES_MILLIS = 10_000;
     private static final long EMPTY_GROUP_MILLIS = 10_000;
-    private static final Move BEFORE_ALL_MOVES = new Move(0, 0, true);
+    private static final Move BEFORE_ALL_MOVES = new Move(0, 0, 0, true);
 
     private final MessageMaintenanceRepository repository;
     private final MessageGroupRepository messageGroups;
+    private final Shards shards;
+    private final Transactions transactions;
     private final Clocks clocks;
     private final CommitOrder commitOrder;
     private final MessageObserver observer;
@@ -41,11 +48,15 @@ public class MessageMaintenanceService {
     MessageMaintenanceService(
             MessageMaintenanceRepository repository,
             MessageGroupRepository messageGroups,
+            Shards shards,
+            Transactions transactions,
             Clocks clocks,
             CommitOrder commitOrder,
             MessageObserver observer) {
         this.repository = repository;
         this.messageGroups = messageGroups;
+        this.shards = shards;
+        this.transactions = transactions;
         this.clocks = clocks;
         this.commitOrder = commitOrder;
         this.observer = observer;
@@ -53,12 +64,23 @@ public class MessageMaintenanceService {
 
     /** Removes messages whose retention period is over. */
     public int removeExpired() {
-        Times times = clocks.times();
-        List<Expired> expired = new ArrayList<>(repository.deleteExpired(times));
-        for (LockedMessageGroup group : repository.lockGroupsWithExpired(times)) {
-            expired.addAll(repository.deleteExpired(group));
-            messageGroups.updateHeads(List.of(group.key()), group.now());
+        Times times = clocks.times(); // first, so that no message expires by a retention period that had been raised by then
+        return sum(remove(consumerGroups(false), shard -> report(repository.deleteExpired(shard, times))))
+                + sum(remove(consumerGroups(true), shard -> report(deleteExpiredFifo(shard, times))));
+    }
+
+    private List<Expired> deleteExpiredFifo(Shard<MaintainedConsumerGroup> shard, Times times) {
+        List<Expired> expired = new ArrayList<>();
+        for (LockedMessageGroup group : repository.lockGroupsWithExpired(shard, times)) {
+            long now = times.of(group.consumerGroup().account());
+            expired.addAll(repository.deleteExpired(group, now));
+            messageGroups.updateHeads(List.of(group.key()), now);
         }
+        return expired;
+    }
+
+    /** Returns the number of messages. */
+    private int report(List<Expired> expired) {
         if (!expired.isEmpty()) {
             commitOrder.afterCommit(() -> expired.forEach(queue -> observer.expired(queue.queueId(), queue.ids())));
         }
@@ -67,20 +89,25 @@ public class MessageMaintenanceService {
 
     /** Removes what deleted or purged queues and consumer groups have left behind. */
     public int removeDiscarded() {
-        return repository
-                .lockDiscarded(clocks.service().now() - LATE_WRITES_MILLIS)
-                .map(repository::deleteSomeRows)
-                .orElse(0);
+        long until = clocks.service().now() - LATE_WRITES_MILLIS;
+        return sum(shards.maintain(
+                transactions.call(() -> repository.queuesWithDiscarded(until)),
+                Long::longValue,
+                shard -> repository.lockDiscarded(shard, until).map(repository::deleteSomeRows).stream()
+                        .toList()));
     }
 
     /** Removes deduplication IDs and receive attempts that have expired, and message groups that have been empty for a while. */
     public int removeOldWindows() {
         long now = clocks.times().earliest();
         long from = Math.min(windowsRemovedUntil, now);
-        int removed = repository.deleteDeduplicationIds(from, now)
-                + repository.deleteReceiveAttempts(from, now)
-                + repository.deleteMessageGroups(from - EMPTY_GROUP_MILLIS, now - EMPTY_GROUP_MILLIS);
-        if (removed == 0) {
+        Results<Integer> results = remove(
+                consumerGroups(true),
+                shard -> repository.deleteDeduplicationIds(shard, from, now)
+                        + repository.deleteReceiveAttempts(shard, from, now)
+                        + repository.deleteMessageGroups(shard, from - EMPTY_GROUP_MILLIS, now - EMPTY_GROUP_MILLIS));
+        int removed = sum(results);
+        if (removed == 0 && results.complete()) {
             windowsRemovedUntil = now - LATE_WRITES_MILLIS;
         }
         return removed;
@@ -88,18 +115,55 @@ public class MessageMaintenanceService {
 
     /** Removes the recorded keys of moved deliveries that are gone. */
     public int removeOldMoves() {
-        List<Move> moves = repository.movesAfter(lastMove);
+        Move last = lastMove;
+        List<Move> moves = shards
+                .maintain(
+                        consumerGroups(false),
+                        MaintainedConsumerGroup::queueId,
+                        shard -> repository.movesAfter(shard, last))
+                .values()
+                .stream()
+                .sorted(Comparator.comparingInt(Move::consumerGroupId).thenComparingLong(Move::id))
+                .limit(MessageMaintenanceRepository.ROWS) // beyond that, a shard may have more than it has returned
+                .toList();
         lastMove = moves.isEmpty() ? BEFORE_ALL_MOVES : moves.get(moves.size() - 1);
-        return moves.stream()
-                .filter(move -> !move.current())
-                .mapToInt(repository::deleteIfOutdated)
-                .sum();
+        return sum(shards.maintain(
+                moves.stream().filter(move -> !move.current()).toList(),
+                Move::queueId,
+                shard -> shard.rows().stream().map(repository::deleteIfOutdated).toList()));
     }
 
     /** Removes the shared payloads of the next queue that no consumer group needs any more. */
     public int removeSettledPayloads() {
-        long queueId = repository.nextQueueWithPayloads(lastPayloadQueue);
-        lastPayloadQueue = queueId;
-        return queueId == 0 ? 0 : repository.deleteSettledPayloads(queueId);
+        long last = lastPayloadQueue;
+        Optional<Long> next = shards
+                .maintain(
+                        consumerGroups(false),
+                        MaintainedConsumerGroup::queueId,
+                        shard -> repository.nextQueueWithPayloads(shard, last))
+                .values()
+                .stream()
+                .min(Long::compare);
+        lastPayloadQueue = next.orElse(0L);
+        return sum(shards.maintain(
+                next.stream().toList(),
+                Long::longValue,
+                shard -> shard.rows().stream()
+                        .map(repository::deleteSettledPayloads)
+                        .toList()));
+    }
+
+    private List<MaintainedConsumerGroup> consumerGroups(boolean fifo) {
+        return transactions.call(() -> repository.consumerGroups(fifo));
+    }
+
+    private Results<Integer> remove(
+            List<MaintainedConsumerGroup> consumerGroups, ToIntFunction<Shard<MaintainedConsumerGroup>> statements) {
+        return shards.maintain(
+                consumerGroups, MaintainedConsumerGroup::queueId, shard -> List.of(statements.applyAsInt(shard)));
+    }
+
+    private static int sum(Results<Integer> removed) {
+        return removed.values().stream().mapToInt(Integer::intValue).sum();
     }
 }

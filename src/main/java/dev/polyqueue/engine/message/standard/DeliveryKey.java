@@ -11,7 +11,7 @@ import java.util.Comparator;
  */
 public record DeliveryKey(long queueId, int consumerGroupId, int bucket, long visibleAt, long id, int receiveCount) {
 
-    static final int ANY_COUNT = -1;
+    public static final int ANY_COUNT = -1;
 
     /** Rows are locked in this order, so that batches of different servers seldom deadlock. */
     static final Comparator<DeliveryKey> ORDER = Comparator.comparingInt(DeliveryKey::consumerGroupId)

@@ -1,0 +1,26 @@
+package dev.polyqueue.engine.account;
+
+import java.util.List;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/**
+ * A consumer group of an account, with what statements on its messages must know of its queue.
+ *
+ * @param retention milliseconds
+ */
+record AccountConsumerGroup(long queueId, int id, boolean fifo, long retention) {
+
+    private static final String OF_ACCOUNT = """
+            SELECT queue.id, consumer_group.consumer_group_id, queue.kind = 'FIFO', queue.retention_ms
+            FROM queue JOIN consumer_group ON consumer_group.queue_id = queue.id
+            WHERE queue.account = :account ORDER BY consumer_group.consumer_group_id
+            """;
+
+    static List<AccountConsumerGroup> of(JdbcClient jdbc, String account) {
+        return jdbc.sql(OF_ACCOUNT)
+                .param("account", account)
+                .query((row, n) ->
+                        new AccountConsumerGroup(row.getLong(1), row.getInt(2), row.getBoolean(3), row.getLong(4)))
+                .list();
+    }
+}
