@@ -4,6 +4,7 @@ import static dev.polyqueue.engine.database.SqlArrays.ints;
 import static dev.polyqueue.engine.database.SqlArrays.longs;
 import static dev.polyqueue.engine.database.SqlArrays.texts;
 
+import dev.polyqueue.engine.database.Part;
 import dev.polyqueue.engine.database.Shard;
 import dev.polyqueue.engine.database.Shards;
 import dev.polyqueue.engine.queue.ActiveConsumerGroupRepository;
@@ -249,7 +250,7 @@ class AccountRepository {
             """;
 
     /** Stops redrives and dead letters, which lock the consumer groups that they move messages to. */
-    private static final String LOCK_CONSUMER_GROUPS = """
+    private static final String LOCK_CONSUMER_GROUPS = Part.HOLD_SHARD + """
             SELECT 1 FROM active_consumer_group
             WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND queue_id = ANY (:queueIds::int8[])
             ORDER BY consumer_group_id FOR UPDATE

@@ -2,6 +2,7 @@ package dev.polyqueue.engine.redrive;
 
 import static dev.polyqueue.engine.database.SqlArrays.texts;
 
+import dev.polyqueue.engine.database.Part;
 import dev.polyqueue.engine.message.MessageObserver.Moved;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.redrive.MoveTask.Failure;
@@ -47,7 +48,7 @@ final class MessageMover {
             ORDER BY message_group, sequence LIMIT :limit
             """;
 
-    private static final String LOCK_MESSAGE_GROUPS = """
+    private static final String LOCK_MESSAGE_GROUPS = Part.HOLD_SHARD + """
             SELECT wanted.message_group FROM unnest(:messageGroup::text[]) AS wanted(message_group)
             CROSS JOIN LATERAL (
               SELECT 1 FROM fifo_message_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId

@@ -11,6 +11,7 @@ import org.hibernate.jpa.SpecHints;
 import org.springframework.data.domain.Limit;
 import org.springframework.data.jpa.repository.JpaRepository;
 import org.springframework.data.jpa.repository.Lock;
+import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.jpa.repository.QueryHints;
 
 interface MoveTaskRepository extends JpaRepository<MoveTaskEntity, String> {
@@ -18,7 +19,9 @@ interface MoveTaskRepository extends JpaRepository<MoveTaskEntity, String> {
     /** The states of tasks that have not ended. */
     Set<Status> ACTIVE = Set.of(Status.RUNNING, Status.CANCELLING);
 
-    List<MoveTaskEntity> findByStatusIn(Set<Status> states);
+    /** Without a list as parameter, for which Hibernate would translate the query anew at each poll. */
+    @Query("from MoveTaskEntity where status in (RUNNING, CANCELLING)")
+    List<MoveTaskEntity> findActive();
 
     boolean existsByQueueIdAndStatusIn(long queueId, Set<Status> states);
 

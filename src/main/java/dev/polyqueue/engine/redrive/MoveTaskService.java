@@ -112,7 +112,7 @@ public class MoveTaskService {
     public int step() {
         int done = 0;
         RuntimeException failure = null;
-        List<MoveTask> active = transactions.call(() -> toTasks(repository.findByStatusIn(MoveTaskRepository.ACTIVE)));
+        List<MoveTask> active = transactions.call(() -> toTasks(repository.findActive()));
         rate.keep(active.stream().map(MoveTask::id).toList());
         for (MoveTask task : active) {
             try {

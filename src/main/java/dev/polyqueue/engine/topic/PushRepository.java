@@ -6,6 +6,7 @@ import static dev.polyqueue.engine.database.SqlArrays.longs;
 import static dev.polyqueue.engine.database.SqlArrays.texts;
 
 import dev.polyqueue.engine.database.Distribution;
+import dev.polyqueue.engine.database.Part;
 import dev.polyqueue.engine.database.Shard;
 import dev.polyqueue.engine.message.PackedAttributes;
 import dev.polyqueue.engine.topic.PushChange.Add;
@@ -31,14 +32,13 @@ class PushRepository {
 
     private static final String PUBLICATIONS = """
             INSERT INTO publication (topic_id, id, published_at, expires_at, tag, origin, attributes, body)
-            SELECT * FROM unnest(:topicId::int8[], :id::int8[], :publishedAt::int8[], :expiresAt::int8[], :tag::text[],
-                                 :origin::text[], :attributes::bytea[], :body::bytea[])
+            VALUES (:queueId, unnest(:id::int8[]), unnest(:publishedAt::int8[]), unnest(:expiresAt::int8[]), unnest(:tag::text[]),
+                    unnest(:origin::text[]), unnest(:attributes::bytea[]), unnest(:body::bytea[]))
             """;
 
     private static final String PUSHES = """
             INSERT INTO push (topic_id, publication_id, subscription_id, due_at, failures)
-            SELECT * FROM unnest(:topicId::int8[], :publicationId::int8[], :subscriptionId::int8[], :dueAt::int8[],
-                                 :failures::int4[])
+            VALUES (:queueId, unnest(:publicationId::int8[]), unnest(:subscriptionId::int8[]), unnest(:dueAt::int8[]), unnest(:failures::int4[]))
             """;
 
     private static final String TOPICS = "SELECT id FROM topic";
@@ -153,13 +153,18 @@ class PushRepository {
     }
 
     void insert(List<Add> adds) {
+        distribution.split(adds, Add::topicId).forEach(this::insert);
+    }
+
+    private void insert(Part<Add> part) {
+        List<Add> adds = part.rows();
         List<Long> topicIds = adds.stream()
                 .flatMap(add -> add.publications().stream().map(publication -> add.topicId()))
                 .toList();
         List<Publication> all =
                 adds.stream().flatMap(add -> add.publications().stream()).toList();
-        jdbc.sql(PUBLICATIONS)
-                .param("topicId", longs(topicIds, Long::longValue))
+        part.sql(jdbc, part.insert(PUBLICATIONS))
+                .param("queueIds", longs(topicIds, Long::longValue))
                 .param("id", longs(all, Publication::id))
                 .param("publishedAt", longs(all, Publication::publishedAt))
                 .param("expiresAt", longs(all, Publication::expiresAt))
@@ -172,7 +177,9 @@ class PushRepository {
                 .update();
         List<NewPush> pushes =
                 adds.stream().flatMap(add -> add.pushes().stream()).toList();
-        withLeases(jdbc.sql(PUSHES), pushes.stream().map(NewPush::lease).toList())
+        List<Lease> leases = pushes.stream().map(NewPush::lease).toList();
+        withLeases(part.sql(jdbc, part.insert(PUSHES)), leases)
+                .param("queueIds", longs(leases, Lease::topicId))
                 .param("failures", ints(pushes, NewPush::failures))
                 .update();
     }

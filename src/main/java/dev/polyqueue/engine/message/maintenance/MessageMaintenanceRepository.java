@@ -5,6 +5,7 @@ import static dev.polyqueue.engine.database.SqlArrays.ints;
 import static dev.polyqueue.engine.database.SqlArrays.longs;
 import static java.util.stream.Collectors.toMap;
 
+import dev.polyqueue.engine.database.Part;
 import dev.polyqueue.engine.database.Shard;
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
 import dev.polyqueue.engine.time.Clocks.Times;
@@ -68,7 +69,7 @@ class MessageMaintenanceRepository {
      * Locks message groups whose first message has expired. In MNS, a message may be delayed for days beyond its expiry,
      * and must not block its group for so long.
      */
-    private static final String LOCK_EXPIRED_GROUPS = """
+    private static final String LOCK_EXPIRED_GROUPS = Part.HOLD_SHARD + """
             SELECT locked.* FROM (
               SELECT DISTINCT expired.consumer_group_id, expired.message_group
               FROM unnest(:consumerGroupId::int4[], :now::int8[], :retention::int8[], :mns::bool[]) AS kept(consumer_group_id, now, retention, mns)
