@@ -2,7 +2,8 @@
 -- changes, which it does when a database gets the extension.
 DO $$
 DECLARE
-    name regclass;
+    name   regclass;
+    shards bigint[];
 BEGIN
     IF NOT ${citus} THEN
         RETURN;
@@ -22,6 +23,18 @@ BEGIN
             colocate_with => CASE WHEN name = 'active_consumer_group'::regclass THEN 'none' ELSE 'active_consumer_group' END);
         PERFORM truncate_local_data_after_distributing_table(name);
     END LOOP;
+
+    -- The rows for the planner, see V1, have gone to one shard. Each of the others needs them too.
+    IF NOT EXISTS (SELECT 1 FROM delivery WHERE queue_id < 0 AND consumer_group_id = 0 AND id = 1) THEN
+        SELECT array_agg(id) INTO shards FROM (
+            SELECT max(id) AS id FROM generate_series(-10000, -1) AS id GROUP BY get_shard_id_for_distribution_column('delivery', id)) AS shard;
+        INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at)
+        SELECT shard, 0, 0, 0, number, 0 FROM unnest(shards) AS shard, generate_series(1, 100) AS number;
+        INSERT INTO moved_delivery (queue_id, consumer_group_id, id, bucket, visible_at)
+        SELECT shard, 0, number, 0, 0 FROM unnest(shards) AS shard, generate_series(1, 100) AS number;
+        INSERT INTO fifo_delivery (queue_id, consumer_group_id, message_group, sequence, visible_at, id, sent_at, body)
+        SELECT shard, 0, '', number, 0, number, 0, '' FROM unnest(shards) AS shard, generate_series(1, 100) AS number;
+    END IF;
 
     -- Always empty. A transaction that writes to it commits in two phases, see TransactionSettings.
     IF to_regclass('coordinator_write') IS NULL THEN

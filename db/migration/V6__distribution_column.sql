@@ -12,10 +12,6 @@ CREATE TABLE active_consumer_group (
 INSERT INTO active_consumer_group (queue_id, queue_version, consumer_group_id)
 SELECT queue.id, queue.version, consumer_group.consumer_group_id FROM queue JOIN consumer_group ON consumer_group.queue_id = queue.id;
 
--- Row 0 is for the messages with which servers find out whether they can write. The others are for the planner, as in V1: it would
--- read all of a table that it takes for tiny, and keep that plan while a thousand queues are created.
-INSERT INTO active_consumer_group (queue_id, queue_version, consumer_group_id) SELECT 0, 0, -number FROM generate_series(0, 200) AS number;
-
 -- The copies in a snapshot are with the queue that they were made from. Rows that belong to no queue have 0.
 CREATE TABLE consumer_group_owner AS
 SELECT consumer_group_id, queue_id FROM consumer_group
@@ -48,4 +44,4 @@ END
 $$;
 
 DROP TABLE consumer_group_owner;
-ANALYZE active_consumer_group, delivery, moved_delivery, fifo_delivery;
+ANALYZE delivery, moved_delivery, fifo_delivery;

@@ -1,5 +1,9 @@
 package dev.polyqueue.engine;
 
+import dev.polyqueue.engine.message.Receipt;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.awaitility.Awaitility;
 import static dev.polyqueue.engine.EngineFixture.bodies;
 import static dev.polyqueue.engine.EngineFixture.bytes;
 import static dev.polyqueue.engine.EngineFixture.get;
@@ -125,6 +129,20 @@ class ChannelIT {
         get(engine.messages.purge(queue, List.of(queue.primary()), List.of(A, Channel.named("c"))));
         assertThat(get(engine.messages.counts(queue, queue.primary(), A))).isEqualTo(MessageCounts.NONE);
         assertThat(bodies(receive(null, 10))).containsExactly("b1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReleasedMessageIsFoundAlthoughClaimsHavePassedItsPosition(boolean inChannel) {
+        Channel channel = inChannel ? A : null;
+        send(channel, "released");
+        Receipt receipt = receive(channel, 1).get(0).receipt();
+        Awaitility.await().until(() -> engine.clock.now() > receipt.sentAt() + 250); // watermarks stay 200 ms behind
+        assertThat(receive(channel, 1)).isEmpty();
+
+        engine.change(queue, receipt, 0, ReceiptRule.LATEST);
+
+        assertThat(bodies(receive(channel, 1))).containsExactly("released");
     }
 
     private void send(@Nullable Channel channel, String... bodies) {

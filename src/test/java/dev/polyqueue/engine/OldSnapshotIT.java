@@ -70,9 +70,13 @@ class OldSnapshotIT {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aLongRunningTransactionDoesNotSlowDownQueues(boolean fifo) {
-        Queue queue = fifo ? engine.fifo() : engine.standard();
+    @ValueSource(strings = {"standard", "FIFO", "OCI"})
+    void aLongRunningTransactionDoesNotSlowDownQueues(String kind) {
+        Queue queue = switch (kind) {
+            case "FIFO" -> engine.fifo();
+            case "OCI" -> engine.channelled(0);
+            default -> engine.standard();
+        };
         work(queue); // the first statements are planned
         long before = work(queue);
 

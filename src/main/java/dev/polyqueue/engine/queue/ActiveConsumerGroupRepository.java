@@ -1,11 +1,12 @@
 package dev.polyqueue.engine.queue;
 
+import java.util.List;
 import static dev.polyqueue.engine.database.SqlArrays.ints;
 import static dev.polyqueue.engine.database.SqlArrays.longs;
 
 import dev.polyqueue.engine.EngineException.QueueChanged;
 import dev.polyqueue.engine.database.Distribution;
-import dev.polyqueue.engine.database.Part;
+import dev.polyqueue.engine.database.BoundStatement;
 import java.util.Collection;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -66,17 +67,17 @@ public class ActiveConsumerGroupRepository {
                 .update();
     }
 
-    /** @throws QueueChanged if one of the queues is outdated; the transaction must then roll back */
-    public void requireCurrent(Collection<Queue> queues) {
-        for (Part<Queue> part : distribution.split(queues, Queue::id)) {
-            int current = part.sql(jdbc, COUNT_CURRENT)
-                    .param("queueIds", longs(part.rows(), Queue::id))
-                    .param("queueVersion", longs(part.rows(), Queue::version))
-                    .query((row, n) -> row.getInt(1))
-                    .single();
-            if (current < part.rows().size()) {
-                throw new QueueChanged();
-            }
-        }
+    /** Statements that throw {@link QueueChanged} if one of the queues is outdated; the transaction must then roll back. */
+    public List<BoundStatement> versionChecks(Collection<Queue> queues) {
+        return distribution.split(queues, Queue::id).stream()
+                .map(part -> part.bind(COUNT_CURRENT)
+                        .param("queueIds", longs(part.rows(), Queue::id))
+                        .param("queueVersion", longs(part.rows(), Queue::version))
+                        .onRow(row -> {
+                            if (row.getInt(1) < part.rows().size()) {
+                                throw new QueueChanged();
+                            }
+                        }))
+                .toList();
     }
 }

@@ -201,7 +201,7 @@ public class MessageTransfer {
                     row.body()));
         }
         if (!rows.isEmpty()) {
-            standard.insert(List.of(), rows);
+            standard.insert(rows);
         }
         return moved;
     }

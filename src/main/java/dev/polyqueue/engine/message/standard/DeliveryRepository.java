@@ -1,12 +1,13 @@
 package dev.polyqueue.engine.message.standard;
 
+import dev.polyqueue.engine.database.BoundStatement;
+import dev.polyqueue.engine.database.Pipeline;
 import dev.polyqueue.engine.time.Clocks.Times;
 import java.util.Objects;
 import java.util.IdentityHashMap;
 import java.util.HashMap;
 import java.util.Map;
 import static dev.polyqueue.engine.database.SqlArrays.booleans;
-import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 import java.util.HashSet;
 import java.util.ArrayList;
@@ -43,35 +44,21 @@ import org.springframework.stereotype.Repository;
 @Repository
 public class DeliveryRepository {
 
-    // Leaves out what is sent to an outdated version of a queue, so that messages reach all current consumer groups.
     private static final String INSERT = """
             INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at, channel, message_group_hash, attributes, body)
-            SELECT active.queue_id, active.consumer_group_id, bucket, visible_at, id, sent_at, channel, nullif(message_group_hash, 0),
-                   attributes, body
-            FROM unnest(:queueIds::int8[], :queueVersion::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[],
-                        :sentAt::int8[], :channel::text[], :messageGroupHash::int8[], :attributes::bytea[], :body::bytea[])
-                 AS sent(queue_id, queue_version, consumer_group_id, bucket, visible_at, id, sent_at, channel, message_group_hash, attributes, body)
-            JOIN active_consumer_group AS active ON active.queue_id = sent.queue_id AND active.consumer_group_id = sent.consumer_group_id
-            WHERE (:anyQueue OR active.queue_id = :queueId) AND (sent.queue_version < 0 OR active.queue_version = sent.queue_version)
+            VALUES (:queueId, unnest(:consumerGroupId::int4[]), unnest(:bucket::int4[]), unnest(:visibleAt::int8[]), unnest(:id::int8[]),
+                    unnest(:sentAt::int8[]), unnest(:channel::text[]), unnest(array_replace(:messageGroupHash::int8[], 0, NULL)),
+                    unnest(:attributes::bytea[]), unnest(:body::bytea[]))
             """;
 
-    // Here and below, the join lets Citus run the statement on the node of the queue.
     private static final String INSERT_PAYLOADS = """
             INSERT INTO payload (queue_id, id, attributes, body)
-            SELECT active.queue_id, id, attributes, body
-            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :id::int8[], :attributes::bytea[], :body::bytea[])
-                 AS sent(queue_id, consumer_group_id, id, attributes, body)
-            JOIN active_consumer_group AS active ON active.queue_id = sent.queue_id AND active.consumer_group_id = sent.consumer_group_id
-            WHERE :anyQueue OR active.queue_id = :queueId
+            VALUES (:queueId, unnest(:id::int8[]), unnest(:attributes::bytea[]), unnest(:body::bytea[]))
             """;
 
     private static final String RECORD_MOVED = """
             INSERT INTO moved_delivery (queue_id, consumer_group_id, bucket, visible_at, id)
-            SELECT active.queue_id, active.consumer_group_id, bucket, visible_at, id
-            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
-                 AS key(queue_id, consumer_group_id, bucket, visible_at, id)
-            JOIN active_consumer_group AS active ON active.queue_id = key.queue_id AND active.consumer_group_id = key.consumer_group_id
-            WHERE :anyQueue OR active.queue_id = :queueId
+            VALUES (:queueId, unnest(:consumerGroupId::int4[]), unnest(:bucket::int4[]), unnest(:visibleAt::int8[]), unnest(:id::int8[]))
             ON CONFLICT (consumer_group_id, id, queue_id) DO UPDATE SET bucket = EXCLUDED.bucket, visible_at = EXCLUDED.visible_at
             """;
 
@@ -159,7 +146,7 @@ public class DeliveryRepository {
             WHERE :anyQueue OR moved.queue_id = :queueId
             """;
 
-    private static final String TRY_LOCK_TARGET = """
+    private static final String TRY_LOCK_TARGET = Part.HOLD_SHARD + """
             SELECT EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
                            FOR KEY SHARE SKIP LOCKED),
                    EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
@@ -231,14 +218,8 @@ public class DeliveryRepository {
               LIMIT 1) AS visible
             """;
 
-    private static final long ANY_VERSION = -1;
-
-    /**
-     * A message that went to two or more consumer groups, and is stored once.
-     *
-     * @param consumerGroupId any of them
-     */
-    record Payload(long queueId, int consumerGroupId, long id, byte @Nullable [] attributes, byte[] body) {}
+    /** A message that went to two or more consumer groups, and is stored once. */
+    record Payload(long queueId, long id, byte @Nullable [] attributes, byte[] body) {}
 
     /**
      * A visible delivery that this transaction has locked.
@@ -262,63 +243,55 @@ public class DeliveryRepository {
 
     private final JdbcClient jdbc;
     private final Distribution distribution;
+    private final Pipeline pipeline;
     private final ActiveConsumerGroupRepository active;
 
-    DeliveryRepository(JdbcClient jdbc, Distribution distribution, ActiveConsumerGroupRepository active) {
+    DeliveryRepository(JdbcClient jdbc, Distribution distribution, Pipeline pipeline, ActiveConsumerGroupRepository active) {
         this.jdbc = jdbc;
         this.distribution = distribution;
+        this.pipeline = pipeline;
         this.active = active;
     }
 
+    /** Inserts deliveries for consumer groups that the transaction has locked. */
+    public void insert(List<NewDelivery> deliveries) {
+        pipeline.run(insertions(deliveries));
+    }
+
     /**
-     * Inserts deliveries.
+     * Inserts messages that are sent.
      *
-     * @param queues those that must be up to date, whether they get a delivery or not
-     * @throws QueueChanged if one of them is outdated, or a consumer group is gone; the transaction must then roll back
+     * @param queues those that must be up to date, so that messages reach all their current consumer groups
+     * @throws QueueChanged if one of them is outdated; the transaction must then roll back
      */
-    public void insert(Collection<Queue> queues, List<NewDelivery> deliveries) {
-        Map<Long, Long> versions = queues.stream().collect(toMap(Queue::id, Queue::version, Math::min));
-        for (Part<NewDelivery> part : distribution.split(deliveries, NewDelivery::queueId)) {
-            List<NewDelivery> rows = part.rows();
-            int inserted = part.sql(jdbc, INSERT)
-                    .param("queueIds", longs(rows, NewDelivery::queueId))
-                    .param("queueVersion", longs(rows, row -> versions.getOrDefault(row.queueId(), ANY_VERSION)))
-                    .param("consumerGroupId", ints(rows, NewDelivery::consumerGroupId))
-                    .param("bucket", ints(rows, NewDelivery::bucket))
-                    .param("visibleAt", longs(rows, NewDelivery::visibleAt))
-                    .param("id", longs(rows, NewDelivery::id))
-                    .param("sentAt", longs(rows, NewDelivery::sentAt))
-                    .param("channel", texts(rows, NewDelivery::channel))
-                    .param("messageGroupHash", longs(rows, NewDelivery::messageGroupHash))
-                    .param("attributes", bytes(rows, NewDelivery::attributes))
-                    .param("body", bytes(rows, NewDelivery::body))
-                    .update();
-            requireAll(inserted, rows);
-        }
-        Set<Long> checked = deliveries.stream().map(NewDelivery::queueId).collect(toSet());
-        active.requireCurrent(
-                queues.stream().filter(queue -> !checked.contains(queue.id())).toList());
+    void insert(Collection<Queue> queues, List<NewDelivery> deliveries, List<Payload> payloads) {
+        pipeline.run(payloadInsertions(payloads), insertions(deliveries), active.versionChecks(queues));
     }
 
-    /** @throws QueueChanged like {@link #insert} */
-    void insertPayloads(List<Payload> payloads) {
-        for (Part<Payload> part : distribution.split(payloads, Payload::queueId)) {
-            List<Payload> rows = part.rows();
-            int inserted = part.sql(jdbc, INSERT_PAYLOADS)
-                    .param("queueIds", longs(rows, Payload::queueId))
-                    .param("consumerGroupId", ints(rows, Payload::consumerGroupId))
-                    .param("id", longs(rows, Payload::id))
-                    .param("attributes", bytes(rows, Payload::attributes))
-                    .param("body", bytes(rows, Payload::body))
-                    .update();
-            requireAll(inserted, rows);
-        }
+    private List<BoundStatement> insertions(List<NewDelivery> deliveries) {
+        return distribution.split(deliveries, NewDelivery::queueId).stream()
+                .map(part -> part.bind(part.insert(INSERT))
+                        .param("queueIds", longs(part.rows(), NewDelivery::queueId))
+                        .param("consumerGroupId", ints(part.rows(), NewDelivery::consumerGroupId))
+                        .param("bucket", ints(part.rows(), NewDelivery::bucket))
+                        .param("visibleAt", longs(part.rows(), NewDelivery::visibleAt))
+                        .param("id", longs(part.rows(), NewDelivery::id))
+                        .param("sentAt", longs(part.rows(), NewDelivery::sentAt))
+                        .param("channel", texts(part.rows(), NewDelivery::channel))
+                        .param("messageGroupHash", longs(part.rows(), NewDelivery::messageGroupHash))
+                        .param("attributes", bytes(part.rows(), NewDelivery::attributes))
+                        .param("body", bytes(part.rows(), NewDelivery::body)))
+                .toList();
     }
 
-    private static void requireAll(int inserted, List<?> rows) {
-        if (inserted < rows.size()) {
-            throw new QueueChanged();
-        }
+    private List<BoundStatement> payloadInsertions(List<Payload> payloads) {
+        return distribution.split(payloads, Payload::queueId).stream()
+                .map(part -> part.bind(part.insert(INSERT_PAYLOADS))
+                        .param("queueIds", longs(part.rows(), Payload::queueId))
+                        .param("id", longs(part.rows(), Payload::id))
+                        .param("attributes", bytes(part.rows(), Payload::attributes))
+                        .param("body", bytes(part.rows(), Payload::body)))
+                .toList();
     }
 
     /**
@@ -357,7 +330,7 @@ public class DeliveryRepository {
         return locked;
     }
 
-    /** Hides locked deliveries for their visibility timeouts and counts the receives. */
+    /** Hides locked deliveries for their visibility timeouts and counts the receives. See {@link StandardClaim#deliver} for missing ones. */
     Map<DeliveryId, DeliveryRow> claim(List<Chosen> all) {
         Map<DeliveryId, DeliveryRow> claimed = new HashMap<>();
         List<DeliveryKey> again = new ArrayList<>();
@@ -384,7 +357,7 @@ public class DeliveryRepository {
     /** Stores where deliveries are now, so that the receipts of earlier receives still find them. */
     public void recordMoved(Collection<DeliveryKey> keys) {
         for (Part<DeliveryKey> part : distribution.split(keys, DeliveryKey::queueId)) {
-            withKeys(RECORD_MOVED, part)
+            withKeys(part.insert(RECORD_MOVED), part)
                     .param("queueIds", longs(part.rows(), DeliveryKey::queueId))
                     .update();
         }

@@ -154,13 +154,18 @@ final class StandardClaim {
                 .toList();
     }
 
-    /** Adds a share for each receiver of the current search that gets something. */
+    /**
+     * Adds a share for each receiver of the current search that gets something. A chosen delivery can be missing if Citus has moved the
+     * shard and left the lock behind. Somebody else has then claimed it, and the next claim goes on.
+     */
     void deliver(List<Chosen> chosen, Map<DeliveryId, DeliveryRow> rows) {
         List<Delivery> claimed = chosen.stream()
-                .map(each -> Objects.requireNonNull(rows.get(each.key().deliveryId())))
+                .map(each -> rows.get(each.key().deliveryId()))
+                .filter(Objects::nonNull)
                 .map(row ->
                         request.delivery(row.message(), row.bucket(), row.receiveCount(), row.firstReceivedAt(), now))
                 .toList();
+        stopped |= claimed.size() < chosen.size();
         for (int from = 0; from < claimed.size(); ) {
             int to = Math.min(from + request.limits()[shares.size()], claimed.size());
             shares.add(List.copyOf(claimed.subList(from, to)));

@@ -54,7 +54,7 @@ public class StandardMessages {
             byte[] attributes = PackedAttributes.pack(message.attributes());
             boolean shared = routed.recipients().size() > 1;
             if (shared) {
-                payloads.add(new Payload(routed.queue().id(), routed.recipients().get(0).id(), id, attributes, message.body()));
+                payloads.add(new Payload(routed.queue().id(), id, attributes, message.body()));
             }
             for (ConsumerGroup consumerGroup : routed.recipients()) {
                 rows.add(new NewDelivery(
@@ -71,8 +71,7 @@ public class StandardMessages {
             }
             sent.add(new SentMessage(id, 0, false, routed.recipients().isEmpty(), visibleAt));
         }
-        deliveries.insertPayloads(payloads);
-        deliveries.insert(queues, rows);
+        deliveries.insert(queues, rows, payloads);
         return sent;
     }
 
@@ -127,7 +126,7 @@ public class StandardMessages {
     /** Stores and deletes a message that belongs to no queue. */
     public void probe() {
         long id = ids.next();
-        deliveries.insert(List.of(), List.of(new NewDelivery(0, 0, 0, 0, id, 0, null, 0, null, new byte[0])));
+        deliveries.insert(List.of(new NewDelivery(0, 0, 0, 0, id, 0, null, 0, null, new byte[0])));
         deliveries.delete(List.of(new DeliveryKey(0, 0, 0, 0, id, DeliveryKey.ANY_COUNT)));
     }
 }
