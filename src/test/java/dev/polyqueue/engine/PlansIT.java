@@ -1,5 +1,7 @@
 package dev.polyqueue.engine;
 
+import dev.polyqueue.engine.database.Part;
+import java.util.regex.MatchResult;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaField;
@@ -38,6 +40,7 @@ import org.springframework.util.ReflectionUtils;
 class PlansIT {
 
     private static TestServer server;
+    private static Connection explaining;
 
     /** As they are most of the time: PostgreSQL has counted the rows when there were no messages. */
     @BeforeAll
@@ -47,10 +50,12 @@ class PlansIT {
                 Statement analyze = connection.createStatement()) {
             analyze.execute("VACUUM ANALYZE");
         }
+        explaining = connect();
     }
 
     @AfterAll
-    static void stop() {
+    static void stop() throws SQLException {
+        explaining.close();
         server.close();
     }
 
@@ -62,11 +67,23 @@ class PlansIT {
     /** Statements that are asked to count or list everything. */
     private static final Set<String> READ_ALL = Set.of("PushRepository.COUNT");
 
+    /** Statements that Citus runs on all shards. None of them may be on the path of a message. */
+    private static final Set<String> ALL_SHARDS = Set.of();
+
+    /** A node of a plan, with its conditions. */
+    private static final Pattern SCAN_OF_MESSAGES = Pattern.compile("Scan.* on "
+            + "(active_consumer_group|delivery|moved_delivery|payload|fifo_\\w+|receive_attempt|publication|push)\\b.*"
+            + "(\\n *(Disabled|Index Cond|TID Cond|Filter): .*)*");
+
+    private static final Pattern DISTRIBUTION_COLUMN = Pattern.compile("\\b(queue_id|topic_id) = \\$\\d");
+
     /** The index and the columns by which each hot statement finds its rows. */
     private static final Map<String, List<String>> HOT = Map.ofEntries(
             Map.entry(
                     "DeliveryRepository.LOCK_VISIBLE",
                     List.of("delivery_pkey", "consumer_group_id = bucket = ROW(visible_at, id) >=")),
+            Map.entry(
+                    "DeliveryRepository.VISIBLE_CHANNELS", List.of("delivery_pkey", "consumer_group_id = bucket >")),
             Map.entry(
                     "MessageQueryRepository.COUNT_IN_FLIGHT",
                     List.of("delivery_pkey", "consumer_group_id = bucket = visible_at >")),
@@ -151,6 +168,7 @@ class PlansIT {
                     .flatMap(type -> type.getFields().stream())
                     .filter(field -> field.getRawType().isEquivalentTo(String.class)
                             && field.getModifiers().contains(JavaModifier.STATIC))
+                    .filter(field -> !field.getOwner().isEquivalentTo(Part.class)) // has only the beginning of one
                     .map(JavaField::reflect)
                     .filter(field -> STATEMENT.matcher(text(field)).lookingAt())
                     .collect(Collectors.toMap(
@@ -179,9 +197,32 @@ class PlansIT {
         }
     }
 
+    /** Citus finds the shard of each table by its own condition, and otherwise runs the statement on all shards or refuses it. */
+    @ParameterizedTest
+    @MethodSource("statements")
+    void everyTableOfMessagesIsReadByItsDistributionColumn(String statement) throws Exception {
+        List<String> without = SCAN_OF_MESSAGES
+                .matcher(plan(statement))
+                .results()
+                .map(MatchResult::group)
+                .filter(scan -> !DISTRIBUTION_COLUMN.matcher(scan).find())
+                .toList();
+        if (ALL_SHARDS.contains(statement)) {
+            assertThat(without).isNotEmpty();
+        } else {
+            assertThat(without).isEmpty();
+        }
+    }
+
+    @Test
+    void releasedDeliveriesAreFoundWithoutReadingTheBacklog() throws Exception {
+        assertThat(plan("DeliveryRepository.LOCK_VISIBLE"))
+                .containsPattern("using delivery_released on .*\\n\\s*Index Cond: .*consumer_group_id.*bucket =");
+    }
+
     @Test
     void allHotStatementsExist() {
-        assertThat(statements()).containsAll(HOT.keySet()).containsAll(READ_ALL);
+        assertThat(statements()).containsAll(HOT.keySet()).containsAll(READ_ALL).containsAll(ALL_SHARDS);
     }
 
     private static String plan(String statement) throws Exception {
@@ -200,8 +241,7 @@ class PlansIT {
                 .distinct()
                 .toList();
         String numbered = PARAMETER.matcher(text).replaceAll(name -> "\\$" + (names.indexOf(name.group(1)) + 1));
-        try (Connection connection = connect();
-                Statement explain = connection.createStatement();
+        try (Statement explain = explaining.createStatement();
                 ResultSet lines = explain.executeQuery("EXPLAIN (GENERIC_PLAN, COSTS OFF) " + numbered)) {
             StringBuilder plan = new StringBuilder();
             while (lines.next()) {

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.fifo;
 
+import dev.polyqueue.engine.database.Pipeline;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
@@ -37,6 +38,7 @@ public class FifoMessages {
     private final FifoDeliveryRepository deliveries;
     private final MessageGroupRepository messageGroups;
     private final ActiveConsumerGroupRepository active;
+    private final Pipeline pipeline;
     private final Watermarks watermarks;
     private final UniqueIds ids;
 
@@ -44,11 +46,13 @@ public class FifoMessages {
             FifoDeliveryRepository deliveries,
             MessageGroupRepository messageGroups,
             ActiveConsumerGroupRepository active,
+            Pipeline pipeline,
             Watermarks watermarks,
             UniqueIds ids) {
         this.deliveries = deliveries;
         this.messageGroups = messageGroups;
         this.active = active;
+        this.pipeline = pipeline;
         this.watermarks = watermarks;
         this.ids = ids;
     }
@@ -69,7 +73,7 @@ public class FifoMessages {
      * @throws dev.polyqueue.engine.EngineException.QueueChanged if one of the queues is outdated
      */
     public List<SentMessage> send(Collection<Queue> queues, List<RoutedMessage> messages, Times times) {
-        active.requireCurrent(queues);
+        pipeline.run(active.versionChecks(queues));
         List<NewFifoDelivery> rows = messages.stream()
                 .map(message -> row(message, times.of(message.queue().account())))
                 .toList();
