@@ -13,7 +13,6 @@ import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -54,7 +53,7 @@ class LateCommitIT {
                 ? NewMessage.fifo(body, Attributes.NONE, 0, "group", "late")
                 : NewMessage.standard(body, Attributes.NONE, 0);
 
-        commitLate("LOCK TABLE queue", queue, () -> engine.messages.send(queue, List.of(message)));
+        commitLate("LOCK TABLE active_consumer_group", queue, () -> engine.messages.send(queue, List.of(message)));
 
         assertThat(EngineFixture.bodies(engine.receive(queue, 1))).containsExactly("late");
     }
@@ -67,7 +66,7 @@ class LateCommitIT {
         Receipt receipt = engine.receive(queue, 1).get(0).receipt();
 
         commitLate(
-                fifo ? "SELECT FROM fifo_delivery FOR UPDATE" : "SELECT FROM delivery FOR UPDATE",
+                lockMessages(queue),
                 queue,
                 () -> engine.messages.changeVisibility(
                         queue,
@@ -85,7 +84,7 @@ class LateCommitIT {
         Receipt receipt = engine.receive(queue, 1).get(0).receipt();
 
         commitLate(
-                "SELECT FROM fifo_delivery FOR UPDATE",
+                lockMessages(queue),
                 queue,
                 () -> engine.messages.delete(queue, List.of(receipt), ReceiptRule.IN_FLIGHT));
 
@@ -110,17 +109,15 @@ class LateCommitIT {
             connection.setAutoCommit(false);
             statement.execute(lock);
             changed = change.get();
-            await().until(() -> isWaiting(statement));
+            await().until(database::hasLockWaiter);
             engine.clock.advance(Duration.ofSeconds(10));
             connection.rollback();
         }
         EngineFixture.get(changed);
     }
 
-    private static boolean isWaiting(Statement statement) throws SQLException {
-        try (ResultSet waiting = statement.executeQuery(
-                "SELECT EXISTS (SELECT 1 FROM pg_locks WHERE pg_backend_pid() = ANY (pg_blocking_pids(pid)))")) {
-            return waiting.next() && waiting.getBoolean(1);
-        }
+    private static String lockMessages(Queue queue) {
+        return "SELECT 1 FROM %s WHERE queue_id = %d FOR UPDATE"
+                .formatted(queue.isFifo() ? "fifo_delivery" : "delivery", queue.id());
     }
 }

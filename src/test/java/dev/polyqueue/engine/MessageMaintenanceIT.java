@@ -3,6 +3,7 @@ package dev.polyqueue.engine;
 import static dev.polyqueue.engine.EngineFixture.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.engine.account.AccountService;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Receive;
@@ -88,6 +89,31 @@ class MessageMaintenanceIT {
         }
         assertThat(jdbc.queryForObject("SELECT count(*) FROM discarded_consumer_group", Integer.class))
                 .isZero();
+    }
+
+    /** The copies in a snapshot are stored under the ID that the queue had then. */
+    @Test
+    void aDeletedAccountLeavesNoRowsAlthoughARestoreHasGivenItsQueueANewId() {
+        AccountService accounts = server.bean(AccountService.class);
+        Queue original = engine.standard();
+        engine.send(original, "a");
+        accounts.keep(original.account(), "kept");
+        engine.queues.delete(original.key());
+        accounts.restore(original.account(), "kept");
+        Queue restored = engine.queues.find(original.key()).orElseThrow();
+        engine.send(restored, "b");
+        assertThat(restored.id()).isNotEqualTo(original.id());
+        assertThat(EngineFixture.bodies(engine.receive(restored, 10))).containsExactly("a", "b");
+
+        accounts.delete(original.account());
+        jdbc.update("UPDATE discarded_consumer_group SET since = since - 11000");
+        removeAll(maintenance::removeDiscarded);
+
+        for (String table : new String[] {"delivery", "active_consumer_group"}) {
+            assertThat(jdbc.queryForList(
+                            "SELECT 1 FROM " + table + " WHERE queue_id IN (?, ?)", original.id(), restored.id()))
+                    .isEmpty();
+        }
     }
 
     @Test

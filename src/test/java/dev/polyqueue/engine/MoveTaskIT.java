@@ -38,7 +38,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.postgresql.PGConnection;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Moving messages out of a dead-letter queue (SQS contract 5.8). */
@@ -252,12 +251,11 @@ class MoveTaskIT {
         Queue origin = withDeadLetters(QueueKind.FIFO, dead);
         sendDeadLetter(origin, "dead");
         send(origin, "alive");
-        try (Connection claim = server.database().connect();
-                Connection other = server.database().connect()) {
+        try (Connection claim = server.database().connect()) {
             claim.setAutoCommit(false);
             assertThat(lock(claim, origin, "")).isTrue();
             MoveTask task = tasks.start(dead, null, null, 1).orElseThrow();
-            await().until(() -> isBlocking(claim, other));
+            await().until(server.database()::hasLockWaiter);
 
             await().until(() -> lock(claim, dead, "SKIP LOCKED"));
 
@@ -275,7 +273,7 @@ class MoveTaskIT {
         engine.send(broken, "a");
         engine.send(sound, "b");
         JdbcTemplate jdbc = server.database().jdbc();
-        jdbc.execute("""
+        server.database().createTriggers("""
                 CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE ''refused''; END';
                 CREATE TRIGGER refuse BEFORE DELETE ON delivery FOR EACH ROW WHEN (OLD.consumer_group_id = %d)
                 EXECUTE FUNCTION refuse()
@@ -320,19 +318,9 @@ class MoveTaskIT {
 
     private static boolean lock(Connection connection, Queue queue, String option) throws SQLException {
         try (Statement select = connection.createStatement();
-                ResultSet locked = select.executeQuery("SELECT 1 FROM fifo_message_group WHERE consumer_group_id = "
-                        + queue.primary().id() + " FOR UPDATE " + option)) {
+                ResultSet locked = select.executeQuery("SELECT 1 FROM fifo_message_group WHERE queue_id = "
+                        + queue.id() + " FOR UPDATE " + option)) {
             return locked.next();
-        }
-    }
-
-    /** Whether another connection waits for a lock of the first one. */
-    private static boolean isBlocking(Connection holder, Connection other) throws SQLException {
-        int pid = holder.unwrap(PGConnection.class).getBackendPID();
-        try (Statement select = other.createStatement();
-                ResultSet waiting = select.executeQuery(
-                        "SELECT 1 FROM pg_stat_activity WHERE " + pid + " = ANY (pg_blocking_pids(pid))")) {
-            return waiting.next();
         }
     }
 

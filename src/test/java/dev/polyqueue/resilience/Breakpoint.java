@@ -1,20 +1,33 @@
 package dev.polyqueue.resilience;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.polyqueue.testing.TestDatabase;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /** Halts a server's transaction right after it has changed a row, with all its locks, until the test lets it continue. */
 public final class Breakpoint implements AutoCloseable {
 
-    private final HeldLock lock;
+    /** One for each node that the row may be on. */
+    private final List<HeldLock> locks = new ArrayList<>();
 
     /** @param event as in {@code CREATE TRIGGER}, such as {@code UPDATE ON fifo_delivery} */
     public Breakpoint(TestDatabase database, String event) throws SQLException {
         // Dropping a trigger would wait for the halted transaction, so it stays. A new key makes it harmless.
         long key = UUID.randomUUID().getMostSignificantBits() >>> 1;
-        this.lock = new HeldLock(database, "SELECT pg_advisory_xact_lock(" + key + ")");
-        Sql.run(database, """
+        Set<TestDatabase> nodes = new HashSet<>(database.messageNodes());
+        nodes.add(database);
+        for (TestDatabase node : nodes) {
+            locks.add(new HeldLock(node, "SELECT pg_advisory_xact_lock(" + key + ")"));
+        }
+        database.createTriggers("""
                 CREATE FUNCTION breakpoint_%1$d() RETURNS trigger LANGUAGE plpgsql SET lock_timeout = 0 AS
                 $$ BEGIN PERFORM pg_advisory_xact_lock_shared(%1$d); RETURN NULL; END $$;
                 CREATE TRIGGER breakpoint_%1$d AFTER %2$s FOR EACH ROW EXECUTE FUNCTION breakpoint_%1$d()
@@ -23,12 +36,17 @@ public final class Breakpoint implements AutoCloseable {
 
     /** Waits until a transaction has halted, and returns the process id of its backend. */
     public int awaitHit() {
-        return lock.awaitWaiter();
+        return await("a transaction at the breakpoint")
+                .pollInterval(Duration.ofMillis(20))
+                .until(() -> locks.stream().flatMap(lock -> lock.waiter().stream()).findAny(), Optional::isPresent)
+                .orElseThrow();
     }
 
     /** Lets this transaction and all later ones continue. */
     @Override
     public void close() throws SQLException {
-        lock.close();
+        for (HeldLock lock : locks) {
+            lock.close();
+        }
     }
 }

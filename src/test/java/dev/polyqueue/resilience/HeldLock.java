@@ -3,6 +3,7 @@ package dev.polyqueue.resilience;
 import dev.polyqueue.testing.TestDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Optional;
 
 /** A transaction of the test that holds locks until it is closed. */
 final class HeldLock implements AutoCloseable {
@@ -25,6 +26,13 @@ final class HeldLock implements AutoCloseable {
     /** Waits until a backend waits for these locks, and returns its process id. */
     int awaitWaiter() {
         return Sql.awaitBlockedBy(database, pid);
+    }
+
+    /** The process id of a backend that waits for these locks now. */
+    Optional<Integer> waiter() {
+        return Sql.backends(database, pid + " = ANY (pg_blocking_pids(pid))").stream()
+                .map(Integer::valueOf)
+                .findAny();
     }
 
     /** Releases the locks. Calling it again has no effect. */

@@ -100,7 +100,7 @@ public class Shards {
         Map<Integer, List<Placement<R>>> byNode = placements.stream().collect(groupingBy(Placement::node));
         for (Map.Entry<Integer, List<Placement<R>>> node : new TreeMap<>(byNode).entrySet()) {
             long startedAt = System.nanoTime();
-            if (startedAt - retryAt.getOrDefault(node.getKey(), startedAt) < 0) {
+            if (startedAt - retryAt.getOrDefault(node.getKey(), startedAt) < 0 || isKnownDown(node.getValue())) {
                 complete = false;
                 continue;
             }
@@ -119,6 +119,12 @@ public class Shards {
             }
         }
         return new Results<>(values, complete);
+    }
+
+    private <R> boolean isKnownDown(List<Placement<R>> node) {
+        return !node.stream()
+                .flatMap(placement -> placement.shard().queueIds().stream())
+                .allMatch(distribution::isReachable);
     }
 
     private <R> List<Placement<R>> locate(Collection<R> rows, ToLongFunction<? super R> queueId) {

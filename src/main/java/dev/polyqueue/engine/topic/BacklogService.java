@@ -65,7 +65,14 @@ class BacklogService {
         return found.values();
     }
 
-    /** Comes across the pushes of deleted topics that no server knows of, as after a restart or a publish that raced the deletion. */
+    /** Reports that pushes of a topic were stored, which may be deleted before the next search. */
+    void stored(long topicId) {
+        if (distribution.citus()) {
+            known.add(topicId);
+        }
+    }
+
+    /** Comes across the pushes of deleted topics that no server knows of, as after a restart. */
     @Scheduled(fixedDelay = 30, initialDelay = 30, timeUnit = TimeUnit.SECONDS)
     void sweep() {
         if (distribution.citus()) {

@@ -28,6 +28,7 @@ public final class Publisher {
 
     private final MessageService messages;
     private final PushService store;
+    private final BacklogService backlogs;
     private final PushAttempts attempts;
     private final Dispatcher dispatcher;
     private final MemoryBudget memory;
@@ -37,6 +38,7 @@ public final class Publisher {
     Publisher(
             MessageService messages,
             PushService store,
+            BacklogService backlogs,
             PushAttempts attempts,
             Dispatcher dispatcher,
             MemoryBudget memory,
@@ -44,6 +46,7 @@ public final class Publisher {
             Clocks clocks) {
         this.messages = messages;
         this.store = store;
+        this.backlogs = backlogs;
         this.attempts = attempts;
         this.dispatcher = dispatcher;
         this.memory = memory;
@@ -99,6 +102,9 @@ public final class Publisher {
             return committed
                     .whenComplete((done, failure) -> {
                         if (failure == null) {
+                            if (!pushes.isEmpty()) {
+                                backlogs.stored(topic.id());
+                            }
                             admitted.forEach(dispatcher::start);
                             afterwards.forEach(Runnable::run);
                         } else {

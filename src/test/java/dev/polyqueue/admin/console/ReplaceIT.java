@@ -96,9 +96,11 @@ class ReplaceIT {
         try (Connection other = TestServer.shared().database().connect()) {
             other.setAutoCommit(false);
             try (Statement lock = other.createStatement()) { // keeps the original from being deleted
-                lock.execute(
-                        "SELECT 1 FROM fifo_message_group JOIN consumer_group USING (consumer_group_id) JOIN queue ON queue.id = queue_id"
-                                + " WHERE queue.name = 'ordered-dead.fifo' FOR UPDATE OF fifo_message_group");
+                Long queueId = TestServer.shared()
+                        .database()
+                        .jdbc()
+                        .queryForObject("SELECT max(id) FROM queue WHERE name = 'ordered-dead.fifo'", Long.class);
+                lock.execute("SELECT 1 FROM fifo_message_group WHERE queue_id = " + queueId + " FOR UPDATE");
             }
             CompletableFuture<JsonNode> done = CompletableFuture.supplyAsync(() -> client.post(
                     "/ordered-dead.fifo/messages/" + key + "/replace?toSource=true",

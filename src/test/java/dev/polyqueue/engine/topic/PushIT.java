@@ -26,7 +26,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -92,7 +91,7 @@ class PushIT {
 
         assertThat(writers(topic, first, second, fifo))
                 .hasSize(4)
-                .containsOnly(writers(topic, fifo).get(0));
+                .satisfies(PushIT::areOneTransaction);
         assertThat(engine.receive(first)).containsExactly("x", "x");
         assertThat(engine.receive(second)).containsExactly("x");
         assertThat(engine.receive(fifo)).containsExactly("x");
@@ -114,7 +113,7 @@ class PushIT {
         assertThat(writers)
                 .as("a message, a publication, two pushes")
                 .hasSize(4)
-                .containsOnly(writers.get(0));
+                .satisfies(PushIT::areOneTransaction);
     }
 
     @Test
@@ -156,7 +155,7 @@ class PushIT {
                                 new Entry(draft("3"), List.of()),
                                 new Entry(draft("1"), all))));
 
-        assertThat(Set.copyOf(writers(topic, standard, fifo))).hasSize(1);
+        areOneTransaction(writers(topic, standard, fifo));
         assertThat(engine.receive(standard)).containsExactly("1", "1");
         assertThat(engine.receive(fifo)).as("deduplicated").containsExactly("1", "2");
     }
@@ -169,6 +168,7 @@ class PushIT {
         engine.clock.freeze();
         engine.publish(topic, "1", null);
         server.database().jdbc().update("DELETE FROM queue WHERE id = ?", deleted.id());
+        server.database().jdbc().update("DELETE FROM active_consumer_group WHERE queue_id = ?", deleted.id());
 
         engine.publish(topic, "2", null);
 
@@ -191,7 +191,7 @@ class PushIT {
         engine.publish(topic, body, "raw");
         assertThat(writers(topic, raw))
                 .hasSize(20)
-                .containsOnly(writers(topic, raw).get(0));
+                .satisfies(PushIT::areOneTransaction);
 
         engine.publish(topic, body, "enveloped");
         await().until(() -> PUSH_SENDER.outcomes(TestPushSender.ENVELOPED).size() == 20);
@@ -263,16 +263,21 @@ class PushIT {
 
     /** The transaction that has written each message of the queues, and each publication and push of the topic. */
     private static List<String> writers(Topic topic, Queue... queues) {
-        String groups = Stream.of(queues)
-                .map(queue -> String.valueOf(queue.primary().id()))
-                .collect(Collectors.joining(","));
-        String sql = """
-                SELECT xmin::text FROM delivery WHERE consumer_group_id IN (%1$s)
-                UNION ALL SELECT xmin::text FROM fifo_delivery WHERE consumer_group_id IN (%1$s)
-                UNION ALL SELECT xmin::text FROM publication WHERE topic_id = %2$d
-                UNION ALL SELECT xmin::text FROM push WHERE topic_id = %2$d
-                """;
-        return server.database().jdbc().queryForList(sql.formatted(groups, topic.id()), String.class);
+        Stream<String> ofQueues = Stream.of(queues)
+                .map(queue -> (queue.isFifo() ? "fifo_delivery" : "delivery") + " WHERE queue_id = " + queue.id());
+        Stream<String> ofTopic = Stream.of("publication", "push").map(table -> table + " WHERE topic_id = " + topic.id());
+        JdbcTemplate jdbc = server.database().jdbc();
+        return Stream.concat(ofQueues, ofTopic)
+                .flatMap(rows -> jdbc
+                        .queryForList("SELECT xmin::text FROM " + rows, String.class)
+                        .stream())
+                .toList();
+    }
+
+    /** A transaction has another ID on each node of Citus. */
+    private static void areOneTransaction(List<? extends String> writers) {
+        assertThat(Set.copyOf(writers))
+                .hasSizeBetween(1, server.database().messageNodes().size());
     }
 
     private static void whileInsertsFail(String table, String column, long value, Runnable action) {

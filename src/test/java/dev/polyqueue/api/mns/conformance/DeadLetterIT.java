@@ -187,15 +187,14 @@ class DeadLetterIT {
                         "{name: dead}");
                 Connection other = DriverManager.getConnection(
                         database.getJdbcUrl(), database.getUsername(), database.getPassword());
-                PreparedStatement lockTarget = other.prepareStatement("""
-                        SELECT 1 FROM consumer_group JOIN queue ON queue.id = queue_id
-                        WHERE account = ? AND queue.name = 'dead' FOR UPDATE OF consumer_group
-                        """)) {
+                PreparedStatement lockTarget = other.prepareStatement(
+                        "SELECT 1 FROM active_consumer_group WHERE queue_id = ? FOR UPDATE")) {
             account.send("source", "g", "x");
             account.receiveOne("source");
             account.send("source", "h", "never received");
             other.setAutoCommit(false);
-            lockTarget.setString(1, account.tools().number);
+            String target = "SELECT id FROM queue WHERE account = ? AND name = 'dead'";
+            lockTarget.setLong(1, server.database().jdbc().queryForObject(target, Long.class, account.tools().number));
             assertThat(lockTarget.executeQuery().next()).isTrue();
             pass(account, 600);
 
