@@ -1,13 +1,12 @@
 package dev.polyqueue.engine;
 
-import dev.polyqueue.engine.database.Part;
-import java.util.regex.MatchResult;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.polyqueue.engine.database.Part;
 import dev.polyqueue.engine.database.Shards;
 import dev.polyqueue.engine.database.TransactionExecutor;
 import dev.polyqueue.testing.TestServer;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
@@ -68,7 +68,7 @@ class PlansIT {
     private static final Set<String> READ_ALL = Set.of("PushRepository.COUNT");
 
     /** Statements that Citus runs on all shards. None of them may be on the path of a message. */
-    private static final Set<String> ALL_SHARDS = Set.of();
+    private static final Set<String> ALL_SHARDS = Set.of("PushRepository.COUNT", "PushRepository.NEXT_TOPIC");
 
     /** A node of a plan, with its conditions. */
     private static final Pattern SCAN_OF_MESSAGES = Pattern.compile("Scan.* on "

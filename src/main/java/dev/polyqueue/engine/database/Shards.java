@@ -14,6 +14,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -108,13 +109,18 @@ public class Shards {
                 values.addAll(transaction.call(() -> node.getValue().stream()
                         .flatMap(placement -> statements.apply(placement.shard()).stream())
                         .toList()));
+                retryAt.remove(node.getKey());
             } catch (StoreUnavailable failure) {
                 if (!distribution.citus()) {
                     throw failure;
                 }
-                log.debug("Leaving out the shards of node group {}", node.getKey(), failure);
                 long failedAt = System.nanoTime();
-                retryAt.put(node.getKey(), failedAt + BACKOFF_FACTOR * (failedAt - startedAt));
+                if (retryAt.put(node.getKey(), failedAt + BACKOFF_FACTOR * (failedAt - startedAt)) == null) {
+                    log.warn(
+                            "Polls and maintenance leave out the Citus worker of group {} until it answers: {}",
+                            node.getKey(),
+                            NestedExceptionUtils.getMostSpecificCause(failure).getMessage());
+                }
                 complete = false;
             }
         }
