@@ -1,5 +1,8 @@
 package dev.polyqueue.faults;
 
+import java.util.EnumSet;
+import java.util.List;
+
 /** The kinds of faults, with their effect on the number of servers. */
 enum Fault {
     /** A server is killed with SIGKILL. */
@@ -20,8 +23,19 @@ enum Fault {
     CUT_CONNECTIONS(0),
     /** The database ends the connections of all servers with {@code pg_terminate_backend}, several times. */
     TERMINATED_CONNECTIONS(0),
-    /** All processes of PostgreSQL are killed with SIGKILL, and it recovers. */
-    DATABASE_CRASH(0);
+    /** All processes of PostgreSQL are killed with SIGKILL, and it recovers. On Citus, those of the coordinator. */
+    DATABASE_CRASH(0),
+    /** A Citus worker is added, and the shards are rebalanced. */
+    WORKER_JOIN(0),
+    /** All processes of a Citus worker are killed with SIGKILL. It stays down for a while, and recovers. */
+    WORKER_KILL(0),
+    /** A Citus worker is frozen with SIGSTOP. */
+    WORKER_PAUSE(0),
+    /** Every shard moves to the other Citus worker. */
+    SHARD_MOVES(0);
+
+    static final List<Fault> ON_POSTGRES = List.copyOf(EnumSet.range(KILL, DATABASE_CRASH));
+    static final List<Fault> ON_CITUS = List.of(values());
 
     private final int addedServers;
 

@@ -1,100 +1,25 @@
 package dev.polyqueue.faults;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.polyqueue.platform.postgres.EmbeddedPostgres;
 import dev.polyqueue.testing.DataDirectory;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.springframework.util.FileSystemUtils;
 
-/**
- * Runs the schedule of {@code -Dfaults.seed}, and with {@code -Dfaults.minutes} those of the following seeds too, until that time
- * is over. A seed repeats the faults, but not the instants at which they meet requests. A seed that fails leaves its evidence in
- * {@code target/faults}.
- */
+/** The fault test on one PostgreSQL server. {@link FaultRuns} says how to choose its seeds and its length. */
 @Order(1)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGSTOP")
 class FaultToleranceIT {
 
-    private static final long FIRST_SEED = Long.getLong("faults.seed", 1);
-    private static final Duration LONG_RUN = Duration.ofMinutes(Long.getLong("faults.minutes", 0));
-    private static final int VIOLATIONS_SHOWN = 10;
-
-    private final Summary summary = new Summary();
-
     @Test
     @Timeout(value = 1, unit = TimeUnit.DAYS) // the length is a setting, and every wait has its own deadline
     void noFaultBreaksARule() throws Exception {
-        long end = System.nanoTime() + LONG_RUN.toNanos();
         try (EmbeddedPostgres postgres = EmbeddedPostgres.start(DataDirectory.fresh())) {
-            long seed = FIRST_SEED;
-            do {
-                run(Schedule.of(seed++), postgres);
-            } while (System.nanoTime() - end < 0);
-        } finally {
-            System.out.println(summary);
+            new FaultRuns(Fault.ON_POSTGRES)
+                    .run(seed -> new PostgresStorage(postgres, "seed_" + Long.toUnsignedString(seed)));
         }
-        assertThat(summary.actionsThatNeverSucceeded()).isEmpty();
-        if (!LONG_RUN.isZero()) {
-            assertThat(summary.faultsThatHitNothing())
-                    .as("faults that hit no request")
-                    .isEmpty();
-        }
-    }
-
-    private void run(Schedule schedule, EmbeddedPostgres postgres) throws Exception {
-        System.out.println("Fault test: running seed " + schedule.seed());
-        Path evidence = Path.of("target", "faults", "seed-" + schedule.seed());
-        FileSystemUtils.deleteRecursively(evidence);
-        History history = new History();
-        List<Violation> violations = List.of();
-        Cluster cluster = new Cluster(postgres, "seed_" + Long.toUnsignedString(schedule.seed()));
-        try (cluster;
-                Workload workload = new Workload(cluster.start(), history, schedule.seed())) {
-            Nemesis nemesis = new Nemesis(cluster, workload, history);
-            nemesis.run(schedule);
-            workload.drain(nemesis.running());
-            violations = new Checker(history, workload.queues()).violations();
-            assertThat(violations.stream().limit(VIOLATIONS_SHOWN))
-                    .as("the first of %d violations with seed %d, see %s", violations.size(), schedule.seed(), evidence)
-                    .isEmpty();
-            assertThat(history.injections())
-                    .as("the faults with seed %d, which end early if servers are slow to recover", schedule.seed())
-                    .extracting(Injection::fault)
-                    .contains(Fault.values());
-        } catch (Exception | AssertionError failure) {
-            keep(evidence, schedule, history, violations, cluster);
-            throw failure;
-        } finally {
-            summary.add(schedule.seed(), history, violations);
-        }
-    }
-
-    private static void keep(
-            Path directory, Schedule schedule, History history, List<Violation> violations, Cluster cluster)
-            throws IOException {
-        Files.createDirectories(directory);
-        Files.write(directory.resolve("schedule.txt"), lines(schedule.steps()));
-        Files.write(directory.resolve("history.txt"), history.lines());
-        Files.write(directory.resolve("violations.txt"), lines(violations));
-        for (Node node : cluster.nodes()) {
-            Files.writeString(
-                    directory.resolve("server-" + node.number() + ".log"),
-                    node.process().output());
-        }
-    }
-
-    private static List<String> lines(List<?> items) {
-        return items.stream().map(Object::toString).toList();
     }
 }

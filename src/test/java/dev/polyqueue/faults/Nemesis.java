@@ -3,6 +3,7 @@ package dev.polyqueue.faults;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.faults.Schedule.Step;
+import dev.polyqueue.testing.TcpProxy;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,7 +68,8 @@ final class Nemesis {
 
     private void inject(Fault fault, Step step) throws SQLException, InterruptedException {
         List<Node> affected = switch (fault) {
-            case JOIN, TERMINATED_CONNECTIONS, DATABASE_CRASH -> running();
+            case JOIN, TERMINATED_CONNECTIONS, DATABASE_CRASH, WORKER_JOIN, WORKER_KILL, WORKER_PAUSE, SHARD_MOVES ->
+                running();
             default -> List.of(running.get(step.server()));
         };
         unhealed.add(new Strike(fault, affected, history.now()));
@@ -95,28 +97,29 @@ final class Nemesis {
                 victim.process().resume();
             }
             case SILENT_CONNECTIONS -> {
-                victim.network().silenceOpenConnections();
+                victim.network().forEach(TcpProxy::silenceOpenConnections);
                 last(step);
                 endSilence(victim, step);
             }
             case PARTITION -> {
-                victim.network().silenceAll();
+                victim.network().forEach(TcpProxy::silenceAll);
                 last(step);
                 endSilence(victim, step);
             }
             case CUT_CONNECTIONS -> {
                 for (int i = 0; i < REPETITIONS; i++) {
-                    victim.network().cut();
+                    victim.network().forEach(TcpProxy::cut);
                     letPass(BETWEEN_REPETITIONS);
                 }
             }
             case TERMINATED_CONNECTIONS -> {
                 for (int i = 0; i < REPETITIONS; i++) {
-                    cluster.terminateConnections();
+                    cluster.storage().inject(fault, step);
                     letPass(BETWEEN_REPETITIONS);
                 }
             }
-            case DATABASE_CRASH -> cluster.crashDatabase();
+            case DATABASE_CRASH, WORKER_JOIN, WORKER_KILL, WORKER_PAUSE, SHARD_MOVES ->
+                cluster.storage().inject(fault, step);
         }
     }
 
@@ -134,9 +137,9 @@ final class Nemesis {
 
     private static void endSilence(Node victim, Step step) {
         if (step.dropsData()) {
-            victim.network().cut();
+            victim.network().forEach(TcpProxy::cut);
         }
-        victim.network().resume();
+        victim.network().forEach(TcpProxy::resume);
     }
 
     private void join() {
@@ -168,7 +171,7 @@ final class Nemesis {
     }
 
     /** The time itself is the input here: there is no condition to await. */
-    private static void letPass(Duration time) throws InterruptedException {
+    static void letPass(Duration time) throws InterruptedException {
         Thread.sleep(time.toMillis());
     }
 }

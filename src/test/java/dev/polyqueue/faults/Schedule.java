@@ -35,11 +35,14 @@ record Schedule(long seed, List<Step> steps) {
             EnumSet.of(Fault.KILL, Fault.PAUSE, Fault.SILENT_CONNECTIONS, Fault.PARTITION);
     private static final List<Fault> OVERLAPPING = List.of(Fault.TERMINATED_CONNECTIONS, Fault.DATABASE_CRASH);
 
-    static Schedule of(long seed) {
+    static Schedule of(long seed, List<Fault> kinds) {
         Random random = new Random(seed);
-        List<Fault> faults = new ArrayList<>(List.of(Fault.values()));
+        List<Fault> faults = new ArrayList<>(kinds);
         do {
             Collections.shuffle(faults, random);
+            if (faults.remove(Fault.WORKER_JOIN)) { // the other faults need two workers
+                faults.add(0, Fault.WORKER_JOIN);
+            }
         } while (!isPossible(faults));
         List<Step> steps = new ArrayList<>();
         int servers = 1;

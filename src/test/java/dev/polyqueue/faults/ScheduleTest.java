@@ -9,16 +9,16 @@ class ScheduleTest {
 
     @Test
     void theSeedDeterminesTheSchedule() {
-        assertThat(Schedule.of(7).steps())
-                .isEqualTo(Schedule.of(7).steps())
-                .isNotEqualTo(Schedule.of(8).steps());
+        assertThat(Schedule.of(7, Fault.ON_POSTGRES).steps())
+                .isEqualTo(Schedule.of(7, Fault.ON_POSTGRES).steps())
+                .isNotEqualTo(Schedule.of(8, Fault.ON_POSTGRES).steps());
     }
 
     @Test
     void everyScheduleHasEveryFaultAndOneToThreeServers() {
         for (long seed = 0; seed < 200; seed++) {
-            Schedule schedule = Schedule.of(seed);
-            assertThat(schedule.steps()).extracting(Step::fault).containsExactlyInAnyOrder(Fault.values());
+            Schedule schedule = Schedule.of(seed, Fault.ON_POSTGRES);
+            assertThat(schedule.steps()).extracting(Step::fault).containsExactlyInAnyOrderElementsOf(Fault.ON_POSTGRES);
             int servers = 1;
             for (Step step : schedule.steps()) {
                 assertThat(step.server()).isLessThan(servers);

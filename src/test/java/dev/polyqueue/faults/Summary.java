@@ -31,8 +31,8 @@ final class Summary {
     private final Map<String, Long> errors = new TreeMap<>();
     private final Map<Rule, Long> violations = new EnumMap<>(Rule.class);
 
-    Summary() {
-        Arrays.stream(Fault.values()).forEach(fault -> impacts.put(fault, new Impact()));
+    Summary(List<Fault> faults) {
+        faults.forEach(fault -> impacts.put(fault, new Impact()));
     }
 
     void add(long seed, History history, Collection<Violation> found) {

@@ -33,7 +33,7 @@ class SummaryTest {
     }
 
     private Summary summary() {
-        Summary summary = new Summary();
+        Summary summary = new Summary(Fault.ON_POSTGRES);
         summary.add(1, script.history(), List.of());
         return summary;
     }

@@ -102,6 +102,22 @@ public final class CitusCluster {
         return new TestDatabase(database, "jdbc:postgresql://" + node.address() + "/" + database, user, password);
     }
 
+    /** The worker that has the messages of a queue. */
+    public Node workerOf(TestDatabase database, String queueName) {
+        return database.jdbc().queryForObject("""
+                SELECT nodename, nodeport FROM queue
+                JOIN pg_dist_shard_placement ON shardid = get_shard_id_for_distribution_column('delivery', id)
+                WHERE name = ?
+                """, (row, n) -> node(row.getString(1), row.getInt(2)), queueName);
+    }
+
+    private Node node(String host, int port) {
+        return nodes.stream()
+                .filter(node -> node.host().equals(host) && node.port() == port)
+                .findFirst()
+                .orElseThrow();
+    }
+
     /** Nodes as {@code polyqueue.database.nodes} takes them. */
     public static String addresses(List<Node> nodes) {
         return nodes.stream().map(Node::address).collect(Collectors.joining(","));
@@ -168,7 +184,8 @@ public final class CitusCluster {
                 .withEnv("POSTGRES_HOST_AUTH_METHOD", "trust")
                 .withCreateContainerCmdModifier(
                         command -> command.getHostConfig().withInit(true))
-                .withCommand("postgres -c max_connections=500 -c max_worker_processes=300 -c wal_level=logical");
+                .withCommand("postgres -c max_connections=500 -c max_worker_processes=300 -c wal_level=logical"
+                        + " -c citus.recover_2pc_interval=5s");
     }
 
     private static final class Chosen {
