@@ -140,5 +140,10 @@ if [[ ${1:-} == --all ]]; then
   check "all dialects, the store and a restart on a PostgreSQL of Testcontainers" \
     tests PostgresContainerIT,SendIT,LifecycleIT,SettleIT,StandardQueueIT,FifoQueueIT \
     -Dpolyqueue.test.postgres=testcontainers
+  if timeout 300 docker pull -q "$(awk '/image: citusdata/ { print $2; exit }' compose.citus.yml)" >"$log" 2>&1; then
+    check "the command in docs/scaling.md starts a Citus cluster" citus_command
+  else
+    say "skipped  compose.citus.yml: its image cannot be pulled, and has no stand-in"
+  fi
 fi
 echo "containers: all checks passed in $((SECONDS - started)) s"

@@ -37,8 +37,8 @@ BEGIN
     END IF;
 
     -- Always empty. A transaction that writes to it commits in two phases, see TransactionSettings.
-    IF to_regclass('coordinator_write') IS NULL THEN
-        CREATE TABLE coordinator_write (filler bytea);
+    IF NOT EXISTS (SELECT 1 FROM pg_dist_partition WHERE logicalrelid = to_regclass('coordinator_write')) THEN
+        CREATE TABLE IF NOT EXISTS coordinator_write (filler bytea);
         ALTER TABLE coordinator_write ALTER filler SET STORAGE EXTERNAL;
         PERFORM citus_add_local_table_to_metadata('coordinator_write');
     END IF;

@@ -51,6 +51,13 @@ compose_command() {
   docker compose down --volumes
 }
 
+citus_command() {
+  SECOND_PORT=$(free_port)
+  export SECOND_PORT
+  as_written . docs/scaling.md '<!-- citus-command -->' 9324
+  docker compose -f compose.citus.yml down --volumes
+}
+
 from_localstack() {
   as_written . docs/moving-from-localstack.md '<!-- docker-command -->' 4566
   remove_volume

@@ -34,6 +34,11 @@ class PublishedPortsTest {
                 .containsExactly("0.0.0.0:4566:9324");
     }
 
+    @Test
+    void soDoesTheOneForCitus() throws IOException {
+        assertThat(ports("compose.citus.yml", Map.of())).containsExactly("127.0.0.1:9324:9324", "127.0.0.1:9334:9324");
+    }
+
     private static List<String> ports(String file, Map<String, String> environment) throws IOException {
         String text = VARIABLE.matcher(Files.readString(Path.of(file)))
                 .replaceAll(variable -> environment.getOrDefault(variable.group(1), variable.group(2)));

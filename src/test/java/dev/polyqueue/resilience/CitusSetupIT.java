@@ -63,6 +63,23 @@ class CitusSetupIT {
         }
     }
 
+    /** The tables are then as a dump of the cluster restores them. */
+    @Test
+    void tablesThatAreNoLongerDistributedAreDistributedAgain() {
+        TestDatabase database = citus.newDatabase();
+        SqsQueue queue;
+        try (Node node = Node.start(database)) {
+            queue = node.createQueue(SqsQueue.STANDARD).send("kept");
+        }
+        database.jdbc()
+                .queryForList("SELECT logicalrelid::text FROM pg_dist_partition", String.class)
+                .forEach(table -> Sql.run(database, "SELECT undistribute_table('" + table + "')"));
+
+        try (Node node = Node.start(database, nodes(citus.workers()))) {
+            assertThat(queue.through(node.sqs()).receiveOne().body()).isEqualTo("kept");
+        }
+    }
+
     @Test
     void anOrdinaryRoleWillDoWhateverItsDefaultsOnTheWorkersAre() {
         TestDatabase admin = citus.newDatabase();

@@ -14,7 +14,8 @@ class CitusRepository {
             SELECT nodename || ':' || nodeport AS worker, success, result FROM run_command_on_workers(:command)
             """;
 
-    private static final String DISTRIBUTED = "SELECT to_regclass('coordinator_write') IS NOT NULL";
+    private static final String DISTRIBUTED =
+            "SELECT EXISTS (SELECT 1 FROM pg_dist_partition WHERE logicalrelid = to_regclass('coordinator_write'))";
 
     private static final String STORED_ON = """
             SELECT id FROM (SELECT id FROM queue UNION SELECT id FROM topic) AS owner

@@ -42,6 +42,12 @@ class SchemaMigration implements FlywayMigrationStrategy {
     /** Makes servers that start together take turns. */
     private static final String LOCK = "SELECT pg_advisory_xact_lock(7814706)";
 
+    /** A dump of a Citus cluster has ordinary tables, and a history that says that they were distributed. */
+    private static final String RESTORED = """
+            SELECT to_regclass('coordinator_write') IS NOT NULL
+              AND NOT EXISTS (SELECT 1 FROM pg_dist_partition WHERE logicalrelid = to_regclass('coordinator_write'))
+            """;
+
     private static final String MAY_CREATE = """
             SELECT coalesce(has_schema_privilege(current_schema(), 'CREATE'), false) AS allowed,
               coalesce(current_schema(), 'public') AS schema, current_user AS role
@@ -86,11 +92,15 @@ class SchemaMigration implements FlywayMigrationStrategy {
                 .dataSource(transaction)
                 .placeholders(Map.of("citus", Boolean.toString(citus)))
                 .load();
+        JdbcTemplate jdbc = new JdbcTemplate(transaction);
+        if (citus && Boolean.TRUE.equals(jdbc.queryForObject(RESTORED, Boolean.class))) {
+            jdbc.execute(LOCK);
+            jdbc.update("DELETE FROM " + configuration.getTable() + " WHERE script = 'R__distribute.sql'");
+        }
         // A server that has nothing to migrate takes no lock, so it holds up no other if it freezes now
         if (flyway.validateWithResult().validationSuccessful) {
             return;
         }
-        JdbcTemplate jdbc = new JdbcTemplate(transaction);
         if (configuration.getDefaultSchema() == null && configuration.getSchemas().length == 0) {
             checkCreatePermission(jdbc);
         }

@@ -1,0 +1,41 @@
+# The tests on a Citus cluster of a coordinator and two workers, from Citus's official image. See docs/scaling.md.
+name: citus
+on:
+  schedule:
+    - cron: '53 1 * * *'
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  citus:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - name: conformance
+            options: -Dit.test=dev/polyqueue/api/**/conformance/*IT
+          - name: faults
+            options: -Dit.test=Citus*IT -DlongRuns -Dfaults.minutes=15
+    name: ${{ matrix.name }}
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: docker info # without Docker, all tests would be skipped
+      - name: Run the tests
+        run: |
+          set -f
+          mvn -B -ntp test-compile failsafe:integration-test@default failsafe:verify -Dpolyqueue.test.postgres=citus \
+            -Dfaults.seed=$((GITHUB_RUN_NUMBER * 1000)) ${{ matrix.options }}
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: ${{ matrix.name }}
+          path: |
+            target/faults/
+            target/failsafe-reports/

@@ -1,0 +1,88 @@
+# Two Polyqueue servers on a Citus cluster of a coordinator and two workers: docker compose -f compose.citus.yml up
+# On one machine this is slower than docker-compose.yml. It shows how the parts fit together, see docs/scaling.md.
+# Change the password before making the ports accessible to others.
+x-citus: &citus
+  image: citusdata/citus:13.2.0
+  # Shards move by logical replication. A commit that a crash has interrupted is completed within the recovery interval.
+  command: postgres -c max_connections=300 -c wal_level=logical -c citus.recover_2pc_interval=5s
+  environment:
+    # The image creates the extension in this database
+    POSTGRES_DB: polyqueue
+    POSTGRES_USER: polyqueue
+    POSTGRES_PASSWORD: &password polyqueue
+    # With which each node logs in to the others
+    PGPASSWORD: *password
+  healthcheck:
+    test: ["CMD-SHELL", "pg_isready -h 127.0.0.1 -U polyqueue -d polyqueue"]
+    interval: 2s
+    timeout: 5s
+    retries: 30
+  restart: unless-stopped
+
+x-polyqueue: &polyqueue
+  image: polyqueue
+  depends_on:
+    register-workers:
+      condition: service_completed_successfully
+  environment:
+    POLYQUEUE_DATABASE_URL: jdbc:postgresql://coordinator:5432/polyqueue
+    POLYQUEUE_DATABASE_NODES: worker-1:5432,worker-2:5432
+    POLYQUEUE_DATABASE_USER: polyqueue
+    POLYQUEUE_DATABASE_PASSWORD: *password
+  stop_grace_period: 30s
+  restart: unless-stopped
+
+services:
+  coordinator:
+    <<: *citus
+    volumes:
+      - coordinator:/var/lib/postgresql/data
+
+  worker-1:
+    <<: *citus
+    volumes:
+      - worker-1:/var/lib/postgresql/data
+
+  worker-2:
+    <<: *citus
+    volumes:
+      - worker-2:/var/lib/postgresql/data
+
+  # Before the first server distributes the tables. Running it again changes nothing.
+  register-workers:
+    image: citusdata/citus:13.2.0
+    depends_on:
+      coordinator:
+        condition: service_healthy
+      worker-1:
+        condition: service_healthy
+      worker-2:
+        condition: service_healthy
+    environment:
+      PGPASSWORD: *password
+    entrypoint: [psql, --host=coordinator, --username=polyqueue, --dbname=polyqueue, --set=ON_ERROR_STOP=1]
+    command:
+      - --command=SELECT citus_set_coordinator_host('coordinator', 5432)
+      - --command=SELECT citus_add_node('worker-1', 5432)
+      - --command=SELECT citus_add_node('worker-2', 5432)
+    healthcheck:
+      disable: true
+
+  # Only this machine can connect. To let others in: PUBLISH_ADDRESS=0.0.0.0 docker compose -f compose.citus.yml up
+  polyqueue-1:
+    <<: *polyqueue
+    build: .
+    pull_policy: build
+    ports:
+      - "${PUBLISH_ADDRESS:-127.0.0.1}:${POLYQUEUE_PORT:-9324}:9324"
+
+  polyqueue-2:
+    <<: *polyqueue
+    pull_policy: never
+    ports:
+      - "${PUBLISH_ADDRESS:-127.0.0.1}:${SECOND_PORT:-9334}:9324"
+
+volumes:
+  coordinator:
+  worker-1:
+  worker-2:
