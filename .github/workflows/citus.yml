@@ -15,7 +15,7 @@ jobs:
       matrix:
         include:
           - name: conformance
-            options: -Dit.test=dev/polyqueue/api/**/conformance/*IT
+            options: -Dit.test=dev/polyqueue/api/**/conformance/**/*IT failsafe:integration-test@other-sdks
           - name: faults
             options: -Dit.test=Citus*IT -DlongRuns -Dfaults.minutes=15
     name: ${{ matrix.name }}
@@ -30,8 +30,8 @@ jobs:
       - name: Run the tests
         run: |
           set -f
-          mvn -B -ntp test-compile failsafe:integration-test@default failsafe:verify -Dpolyqueue.test.postgres=citus \
-            -Dfaults.seed=$((GITHUB_RUN_NUMBER * 1000)) ${{ matrix.options }}
+          mvn -B -ntp -Dpolyqueue.test.postgres=citus -Dfaults.seed=$((GITHUB_RUN_NUMBER * 1000)) \
+            test-compile failsafe:integration-test@default ${{ matrix.options }} failsafe:verify
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
