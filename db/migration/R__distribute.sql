@@ -3,6 +3,7 @@
 DO $$
 DECLARE
     name   regclass;
+    tables regclass[];
     shards bigint[];
 BEGIN
     IF NOT ${citus} THEN
@@ -12,11 +13,22 @@ BEGIN
     -- A transaction that has created a table can reach its shards only through the connection that created them.
     PERFORM set_config('citus.multi_shard_modify_mode', 'sequential', true);
 
-    FOR name IN
-        SELECT unnest(ARRAY['active_consumer_group', 'delivery', 'moved_delivery', 'payload', 'fifo_delivery', 'fifo_message_group',
-                            'fifo_deduplication', 'receive_attempt', 'publication', 'push']::regclass[])
-    LOOP
-        CONTINUE WHEN EXISTS (SELECT 1 FROM pg_dist_partition WHERE logicalrelid = name);
+    tables := ARRAY(
+        SELECT wanted FROM unnest(ARRAY['active_consumer_group', 'delivery', 'moved_delivery', 'payload', 'fifo_delivery',
+            'fifo_message_group', 'fifo_deduplication', 'receive_attempt', 'publication', 'push']::regclass[]) AS wanted
+        WHERE wanted <> ALL (ARRAY(SELECT logicalrelid FROM pg_dist_partition)));
+
+    -- Other servers may be running. A deadlock with one of them costs nothing before the work has begun.
+    WHILE cardinality(tables) > 0 LOOP
+        BEGIN
+            EXECUTE 'LOCK TABLE ' || array_to_string(tables, ', ');
+            EXIT;
+        EXCEPTION WHEN deadlock_detected THEN
+            NULL;
+        END;
+    END LOOP;
+
+    FOREACH name IN ARRAY tables LOOP
         PERFORM create_distributed_table(
             name,
             CASE WHEN name IN ('publication', 'push') THEN 'topic_id' ELSE 'queue_id' END,

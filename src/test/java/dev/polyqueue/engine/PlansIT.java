@@ -1,6 +1,7 @@
 package dev.polyqueue.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaModifier;
@@ -9,6 +10,8 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import dev.polyqueue.engine.database.Part;
 import dev.polyqueue.engine.database.Shards;
 import dev.polyqueue.engine.database.TransactionExecutor;
+import dev.polyqueue.testing.CitusCluster;
+import dev.polyqueue.testing.PostgresChoice;
 import dev.polyqueue.testing.TestServer;
 import java.lang.reflect.Field;
 import java.sql.Connection;
@@ -214,6 +217,20 @@ class PlansIT {
         }
     }
 
+    @ParameterizedTest
+    @MethodSource("statements")
+    void citusRunsAStatementForOneQueueAsOneTask(String statement) throws SQLException {
+        CitusCluster.get();
+        for (String text : text(STATEMENTS.get(statement)).split(";\n")) {
+            String plan = explainForOneQueue(text);
+            if (HOT.containsKey(statement)) {
+                assertThat(plan).containsOnlyOnce("Task Count: ").contains("Task Count: 1\n");
+            } else if (!ALL_SHARDS.contains(statement)) {
+                assertThat(plan).doesNotContainPattern("Task Count: (?!1\n)");
+            }
+        }
+    }
+
     @Test
     void releasedDeliveriesAreFoundWithoutReadingTheBacklog() throws Exception {
         assertThat(plan("DeliveryRepository.LOCK_VISIBLE"))
@@ -226,6 +243,7 @@ class PlansIT {
     }
 
     private static String plan(String statement) throws Exception {
+        assumeFalse(PostgresChoice.isCitus(), "Citus makes no plan without the values of the parameters");
         StringBuilder plans = new StringBuilder();
         for (String text : text(STATEMENTS.get(statement)).split(";\n")) {
             plans.append(explain(text));
@@ -234,15 +252,37 @@ class PlansIT {
     }
 
     private static String explain(String text) throws SQLException {
+        return lines("EXPLAIN (GENERIC_PLAN, COSTS OFF) " + numbered(text));
+    }
+
+    /** With 1 or false for each parameter, and with arrays of one such element. */
+    private static String explainForOneQueue(String text) throws SQLException {
+        try (Statement prepare = explaining.createStatement()) {
+            prepare.execute("DEALLOCATE ALL");
+            prepare.execute("PREPARE statement AS " + numbered(text));
+        }
+        String values = lines("""
+                SELECT coalesce('(' || string_agg(quote_literal(
+                  CASE WHEN type::text LIKE '%[]' THEN '{"' || value || '"}' ELSE value END), ', ') || ')', '')
+                FROM pg_prepared_statements, unnest(parameter_types) AS type, coalesce(
+                  CASE replace(type::text, '[]', '') WHEN 'boolean' THEN 'false' WHEN 'tid' THEN '(0,1)' END, '1') AS value
+                """);
+        return lines("EXPLAIN (COSTS OFF) EXECUTE statement " + values);
+    }
+
+    private static String numbered(String text) {
         List<String> names = PARAMETER
                 .matcher(text)
                 .results()
                 .map(name -> name.group(1))
                 .distinct()
                 .toList();
-        String numbered = PARAMETER.matcher(text).replaceAll(name -> "\\$" + (names.indexOf(name.group(1)) + 1));
+        return PARAMETER.matcher(text).replaceAll(name -> "\\$" + (names.indexOf(name.group(1)) + 1));
+    }
+
+    private static String lines(String query) throws SQLException {
         try (Statement explain = explaining.createStatement();
-                ResultSet lines = explain.executeQuery("EXPLAIN (GENERIC_PLAN, COSTS OFF) " + numbered)) {
+                ResultSet lines = explain.executeQuery(query)) {
             StringBuilder plan = new StringBuilder();
             while (lines.next()) {
                 plan.append(lines.getString(1)).append('\n');

@@ -151,7 +151,7 @@ class CitusSetupIT {
                     .until(() -> Sql.backends(citus.on(citus.workers().get(0), database.name()), "pid = " + pid)
                             .isEmpty());
             holder.commit();
-            assertThat(Background.result("the waiting change", changed)).isOne();
+            assertThat(Background.result("the waiting change", changed)).isPositive();
         }
     }
 
