@@ -1,72 +1,124 @@
 package dev.polyqueue.bench;
 
+import java.io.IOException;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * The messages that are already in a queue. They are inserted with a single statement, as the store would have written them.
+ * The messages that are in a queue before the load begins. Sending millions would take too long, so one is sent, and SQL
+ * copies its row.
  */
-enum Backlog {
-    EMPTY("empty", 0, false),
-    WAITING("waiting", -3_600_000, false),
-    DELAYED("delayed", 14_400_000, false),
-    IN_FLIGHT("in flight", 14_400_000, true);
+final class Backlog {
 
-    private static final String INSERT = """
-            INSERT INTO delivery (consumer_group_id, bucket, visible_at, id, sent_at, receive_count, first_received_at, body)
-            SELECT g.consumer_group_id, ?, ? + i / 1000, i, ?, ?, ?, convert_to(rpad(i::text, 100, '.'), 'UTF8')
-            FROM consumer_group g JOIN queue q ON q.id = g.queue_id, generate_series(1, ?) AS i
-            WHERE q.name = ? AND g.is_primary
-            """;
+    private static final String FOUR_HOURS_LATER = "visible_at + 14400000";
 
-    private static final String DELETE = """
-            DELETE FROM delivery WHERE consumer_group_id IN (
-              SELECT g.consumer_group_id FROM consumer_group g JOIN queue q ON q.id = g.queue_id WHERE q.name = ?)
-            """;
+    private final int messages;
+    private final Map<String, String> columns;
+    private final boolean deleted;
+    private Connection snapshot;
 
-    /** Where the store keeps messages that were received before. */
-    private static final int RECEIVED_BUCKET = -1;
-
-    private final String title;
-    private final long visibleInMillis;
-    private final boolean received;
-
-    Backlog(String title, long visibleInMillis, boolean received) {
-        this.title = title;
-        this.visibleInMillis = visibleInMillis;
-        this.received = received;
+    /** @param columns SQL for those that differ from the sent message's; {@code i} is the number of the copy */
+    private Backlog(int messages, Map<String, String> columns, boolean deleted) {
+        this.messages = messages;
+        this.columns = columns;
+        this.deleted = deleted;
     }
 
-    String title() {
-        return title;
+    static Backlog none() {
+        return waiting(0);
     }
 
-    static void delete(Server server, String queueName) throws SQLException {
-        try (Connection connection = server.connect();
-                PreparedStatement delete = connection.prepareStatement(DELETE)) {
-            delete.setString(1, queueName);
-            delete.executeUpdate();
+    static Backlog waiting(int messages) {
+        return new Backlog(messages, Map.of(), false);
+    }
+
+    static Backlog delayed(int messages) {
+        return new Backlog(messages, Map.of("visible_at", FOUR_HOURS_LATER), false);
+    }
+
+    static Backlog inFlight(int messages) {
+        return new Backlog(
+                messages,
+                Map.of("visible_at", FOUR_HOURS_LATER, "bucket", "-1", "receive_count", "1", "first_received_at", "sent_at"),
+                false);
+    }
+
+    /** As during a backup: the messages are deleted, but PostgreSQL must keep their rows and index entries. */
+    static Backlog deletedUnderSnapshot(int messages) {
+        return new Backlog(messages, Map.of(), true);
+    }
+
+    /** Fills the first queue, and returns how many numbers the messages have taken. */
+    int fill(Queues queues) throws IOException, SQLException {
+        if (messages == 0) {
+            return 0;
         }
-    }
-
-    void fill(Server server, String queueName, int messages) throws SQLException {
-        if (this == EMPTY) {
-            return;
+        Message original = new Message(-1, ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE));
+        try (Client client = queues.deployment().connect()) {
+            client.call(queues.api().send(queues.first(), List.of(original)));
         }
-        long now = System.currentTimeMillis();
-        try (Connection connection = server.connect();
-                PreparedStatement insert = connection.prepareStatement(INSERT)) {
-            insert.setInt(1, received ? RECEIVED_BUCKET : 0);
-            insert.setLong(2, now + visibleInMillis);
-            insert.setLong(3, now);
-            insert.setInt(4, received ? 1 : 0);
-            insert.setObject(5, received ? now : null, java.sql.Types.BIGINT);
-            insert.setInt(6, messages);
-            insert.setString(7, queueName);
-            if (insert.executeUpdate() != messages) {
-                throw new IllegalStateException("the queue was not filled");
+        Database database = queues.deployment().database();
+        try (Connection connection = database.connect();
+                Statement sql = connection.createStatement()) {
+            List<String> values = new ArrayList<>();
+            String ofQueue;
+            long id;
+            try (ResultSet row = sql.executeQuery("SELECT * FROM delivery WHERE body = '" + original.body() + "' LIMIT 1")) {
+                row.next();
+                ofQueue = "consumer_group_id = " + row.getInt("consumer_group_id");
+                id = row.getLong("id");
+                for (int column = 1; column <= row.getMetaData().getColumnCount(); column++) {
+                    values.add(value(row.getMetaData().getColumnName(column)));
+                }
             }
+            sql.execute("INSERT INTO delivery SELECT %s FROM delivery, generate_series(0, %d) AS i WHERE %s AND id = %d"
+                    .formatted(String.join(", ", values), messages - 1, ofQueue, id));
+            sql.execute("DELETE FROM delivery WHERE %s AND id = %d".formatted(ofQueue, id));
+            if (deleted) {
+                snapshot = openSnapshot(database);
+                sql.execute("DELETE FROM delivery WHERE " + ofQueue);
+            }
+            // what PostgreSQL would do in the background after that many rows
+            sql.execute("VACUUM (ANALYZE) delivery");
+            sql.execute("CHECKPOINT");
         }
+        return messages;
+    }
+
+    /** Ends the snapshot, if there is one, and returns how many messages the queue must hold after full cycles. */
+    int release() throws SQLException {
+        if (!deleted) {
+            return messages;
+        }
+        try (Connection connection = snapshot) {
+            connection.commit(); // fails if PostgreSQL has ended the transaction meanwhile
+        }
+        return 0;
+    }
+
+    private String value(String column) {
+        return switch (column) {
+            case "id" -> "id + 1 + i";
+            case "body" -> "convert_to(rpad(i || '.0', " + Message.BYTES + ", '.'), 'UTF8')";
+            default -> columns.getOrDefault(column, column);
+        };
+    }
+
+    /** Begins a transaction that sees the database as it is now, as pg_dump does. */
+    private static Connection openSnapshot(Database database) throws SQLException {
+        Connection connection = database.connect();
+        connection.setAutoCommit(false);
+        connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+        try (Statement sql = connection.createStatement()) {
+            sql.execute("SET idle_in_transaction_session_timeout = 0");
+            sql.execute("SELECT count(*) FROM delivery"); // reaches every node of a cluster
+        }
+        return connection;
     }
 }

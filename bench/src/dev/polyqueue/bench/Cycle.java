@@ -1,76 +1,142 @@
 package dev.polyqueue.bench;
 
+import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** Sends a number of messages to a queue, receives as many, and deletes those. */
-final class Cycle {
+/**
+ * Producers send to the queues in turn, while consumers receive and delete. A consumer asks where a send has been
+ * acknowledged, so a thousand queues need no more connections than one, and a lost message shows as a receive that stays
+ * empty.
+ */
+final class Cycle implements Workload {
 
-    private static final String HANDLE = "\"ReceiptHandle\":\"";
-    private static final String BODY = ".".repeat(100);
+    private static final int PRODUCERS = 32;
+    private static final int CONSUMERS = 32;
 
-    private final String queue;
-    private final int messages;
-    private final Deque<String> handles = new ArrayDeque<>();
+    /** How many requests the producers may be ahead of the consumers. */
+    private static final int LEAD = 10 * PRODUCERS;
 
-    Cycle(String queueUrl, int messages) {
-        this.queue = "{\"QueueUrl\":\"" + queueUrl + "\"";
-        this.messages = messages;
+    private static final int WAIT_SECONDS = 2;
+    private static final Duration LOST_AFTER = Duration.ofSeconds(30);
+
+    private final Queues queues;
+    private final Api api;
+    private final int batch;
+    private final int messageGroups;
+    private final Backlog backlog;
+    private final Ledger ledger;
+    private final Deque<Producer> idleProducers = new ArrayDeque<>();
+    private final Deque<Client.Connection> idleConsumers = new ArrayDeque<>();
+    private final Deque<Due> due = new ArrayDeque<>();
+    private boolean sending;
+    private int sends;
+    private long outstanding;
+    private long deleted;
+    private long lastReceive;
+
+    /** Messages that were acknowledged, and that no consumer is asking for yet. */
+    private record Due(Api.Queue queue, String consumerGroup, int messages) {}
+
+    /** @param messageGroups 0 unless the queues are FIFO */
+    Cycle(Queues queues, int batch, int messageGroups, Backlog backlog) throws Exception {
+        this.queues = queues;
+        this.api = queues.api();
+        this.batch = batch;
+        this.messageGroups = messageGroups;
+        this.backlog = backlog;
+        this.ledger = new Ledger(backlog.fill(queues));
     }
 
-    List<Connections.Work> phases() {
-        return List.of(new Send(), new Receive(), new Delete());
-    }
-
-    private final class Send implements Connections.Work {
-
-        private int begun;
-
-        @Override
-        public String next() {
-            return begun++ < messages
-                    ? Server.request("SendMessage", queue + ",\"MessageBody\":\"" + BODY + "\"}")
-                    : null;
+    @Override
+    public Measurement run(Duration duration) throws IOException {
+        try (Client client = queues.deployment().connect()) {
+            idleProducers.clear();
+            idleConsumers.clear();
+            for (int i = 0; i < PRODUCERS; i++) {
+                idleProducers.add(new Producer(client.connect(i), i));
+            }
+            for (int i = 0; i < CONSUMERS; i++) {
+                idleConsumers.add(client.connect(i));
+            }
+            sending = true;
+            lastReceive = System.nanoTime();
+            dispatch();
+            Measurement measurement = Measurement.ofRate(queues.deployment(), client, duration, () -> deleted);
+            sending = false;
+            client.runUntil(() -> outstanding == 0);
+            return measurement;
         }
-
-        @Override
-        public void answered(String body) {}
     }
 
-    /** Repeats receives that return nothing, because the messages are in the queue. */
-    private final class Receive implements Connections.Work {
+    @Override
+    public void finish() throws Exception {
+        queues.delete(backlog.release());
+    }
 
-        private int asked;
-
-        @Override
-        public String next() {
-            return asked++ < messages ? Server.request("ReceiveMessage", queue + ",\"VisibilityTimeout\":3600}") : null;
+    private void dispatch() {
+        while (!due.isEmpty() && !idleConsumers.isEmpty()) {
+            receive(idleConsumers.remove(), due.remove());
         }
+        while (sending && outstanding < (long) LEAD * batch && !idleProducers.isEmpty()) {
+            idleProducers.remove().send();
+        }
+    }
 
-        @Override
-        public void answered(String body) {
-            int at = body.indexOf(HANDLE);
-            if (at < 0) {
-                asked--;
+    private void receive(Client.Connection consumer, Due asked) {
+        consumer.send(api.receive(asked.queue, asked.consumerGroup, asked.messages, WAIT_SECONDS), response -> {
+            List<Api.Received> messages = api.received(response);
+            if (messages.isEmpty()) {
+                if (System.nanoTime() - lastReceive > LOST_AFTER.toNanos()) {
+                    throw new IllegalStateException(outstanding + " messages are lost");
+                }
+                receive(consumer, asked);
                 return;
             }
-            int start = at + HANDLE.length();
-            handles.add(body.substring(start, body.indexOf('"', start)));
-        }
+            lastReceive = System.nanoTime();
+            messages.forEach(received -> ledger.received(asked.consumerGroup, received.message()));
+            if (messages.size() < asked.messages) {
+                due.add(new Due(asked.queue, asked.consumerGroup, asked.messages - messages.size()));
+            }
+            consumer.send(api.delete(asked.queue, asked.consumerGroup, messages), deletion -> {
+                deletion.requireSuccess();
+                deleted += messages.size();
+                outstanding -= messages.size();
+                idleConsumers.add(consumer);
+                dispatch();
+            });
+        });
     }
 
-    private final class Delete implements Connections.Work {
+    /** Has message groups of its own, so that the order of sending is known for each. */
+    private final class Producer {
 
-        @Override
-        public String next() {
-            String handle = handles.poll();
-            return handle == null
-                    ? null
-                    : Server.request("DeleteMessage", queue + ",\"ReceiptHandle\":\"" + handle + "\"}");
+        private final Client.Connection connection;
+        private final int index;
+        private int group;
+
+        Producer(Client.Connection connection, int index) {
+            this.connection = connection;
+            this.index = index;
         }
 
-        @Override
-        public void answered(String body) {}
+        void send() {
+            if (messageGroups > 0) {
+                group = group > 0 && group + PRODUCERS <= messageGroups ? group + PRODUCERS : index + 1;
+            }
+            Api.Queue queue = queues.list().get(sends++ % queues.list().size());
+            List<Message> messages =
+                    Stream.generate(() -> ledger.newMessage(group)).limit(batch).toList();
+            outstanding += (long) batch * queue.consumerGroups().size();
+            connection.send(api.send(queue, messages), response -> {
+                response.requireSuccess();
+                queue.consumerGroups().forEach(consumerGroup -> due.add(new Due(queue, consumerGroup, batch)));
+                idleProducers.add(this);
+                dispatch();
+            });
+        }
     }
 }

@@ -1,71 +1,131 @@
 package dev.polyqueue.bench;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Collects figures and prints the rate and the processor time over all rounds. */
+/** The results as Markdown, and each repetition as CSV. */
 final class Report {
 
-    private static final List<String> PHASES = List.of("send", "receive", "delete");
+    private final Results results;
+    private final List<String> contenders;
+    private final String base;
+    private final StringBuilder text = new StringBuilder();
 
-    /**
-     * @param rate messages per second
-     * @param cpu microseconds of processor time per message
-     */
-    record Figure(double rate, double cpu) {}
-
-    private final Map<String, List<List<Figure>>> rounds = new LinkedHashMap<>();
-
-    /** Adds one round, a figure for each phase. */
-    void add(String queue, List<Figure> figures) {
-        rounds.computeIfAbsent(queue, name -> new ArrayList<>()).add(figures);
-        System.out.printf(Locale.ROOT, "%-10s", queue);
-        for (int phase = 0; phase < PHASES.size(); phase++) {
-            Figure figure = figures.get(phase);
-            System.out.printf(Locale.ROOT, "  %s %6.0f msg/s %4.0f us", PHASES.get(phase), figure.rate, figure.cpu);
-        }
-        System.out.println();
+    private Report(Results results) {
+        this.results = results;
+        this.contenders = results.contenders();
+        this.base = contenders.contains(Benchmark.PEER) ? Benchmark.PEER : contenders.get(0);
     }
 
-    void print(String base) {
-        System.out.printf(
-                "%n| queue | phase | msg/s | slower | slowest round | cpu us/msg | more cpu |%n|---|---|---|---|---|---|---|%n");
-        for (String queue : rounds.keySet()) {
-            for (int phase = 0; phase < PHASES.size(); phase++) {
-                double rate = rate(queue, phase);
-                double cpu = cpu(queue, phase);
-                System.out.printf(
-                        Locale.ROOT,
-                        "| %s | %s | %.0f | %.2f | %.0f | %.0f | %.2f |%n",
-                        queue,
-                        PHASES.get(phase),
-                        rate,
-                        rate(base, phase) / rate,
-                        figures(queue, phase).mapToDouble(Figure::rate).min().orElseThrow(),
-                        cpu,
-                        cpu / cpu(base, phase));
+    /** @param conditions sentences about the machine and the options */
+    static String markdown(Results results, String conditions) {
+        Report report = new Report(results);
+        report.text.append("# Benchmark results\n\n").append(conditions).append('\n');
+        report.medians();
+        report.details();
+        report.memory();
+        return report.text.toString();
+    }
+
+    static String csv(Results results) {
+        StringBuilder csv = new StringBuilder(
+                "case,contender,unit,value,p99,messages,seconds,server_cpu_s,database_cpu_s,generator_cpu_s,others_cpu_s\n");
+        results.byCase().forEach((measured, byContender) -> byContender.forEach((contender, series) -> {
+            for (Measurement one : series.repetitions()) {
+                Usage usage = one.usage();
+                csv.append("%s,%s,%s,%.3f,%.3f,%d,%.3f,%.2f,%.2f,%.2f,%.2f\n"
+                        .formatted(
+                                measured.name(),
+                                contender,
+                                measured.unit(),
+                                one.value(),
+                                one.p99(),
+                                one.messages(),
+                                usage.elapsed(),
+                                usage.server(),
+                                usage.database(),
+                                usage.generator(),
+                                usage.others())
+                        .replace("NaN", ""));
             }
+        }));
+        return csv.toString();
+    }
+
+    private void medians() {
+        text.append("\n## Medians\n\nIn parentheses is the ratio to `").append(base).append("`.\n\n");
+        head(Stream.concat(Stream.of("Case"), contenders.stream()).toArray(String[]::new));
+        results.byCase().forEach((measured, series) -> compare(measured.title(), measured.unit(), series, Results.Series::median));
+        if (!results.memoryAfterLoad().isEmpty()) {
+            compare("Memory after load", Unit.MEBIBYTES, results.memoryAfterLoad(), Memory::total);
         }
     }
 
-    /** All rounds count: the best one or the median would hide pauses that occur only now and then. */
-    private double rate(String queue, int phase) {
-        return 1
-                / figures(queue, phase)
-                        .mapToDouble(figure -> 1 / figure.rate)
-                        .average()
-                        .orElseThrow();
+    private <T> void compare(String title, Unit unit, Map<String, T> byContender, Function<T, Double> figure) {
+        List<String> cells = new ArrayList<>(List.of(title));
+        for (String contender : contenders) {
+            if (!byContender.containsKey(contender)) {
+                cells.add("");
+                continue;
+            }
+            double value = figure.apply(byContender.get(contender));
+            boolean ratio = !contender.equals(base) && byContender.containsKey(base);
+            cells.add(unit.format(value) + (ratio ? " (%.2f)".formatted(value / figure.apply(byContender.get(base))) : ""));
+        }
+        row(cells.toArray(String[]::new));
     }
 
-    private double cpu(String queue, int phase) {
-        return figures(queue, phase).mapToDouble(Figure::cpu).average().orElseThrow();
+    private void details() {
+        text.append("""
+
+                ## Spread and processor time
+
+                Processor time is in microseconds for each message. The load generator and others have their share of the machine.
+
+                """);
+        head("Case", "Contender", "Median", "Range", "p99", "Server", "Database", "Generator", "Others");
+        results.byCase().forEach((measured, byContender) -> byContender.forEach((contender, series) -> {
+            Unit unit = measured.unit();
+            double p99 = series.median(Measurement::p99);
+            row(
+                    measured.name(),
+                    contender,
+                    unit.format(series.median()),
+                    unit.format(series.min()) + " to " + unit.format(series.max()),
+                    Double.isNaN(p99) ? "" : unit.format(p99),
+                    "%,.0f".formatted(series.median(Measurement::serverMicros)),
+                    "%,.0f".formatted(series.median(Measurement::databaseMicros)),
+                    "%.0f %%".formatted(series.median(Measurement::generatorPercent)),
+                    "%.0f %%".formatted(series.median(Measurement::othersPercent)));
+        }));
     }
 
-    private Stream<Figure> figures(String queue, int phase) {
-        return rounds.get(queue).stream().map(figures -> figures.get(phase));
+    private void memory() {
+        if (results.memoryAfterLoad().isEmpty()) {
+            return;
+        }
+        text.append("\n## Memory\n\n");
+        head("Contender", "Most under load: server", "database", "After load: server", "database");
+        results.memoryAfterLoad().forEach((contender, after) -> {
+            Memory most = results.memoryUnderLoad().get(contender);
+            row(
+                    contender,
+                    Unit.MEBIBYTES.format(most.server()),
+                    Unit.MEBIBYTES.format(most.database()),
+                    Unit.MEBIBYTES.format(after.server()),
+                    Unit.MEBIBYTES.format(after.database()));
+        });
+    }
+
+    private void head(String... titles) {
+        row(titles);
+        text.append("| --- |").append(" ---: |".repeat(titles.length - 1)).append('\n');
+    }
+
+    private void row(String... cells) {
+        text.append("| ").append(String.join(" | ", cells)).append(" |\n");
     }
 }

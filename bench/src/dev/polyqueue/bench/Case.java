@@ -1,0 +1,72 @@
+package dev.polyqueue.bench;
+
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * What is measured. To add a case, add it to {@link #ALL}, with an {@link Api} or a {@link Workload} of its own if need be.
+ *
+ * @param name on the command line and in the raw results
+ */
+record Case(String name, String title, Unit unit, Kind kind, Setup setup) {
+
+    enum Kind {
+        /** Needs nothing but SQS. */
+        SQS,
+        /** Needs an API that only Polyqueue has. */
+        POLYQUEUE,
+        /** Changes Polyqueue's database in a way that other cases would notice, so it runs after them, alone. */
+        BACKLOG
+    }
+
+    interface Setup {
+        Workload on(Deployment deployment) throws Exception;
+    }
+
+    private static final Api SQS = new SqsApi(false);
+    private static final Api OCI = new OciApi(1);
+    private static final int MILLION = 1_000_000;
+
+    static final Case CYCLE = rate("cycle", "Send, receive, delete", Kind.SQS, cycle(SQS, 1, 1));
+
+    static final List<Case> ALL = List.of(
+            rate("send", "Send", Kind.SQS, on -> new Send(on, SQS)),
+            CYCLE,
+            rate("tens", "Send, receive, delete in tens", Kind.SQS, cycle(SQS, 1, 10)),
+            rate(
+                    "fifo",
+                    "FIFO: send, receive, delete",
+                    Kind.SQS,
+                    on -> new Cycle(Queues.create(on, new SqsApi(true), 1), 1, 100, Backlog.none())),
+            new Case(
+                    "wake",
+                    "Wake-up of a long poll",
+                    Unit.MILLISECONDS,
+                    Kind.SQS,
+                    on -> new WakeUp(Queues.create(on, SQS, 1))),
+            rate("queues", "1,000 queues", Kind.SQS, cycle(SQS, 1000, 1)),
+            rate("oci", "OCI Queue", Kind.POLYQUEUE, cycle(OCI, 1, 1)),
+            rate("oci-groups", "OCI Queue, deliveries to 10 consumer groups", Kind.POLYQUEUE, cycle(new OciApi(10), 1, 1)),
+            rate("mns", "MNS", Kind.POLYQUEUE, cycle(new MnsApi(), 1, 1)),
+            backlog("snapshot", "A million deleted under an old snapshot", SQS, () -> Backlog.deletedUnderSnapshot(MILLION)),
+            backlog(
+                    "oci-snapshot",
+                    "OCI Queue, a million deleted under an old snapshot",
+                    OCI,
+                    () -> Backlog.deletedUnderSnapshot(MILLION)),
+            backlog("delayed", "A million delayed", SQS, () -> Backlog.delayed(MILLION)),
+            backlog("in-flight", "100,000 in flight", SQS, () -> Backlog.inFlight(100_000)),
+            backlog("waiting", "Ten million waiting", SQS, () -> Backlog.waiting(10 * MILLION)));
+
+    private static Case rate(String name, String title, Kind kind, Setup setup) {
+        return new Case(name, title, Unit.MESSAGES_PER_SECOND, kind, setup);
+    }
+
+    private static Case backlog(String name, String title, Api api, Supplier<Backlog> backlog) {
+        return rate(name, title, Kind.BACKLOG, on -> new Cycle(Queues.create(on, api, 1), 1, 0, backlog.get()));
+    }
+
+    private static Setup cycle(Api api, int queues, int batch) {
+        return on -> new Cycle(Queues.create(on, api, queues), batch, 0, Backlog.none());
+    }
+}

@@ -1,0 +1,12 @@
+package dev.polyqueue.bench;
+
+/** A product in one configuration. */
+interface Contender {
+
+    /** On the command line and in the results. */
+    String name();
+
+    boolean runs(Case candidate);
+
+    void start(Deployment deployment) throws Exception;
+}

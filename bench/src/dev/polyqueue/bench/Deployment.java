@@ -1,0 +1,146 @@
+package dev.polyqueue.bench;
+
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+import org.springframework.util.FileSystemUtils;
+
+/** The running servers of a contender, and its database. */
+final class Deployment {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    private final Path directory;
+    private final List<URI> urls = new ArrayList<>();
+    private final List<ProcessHandle> servers = new ArrayList<>();
+    private final Deque<AutoCloseable> started = new ConcurrentLinkedDeque<>();
+    private List<ProcessHandle> postmasters = List.of();
+    private Database database;
+
+    /** @param directory for data and logs */
+    Deployment(Path directory) throws IOException {
+        this.directory = Files.createDirectories(directory).toAbsolutePath();
+        FileSystemUtils.deleteRecursively(data());
+    }
+
+    Path data() {
+        return directory.resolve("data");
+    }
+
+    /**
+     * Starts a server on this JDK, and waits until it answers.
+     *
+     * @param arguments of {@code java}, for a port
+     * @param probe succeeds once the server is ready
+     */
+    ProcessHandle startServer(IntFunction<List<String>> arguments, Request probe) throws Exception {
+        int port = freePort();
+        List<String> command = new ArrayList<>(arguments.apply(port));
+        command.add(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        Path log = directory.resolve("server-" + (servers.size() + 1) + ".log");
+        Process process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        closeLater(() -> {
+            process.destroy();
+            if (!process.waitFor(30, TimeUnit.SECONDS)) {
+                process.destroyForcibly();
+            }
+        });
+        URI url = URI.create("http://127.0.0.1:" + port);
+        Instant deadline = Instant.now().plus(PATIENCE);
+        while (!succeeds(url, probe)) {
+            if (process.waitFor(200, TimeUnit.MILLISECONDS) || Instant.now().isAfter(deadline)) {
+                throw new IllegalStateException("The server does not start, see " + log);
+            }
+        }
+        addServer(url, process.toHandle());
+        return process.toHandle();
+    }
+
+    void addServer(URI url, ProcessHandle process) {
+        urls.add(url);
+        servers.add(process);
+    }
+
+    void setDatabase(Database database) throws SQLException {
+        this.database = database;
+        this.postmasters = database.postmasters();
+    }
+
+    <T extends AutoCloseable> T closeLater(T resource) {
+        started.push(resource);
+        return resource;
+    }
+
+    int servers() {
+        return servers.size();
+    }
+
+    Database database() {
+        return database;
+    }
+
+    Client connect() throws IOException {
+        return new Client(urls);
+    }
+
+    Usage usage() {
+        return new Usage(
+                System.nanoTime() / 1e9,
+                servers.stream().mapToDouble(Procfs::seconds).sum(),
+                databaseProcesses().mapToDouble(Procfs::seconds).sum(),
+                Procfs.seconds(ProcessHandle.current()),
+                Procfs.machineSeconds());
+    }
+
+    Memory memory() {
+        return new Memory(
+                servers.stream().mapToDouble(Procfs::mebibytes).sum(),
+                databaseProcesses().mapToDouble(Procfs::mebibytes).sum());
+    }
+
+    /** Stops what was started, the last first, and deletes its data. */
+    void stop() {
+        try {
+            for (AutoCloseable resource : started) {
+                resource.close();
+            }
+            FileSystemUtils.deleteRecursively(data());
+        } catch (Exception e) {
+            Benchmark.log("Cannot clean up in " + directory + ": " + e);
+        }
+    }
+
+    private Stream<ProcessHandle> databaseProcesses() {
+        return postmasters.stream().flatMap(postmaster -> Stream.concat(Stream.of(postmaster), postmaster.children()));
+    }
+
+    private static boolean succeeds(URI url, Request probe) throws IOException {
+        try (Client client = new Client(List.of(url))) {
+            client.call(probe);
+            return true;
+        } catch (RuntimeException notYet) {
+            return false;
+        }
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0)) {
+            return socket.getLocalPort();
+        }
+    }
+}

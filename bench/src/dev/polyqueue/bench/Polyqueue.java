@@ -1,0 +1,110 @@
+package dev.polyqueue.bench;
+
+import dev.polyqueue.platform.postgres.EmbeddedPostgres;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Option;
+
+/** Polyqueue with its default settings and its bundled PostgreSQL, unless the options say otherwise. */
+final class Polyqueue implements Contender {
+
+    private static final Request READINESS = new Request("GET", "/actuator/health/readiness", "", "");
+
+    @Option(names = "--add", required = true, paramLabel = "NAME", description = "A Polyqueue as the next options describe it")
+    private String name;
+
+    @Option(names = "--jar", paramLabel = "FILE", description = "Another build than target/polyqueue.jar")
+    private Path jar = Path.of("target", "polyqueue.jar");
+
+    @Option(names = "--database", paramLabel = "URL", description = "A JDBC URL with user and password; may be Citus")
+    private String databaseUrl;
+
+    @Option(names = "--servers", paramLabel = "N", description = "How many servers share the database")
+    private int servers = 1;
+
+    @Option(names = "--delay", paramLabel = "MS", description = "Milliseconds to add to each round trip to the database")
+    private int delayMillis;
+
+    @Option(names = "--with", paramLabel = "OPTION", description = "Such as --with=-Xmx1g or --with=--polyqueue.console=off")
+    private List<String> options = new ArrayList<>();
+
+    @ArgGroup(exclusive = false)
+    private Running running;
+
+    private Set<String> onlyCases = Set.of();
+
+    static final class Running {
+
+        @Option(names = "--url", required = true, description = "A server on this machine that is running already")
+        private URI url;
+
+        @Option(names = "--pid", required = true, description = "Its process")
+        private long pid;
+    }
+
+    /** @param onlyCases their names; none for all */
+    static Polyqueue of(String name, int servers, int delayMillis, String... onlyCases) {
+        Polyqueue polyqueue = new Polyqueue();
+        polyqueue.name = name;
+        polyqueue.servers = servers;
+        polyqueue.delayMillis = delayMillis;
+        polyqueue.onlyCases = Set.of(onlyCases);
+        return polyqueue;
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public boolean runs(Case candidate) {
+        return onlyCases.isEmpty() || onlyCases.contains(candidate.name());
+    }
+
+    @Override
+    public void start(Deployment deployment) throws Exception {
+        if (running != null) {
+            ProcessHandle server = ProcessHandle.of(running.pid).orElseThrow();
+            deployment.addServer(running.url, server);
+            deployment.setDatabase(databaseUrl == null ? Database.bundledWith(server) : new Database(databaseUrl));
+            return;
+        }
+        Path data = deployment.data();
+        if (databaseUrl != null) {
+            deployment.setDatabase(new Database(databaseUrl));
+        } else if (delayMillis > 0) {
+            EmbeddedPostgres postgres = deployment.closeLater(EmbeddedPostgres.start(data));
+            deployment.setDatabase(Database.of(postgres.url(), postgres.username(), postgres.password()));
+        } else {
+            deployment.setDatabase(Database.bundledWith(startServer(deployment, "--polyqueue.data-dir=" + data)));
+        }
+        Database database = deployment.database();
+        if (delayMillis > 0) {
+            database = deployment
+                    .closeLater(new DelayingProxy(database, Duration.ofMillis(delayMillis)))
+                    .database();
+        }
+        while (deployment.servers() < servers) {
+            startServer(deployment, "--polyqueue.database.url=" + database.url());
+        }
+    }
+
+    private ProcessHandle startServer(Deployment deployment, String database) throws Exception {
+        return deployment.startServer(
+                port -> {
+                    List<String> arguments = new ArrayList<>();
+                    options.stream().filter(option -> !option.startsWith("--")).forEach(arguments::add);
+                    arguments.addAll(List.of(
+                            "-jar", jar.toString(), "--server.address=127.0.0.1", "--polyqueue.port=" + port, database));
+                    options.stream().filter(option -> option.startsWith("--")).forEach(arguments::add);
+                    return arguments;
+                },
+                READINESS);
+    }
+}

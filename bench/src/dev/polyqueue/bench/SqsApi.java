@@ -1,0 +1,110 @@
+package dev.polyqueue.bench;
+
+import static java.util.stream.Collectors.joining;
+
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** The JSON protocol of SQS, with the headers of an SDK. No contender checks the signature by default. */
+record SqsApi(boolean fifo) implements Api {
+
+    private static final String HEADERS = """
+            amz-sdk-invocation-id: 6f0c2f57-6a5e-4f0a-9b1f-52f0d3a9c001\r
+            amz-sdk-request: attempt=1; max=3\r
+            User-Agent: polyqueue-bench/1.0 ua/2.1 os/Linux lang/java#17 md/OpenJDK_64-Bit_Server_VM m/D,N\r
+            Content-Type: application/x-amz-json-1.0\r
+            X-Amz-Date: %1$s\r
+            Authorization: AWS4-HMAC-SHA256 Credential=test/%1$.8s/us-east-1/sqs/aws4_request, \
+            SignedHeaders=content-type;host;x-amz-date;x-amz-target, Signature=%2$s\r
+            """.formatted(
+            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").format(ZonedDateTime.now(ZoneOffset.UTC)),
+            "0".repeat(64));
+
+    @Override
+    public Queue createQueue(Client client, String name) {
+        String body = """
+                {"QueueName":"%s","Attributes":{"VisibilityTimeout":"%d"%s}}""".formatted(
+                fifo ? name + ".fifo" : name, VISIBILITY_SECONDS, fifo ? ",\"FifoQueue\":\"true\"" : "");
+        return new Queue(client.call(request("CreateQueue", body)).json().required("QueueUrl").asString());
+    }
+
+    @Override
+    public Request deleteQueue(Queue queue) {
+        return request("DeleteQueue", "{\"QueueUrl\":\"" + queue.address() + "\"}");
+    }
+
+    @Override
+    public Request send(Queue queue, List<Message> messages) {
+        return singleOrBatch("SendMessage", queue, messages, this::fields);
+    }
+
+    @Override
+    public Request receive(Queue queue, String consumerGroup, int maxMessages, int waitSeconds) {
+        return request(
+                "ReceiveMessage",
+                queue,
+                "\"MaxNumberOfMessages\":" + maxMessages + ",\"WaitTimeSeconds\":" + waitSeconds);
+    }
+
+    @Override
+    public List<Received> received(Response response) {
+        return response.json()
+                .path("Messages")
+                .valueStream()
+                .map(message -> new Received(
+                        Message.parse(message.required("Body").asString()),
+                        message.required("ReceiptHandle").asString()))
+                .toList();
+    }
+
+    @Override
+    public Request delete(Queue queue, String consumerGroup, List<Received> messages) {
+        return singleOrBatch(
+                "DeleteMessage", queue, messages, message -> "\"ReceiptHandle\":\"" + message.receiptHandle() + "\"");
+    }
+
+    @Override
+    public long count(Client client, Queue queue) {
+        JsonNode attributes = client.call(request("GetQueueAttributes", queue, "\"AttributeNames\":[\"All\"]"))
+                .json()
+                .required("Attributes");
+        return Stream.of("", "NotVisible", "Delayed")
+                .map(state -> attributes.required("ApproximateNumberOfMessages" + state))
+                .mapToLong(JsonNode::asLong)
+                .sum();
+    }
+
+    private String fields(Message message) {
+        String body = "\"MessageBody\":\"" + message.body() + "\"";
+        return fifo
+                ? body + ",\"MessageGroupId\":\"" + message.group() + "\",\"MessageDeduplicationId\":\""
+                        + message.number() + "\""
+                : body;
+    }
+
+    private static <T> Request singleOrBatch(String action, Queue queue, List<T> entries, Function<T, String> fields) {
+        if (entries.size() == 1) {
+            return request(action, queue, fields.apply(entries.get(0)));
+        }
+        return request(
+                action + "Batch",
+                queue,
+                IntStream.range(0, entries.size())
+                        .mapToObj(i -> "{\"Id\":\"" + i + "\"," + fields.apply(entries.get(i)) + "}")
+                        .collect(joining(",", "\"Entries\":[", "]")));
+    }
+
+    private static Request request(String action, Queue queue, String fields) {
+        return request(action, "{\"QueueUrl\":\"" + queue.address() + "\"," + fields + "}");
+    }
+
+    static Request request(String action, String body) {
+        return new Request("POST", "/", HEADERS + "X-Amz-Target: AmazonSQS." + action + "\r\n", body);
+    }
+}

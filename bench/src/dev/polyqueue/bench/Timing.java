@@ -1,0 +1,41 @@
+package dev.polyqueue.bench;
+
+import java.time.Duration;
+import picocli.CommandLine.Option;
+
+/** How long each part of the benchmark takes. */
+final class Timing {
+
+    @Option(names = "--warm-up", paramLabel = "SECONDS", description = "For each server (${DEFAULT-VALUE})")
+    private int warmUp = 60;
+
+    @Option(names = "--repetitions", paramLabel = "N", description = "Of each case on each contender (${DEFAULT-VALUE})")
+    private int repetitions = 3;
+
+    @Option(names = "--seconds", paramLabel = "SECONDS", description = "Of one repetition (${DEFAULT-VALUE})")
+    private int seconds = 3;
+
+    @Option(names = "--rest", paramLabel = "SECONDS", description = "Before memory after load is read (${DEFAULT-VALUE})")
+    private int rest = 30;
+
+    Duration warmUp() {
+        return Duration.ofSeconds(warmUp);
+    }
+
+    int repetitions() {
+        return repetitions;
+    }
+
+    Duration duration() {
+        return Duration.ofSeconds(seconds);
+    }
+
+    Duration rest() {
+        return Duration.ofSeconds(rest);
+    }
+
+    String describe() {
+        return "Each server was warmed up for %d s. %d repetitions of %d s. Memory after load was read after %d s of rest."
+                .formatted(warmUp, repetitions, seconds, rest);
+    }
+}

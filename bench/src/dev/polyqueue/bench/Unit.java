@@ -1,0 +1,23 @@
+package dev.polyqueue.bench;
+
+enum Unit {
+    MESSAGES_PER_SECOND("%,.0f/s", "messages a second, more is better"),
+    MILLISECONDS("%.1f ms", "median, less is better"),
+    MEBIBYTES("%,.0f MiB", "with the database, less is better");
+
+    private final String format;
+    private final String legend;
+
+    Unit(String format, String legend) {
+        this.format = format;
+        this.legend = legend;
+    }
+
+    String format(double value) {
+        return format.formatted(value);
+    }
+
+    String legend() {
+        return legend;
+    }
+}
