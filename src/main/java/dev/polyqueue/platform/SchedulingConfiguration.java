@@ -14,7 +14,7 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 class SchedulingConfiguration {
 
     /** More than there are jobs, so that those that wait for the database delay no other, such as the one that revokes keys. */
-    private static final int THREADS = 24;
+    private static final int THREADS = 32;
 
     private volatile boolean stopping;
 
