@@ -34,8 +34,8 @@ public final class Benchmark implements Callable<Integer> {
 
     /** They run only the cases that tell most about them, to save time, and the chart leaves them out. */
     private static final List<Contender> VARIANTS = List.of(
-            Polyqueue.of("two-servers", 2, 0, "cycle", "tens", "wake"),
-            Polyqueue.of("database-2ms", 1, 2, "send", "cycle", "tens", "fifo", "wake"));
+            Polyqueue.of("two-servers", 2, 0, "cycle", "wake"),
+            Polyqueue.of("database-2ms", 1, 2, "cycle", "tens", "fifo", "wake"));
 
     private static final List<Contender> BUILT_IN =
             Stream.concat(PRODUCTS.stream(), VARIANTS.stream()).toList();
@@ -43,7 +43,7 @@ public final class Benchmark implements Callable<Integer> {
     private static final Instant START = Instant.now();
 
     @Option(names = "--cases", split = ",", paramLabel = "NAME", description = "Only these cases")
-    private List<Case> cases = new ArrayList<>(Case.ALL);
+    private List<Case> cases = new ArrayList<>(Case.DEFAULT);
 
     @Option(names = "--contenders", split = ",", paramLabel = "NAME", description = "By default all, or none beside --add")
     private List<Contender> chosen = new ArrayList<>();

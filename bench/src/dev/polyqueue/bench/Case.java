@@ -2,9 +2,10 @@ package dev.polyqueue.bench;
 
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * What is measured. To add a case, add it to {@link #ALL}, with an {@link Api} or a {@link Workload} of its own if need be.
+ * What is measured. To add a case, add it to {@link #DEFAULT}, with an {@link Api} or a {@link Workload} of its own if need be.
  *
  * @param name on the command line and in the raw results
  */
@@ -27,11 +28,9 @@ record Case(String name, String title, Unit unit, Kind kind, Setup setup) {
     private static final Api OCI = new OciApi(1);
     private static final int MILLION = 1_000_000;
 
-    static final Case CYCLE = rate("cycle", "Send, receive, delete", Kind.SQS, cycle(SQS, 1, 1));
-
-    static final List<Case> ALL = List.of(
+    static final List<Case> DEFAULT = List.of(
             rate("send", "Send", Kind.SQS, on -> new Send(on, SQS)),
-            CYCLE,
+            rate("cycle", "Send, receive, delete", Kind.SQS, cycle(SQS, 1, 1)),
             rate("tens", "Send, receive, delete in tens", Kind.SQS, cycle(SQS, 1, 10)),
             rate(
                     "fifo",
@@ -54,9 +53,14 @@ record Case(String name, String title, Unit unit, Kind kind, Setup setup) {
                     "OCI Queue, a million deleted under an old snapshot",
                     OCI,
                     () -> Backlog.deletedUnderSnapshot(MILLION)),
-            backlog("delayed", "A million delayed", SQS, () -> Backlog.delayed(MILLION)),
-            backlog("in-flight", "100,000 in flight", SQS, () -> Backlog.inFlight(100_000)),
             backlog("waiting", "Ten million waiting", SQS, () -> Backlog.waiting(10 * MILLION)));
+
+    private static final List<Case> ON_REQUEST = List.of(
+            backlog("delayed", "A million delayed", SQS, () -> Backlog.delayed(MILLION)),
+            backlog("in-flight", "100,000 in flight", SQS, () -> Backlog.inFlight(100_000)));
+
+    static final List<Case> ALL =
+            Stream.concat(DEFAULT.stream(), ON_REQUEST.stream()).toList();
 
     private static Case rate(String name, String title, Kind kind, Setup setup) {
         return new Case(name, title, Unit.MESSAGES_PER_SECOND, kind, setup);

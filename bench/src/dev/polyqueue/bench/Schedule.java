@@ -13,26 +13,38 @@ record Schedule(Map<Contender, Deployment> contenders, Timing timing, Results re
 
     private record Entry(Case measured, Contender contender, Deployment deployment, Workload workload) {}
 
+    /**
+     * Runs the cases of SQS first, so that all products have seen the same requests when they are compared: the JIT
+     * compiler starts over when it meets another API.
+     */
     void run(List<Case> cases) throws Exception {
-        List<Case> together = cases.stream().filter(one -> one.kind() != Case.Kind.BACKLOG).toList();
-        List<Entry> entries = prepare(together.isEmpty() ? List.of(Case.CYCLE) : together);
-        for (Contender contender : contenders.keySet()) {
-            warmUp(entries.stream().filter(entry -> entry.contender == contender).toList());
-        }
-        if (!together.isEmpty()) {
+        List<Case> sqs = ofKind(cases, Case.Kind.SQS);
+        List<Case> otherApis = ofKind(cases, Case.Kind.POLYQUEUE);
+        if (!sqs.isEmpty()) {
+            List<Entry> entries = prepare(sqs);
+            warmUp(entries, timing.warmUp());
             measure(entries);
-            Benchmark.log("Resting");
-            Thread.sleep(timing.rest().toMillis());
-            contenders.forEach((contender, deployment) -> results.addMemoryAfterLoad(contender.name(), deployment.memory()));
+            rest();
+            finish(entries);
         }
-        finish(entries);
-        for (Case alone : cases) {
-            if (!together.contains(alone)) {
-                entries = prepare(List.of(alone));
-                measure(entries);
-                finish(entries);
-            }
+        if (!otherApis.isEmpty()) {
+            List<Entry> entries = prepare(otherApis);
+            warmUp(entries, timing.warmUp());
+            measure(entries);
+            finish(entries);
         }
+        boolean warm = !sqs.isEmpty() || !otherApis.isEmpty();
+        for (Case alone : ofKind(cases, Case.Kind.BACKLOG)) {
+            List<Entry> entries = prepare(List.of(alone));
+            warmUp(entries, warm ? Duration.ZERO : timing.warmUp());
+            warm = true;
+            measure(entries);
+            finish(entries);
+        }
+    }
+
+    private static List<Case> ofKind(List<Case> cases, Case.Kind kind) {
+        return cases.stream().filter(candidate -> candidate.kind() == kind).toList();
     }
 
     private List<Entry> prepare(List<Case> cases) throws Exception {
@@ -49,14 +61,29 @@ record Schedule(Map<Contender, Deployment> contenders, Timing timing, Results re
         return entries;
     }
 
-    /** Runs all of a contender's cases in turn, since the JIT compiler starts over when it meets a new kind of request. */
-    private void warmUp(List<Entry> entries) {
-        Entry first = entries.get(0);
-        Benchmark.log("Warming up " + first.contender.name());
-        Instant end = Instant.now().plus(timing.warmUp().multipliedBy(first.deployment.servers()));
-        for (int i = 0; Instant.now().isBefore(end); i++) {
-            run(entries.get(i % entries.size()), WARM_UP_SLICE);
+    /** Gives each contender the machine for that long, for its cases in turn. */
+    private void warmUp(List<Entry> entries, Duration duration) {
+        for (Contender contender : contenders.keySet()) {
+            List<Entry> own = entries.stream().filter(entry -> entry.contender == contender).toList();
+            if (own.isEmpty() || duration.isZero()) {
+                continue;
+            }
+            Benchmark.log("Warming up " + contender.name());
+            Instant end = Instant.now().plus(duration);
+            for (int i = 0; Instant.now().isBefore(end); i++) {
+                run(own.get(i % own.size()), WARM_UP_SLICE);
+            }
         }
+    }
+
+    private void rest() throws InterruptedException {
+        Benchmark.log("Resting");
+        Thread.sleep(timing.rest().toMillis());
+        contenders.forEach((contender, deployment) -> {
+            if (results.memoryUnderLoad().containsKey(contender.name())) {
+                results.addMemoryAfterLoad(contender.name(), deployment.memory());
+            }
+        });
     }
 
     private void measure(List<Entry> entries) {
@@ -64,7 +91,7 @@ record Schedule(Map<Contender, Deployment> contenders, Timing timing, Results re
             for (Entry entry : entries) {
                 Measurement measurement = run(entry, timing.duration());
                 results.add(entry.measured, entry.contender.name(), measurement);
-                if (entry.measured.kind() != Case.Kind.BACKLOG) {
+                if (entry.measured.kind() == Case.Kind.SQS) {
                     results.addMemoryUnderLoad(entry.contender.name(), entry.deployment.memory());
                 }
                 Benchmark.log("%-13s %-14s %9s   server %5.0f us   database %5.0f us   others %2.0f %%"

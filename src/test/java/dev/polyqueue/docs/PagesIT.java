@@ -66,7 +66,8 @@ class PagesIT {
         try (Stream<Path> docs = Files.list(Path.of("docs"));
                 Stream<Path> clients = Files.list(Path.of("clients"))) {
             return Stream.of(
-                            Stream.of(Path.of("README.md"), Path.of("CONTRIBUTING.md"), Path.of("bench/README.md")),
+                            Stream.of("README.md", "CONTRIBUTING.md", "bench/README.md", "bench/profile.md")
+                                    .map(Path::of),
                             clients.map(client -> client.resolve("README.md")).sorted(),
                             docs.filter(page -> page.toString().endsWith(".md")).sorted())
                     .flatMap(pages -> pages)
