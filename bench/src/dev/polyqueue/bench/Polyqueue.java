@@ -78,7 +78,8 @@ final class Polyqueue implements Contender {
         Path data = deployment.data();
         if (databaseUrl != null) {
             deployment.setDatabase(new Database(databaseUrl));
-        } else if (delayMillis > 0) {
+        } else if (delayMillis > 0 || servers > 1) {
+            // a server that starts its own PostgreSQL expects to be alone on it, and wakes no other
             EmbeddedPostgres postgres = deployment.closeLater(EmbeddedPostgres.start(data));
             deployment.setDatabase(Database.of(postgres.url(), postgres.username(), postgres.password()));
         } else {
