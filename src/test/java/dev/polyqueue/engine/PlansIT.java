@@ -125,6 +125,12 @@ class PlansIT {
                     "MessageGroupRepository.LOCK_READY",
                     List.of("fifo_message_group_ready", "consumer_group_id = ready_at")),
             Map.entry(
+                    "MessageGroupRepository.LOCK_CONSUMER_GROUPS",
+                    List.of("active_consumer_group_pkey", "queue_id = consumer_group_id =")),
+            Map.entry(
+                    "FifoDeliveryRepository.ORIGINALS",
+                    List.of("fifo_deduplication_pkey", "consumer_group_id = scope = deduplication =")),
+            Map.entry(
                     "FifoDeliveryRepository.HEADS",
                     List.of("fifo_delivery_pkey", "consumer_group_id = message_group = sequence")),
             Map.entry(

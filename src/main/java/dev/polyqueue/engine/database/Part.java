@@ -20,7 +20,7 @@ public record Part<R>(List<R> rows, long queueId, boolean anyQueue) {
      * move the shard to another node without waiting for the transaction, and leave the lock behind.
      */
     public static final String HOLD_SHARD = """
-            WITH held AS (DELETE FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id < 0)
+            WITH held AS (DELETE FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = 0 AND queue_version < 0)
             """;
 
     /** Begins a statement with the parameters {@code queueId} and {@code anyQueue}. */

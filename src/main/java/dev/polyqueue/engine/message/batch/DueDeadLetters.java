@@ -1,6 +1,7 @@
 package dev.polyqueue.engine.message.batch;
 
 import dev.polyqueue.engine.database.Pacing;
+import dev.polyqueue.engine.database.Shards;
 import dev.polyqueue.engine.database.TransactionExecutor;
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.MessageObserver;
@@ -36,6 +37,7 @@ class DueDeadLetters {
     private final DeadLetterMover mover;
     private final MessageWriter writer;
     private final TransactionExecutor shortTransactions;
+    private final Shards shards;
     private final QueueLoader loader;
     private final QueueCache queues;
     private final Clocks clocks;
@@ -49,6 +51,7 @@ class DueDeadLetters {
             DeadLetterMover mover,
             MessageWriter writer,
             TransactionExecutor shortTransactions,
+            Shards shards,
             QueueLoader loader,
             QueueCache queues,
             Clocks clocks,
@@ -57,6 +60,7 @@ class DueDeadLetters {
         this.mover = mover;
         this.writer = writer;
         this.shortTransactions = shortTransactions;
+        this.shards = shards;
         this.loader = loader;
         this.queues = queues;
         this.clocks = clocks;
@@ -66,7 +70,14 @@ class DueDeadLetters {
 
     @Scheduled(fixedDelay = 500, initialDelay = 500)
     void moveAll() {
-        Pacing.inBackground(() -> move(route -> true, false).join());
+        Pacing.inBackground(() -> {
+            List<DeadLetterRoute> due = shards.poll(
+                            routes().join(),
+                            route -> route.source().id(),
+                            shard -> mover.withDue(shard, clocks.times()))
+                    .values();
+            return moveInTurn(due, false).join();
+        });
     }
 
     /** Moves the dead letters that are due to leave a queue or to arrive in it; completes with their number. */
@@ -89,10 +100,14 @@ class DueDeadLetters {
             List<DeadLetterRoute> routes = all.stream().filter(wanted).toList();
             return routes.isEmpty()
                     ? NONE
-                    : shortTransactions
-                            .submit(() -> mover.withDue(routes, clocks.times()))
-                            .thenCompose(due -> moveInTurn(due, untilDone));
+                    : shortTransactions.submit(() -> withDue(routes)).thenCompose(due -> moveInTurn(due, untilDone));
         });
+    }
+
+    private List<DeadLetterRoute> withDue(List<DeadLetterRoute> routes) {
+        return shards.split(routes, route -> route.source().id()).stream()
+                .flatMap(shard -> mover.withDue(shard, clocks.times()).stream())
+                .toList();
     }
 
     private CompletableFuture<Integer> moveInTurn(List<DeadLetterRoute> routes, boolean untilDone) {

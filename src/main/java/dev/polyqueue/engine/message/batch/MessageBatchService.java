@@ -18,6 +18,7 @@ import dev.polyqueue.engine.message.deadletter.DeadLetterMover;
 import dev.polyqueue.engine.message.deadletter.DeadLetterRoute;
 import dev.polyqueue.engine.message.deadletter.MovedDeadLetters;
 import dev.polyqueue.engine.message.fifo.FifoMessages;
+import dev.polyqueue.engine.message.fifo.MessageGroupLocks;
 import dev.polyqueue.engine.message.standard.StandardMessages;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
@@ -147,11 +148,13 @@ class MessageBatchService {
     }
 
     private List<SentMessage> writeFifo(List<Queue> queues, List<RoutedMessage> messages, List<SettleJob> settles) {
-        fifo.lock(
-                messages, settles.stream().flatMap(job -> job.receipts.stream()).toList());
+        MessageGroupLocks locks = fifo.lock(
+                queues,
+                messages,
+                settles.stream().flatMap(job -> job.receipts.stream()).toList());
         Times times = clocks.times();
         List<SentMessage> sent =
-                queues.isEmpty() ? List.of() : inParts(messages, part -> fifo.send(queues, part, times));
+                messages.isEmpty() ? List.of() : inParts(messages, part -> fifo.send(locks, part, times));
         if (!settles.isEmpty()) {
             distribute(fifo.settle(settlements(settles, times)), settles);
         }

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.deadletter;
 
+import dev.polyqueue.engine.database.Shard;
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.LockResult;
 import dev.polyqueue.engine.message.Message;
@@ -61,7 +62,7 @@ public class DeadLetterMover {
     }
 
     /** The routes on which a dead letter is due. Changes nothing. */
-    public List<DeadLetterRoute> withDue(List<DeadLetterRoute> routes, Times times) {
+    public List<DeadLetterRoute> withDue(Shard<DeadLetterRoute> routes, Times times) {
         return repository.withDue(routes, times);
     }
 
@@ -148,13 +149,6 @@ public class DeadLetterMover {
             arrivals.add(new Arrival(destination, format(destination).redriven(message, destination), id, now, null));
             moved.add(new Moved(message.id(), id, destination));
         }
-        List<MessageGroupKey> groups = arrivals.stream()
-                .filter(arrival -> arrival.queue().isFifo())
-                .map(Arrival::messageGroup)
-                .toList();
-        if (!groups.isEmpty()) {
-            messageGroups.lock(groups);
-        }
         add(arrivals, now);
         return moved;
     }
@@ -169,12 +163,8 @@ public class DeadLetterMover {
                 unordered.add(arrival);
             }
         }
-        if (!unordered.isEmpty()) {
-            repository.insert(unordered, now);
-        }
-        if (!ordered.isEmpty()) {
-            fifo.append(ordered);
-        }
+        fifo.append(ordered);
+        repository.insert(unordered, now);
     }
 
     private static NewFifoDelivery fifoRow(Arrival arrival, long now) {

@@ -7,6 +7,7 @@ import static dev.polyqueue.engine.database.SqlArrays.texts;
 
 import dev.polyqueue.engine.database.Distribution;
 import dev.polyqueue.engine.database.Part;
+import dev.polyqueue.engine.database.Shard;
 import dev.polyqueue.engine.message.PackedAttributes;
 import dev.polyqueue.engine.message.fifo.FifoRow;
 import dev.polyqueue.engine.message.standard.DeliveryRow;
@@ -31,22 +32,23 @@ class DeadLetterRepository {
                  WITH ORDINALITY AS source(consumer_group_id, kind, receives, retention, now, position)
             CROSS JOIN LATERAL (
               (SELECT 1 FROM delivery
-               WHERE source.kind = 'STANDARD' AND (:anyQueue OR queue_id = :queueId) AND consumer_group_id = source.consumer_group_id
-                 AND receive_count > 0 AND bucket > 0 AND channel IS NULL
+               WHERE source.kind = 'STANDARD' AND (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds::int8[]))
+                 AND consumer_group_id = source.consumer_group_id AND receive_count > 0 AND bucket > 0 AND channel IS NULL
                  AND receive_count >= source.receives AND visible_at <= source.now AND visible_at < sent_at + source.retention
                ORDER BY receive_count, visible_at LIMIT 1)
               UNION ALL
               (SELECT 1 FROM fifo_message_group AS ready
-               WHERE source.kind = 'FIFO' AND (:anyQueue OR queue_id = :queueId) AND consumer_group_id = source.consumer_group_id
-                 AND ready_at <= source.now AND ready_at < 9000000000000000000 AND last_sequence >= first_sequence
+               WHERE source.kind = 'FIFO' AND (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds::int8[]))
+                 AND consumer_group_id = source.consumer_group_id AND ready_at <= source.now
+                 AND ready_at < 9000000000000000000 AND last_sequence >= first_sequence
                  AND (SELECT receive_count >= source.receives AND visible_at < sent_at + source.retention FROM fifo_delivery
-                      WHERE (:anyQueue OR queue_id = :queueId) AND consumer_group_id = ready.consumer_group_id
-                        AND message_group = ready.message_group AND sequence = ready.first_sequence)
+                      WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds::int8[]))
+                        AND consumer_group_id = ready.consumer_group_id AND message_group = ready.message_group AND sequence = ready.first_sequence)
                ORDER BY ready_at, first_sequence LIMIT 1)) AS due
             """;
 
     // Here and in the next statement: if the consumer group is not active, its messages were purged or deleted.
-    private static final String LOCK_DUE = """
+    private static final String LOCK_DUE = Part.HOLD_SHARD + """
             SELECT bucket, visible_at, id, receive_count, first_received_at, sent_at, source, channel, attributes, body
             FROM delivery
             WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND receive_count > 0 AND bucket > 0 AND channel IS NULL
@@ -55,7 +57,7 @@ class DeadLetterRepository {
             ORDER BY receive_count, visible_at LIMIT :limit FOR UPDATE SKIP LOCKED
             """;
 
-    private static final String LOCK_DUE_GROUPS = """
+    private static final String LOCK_DUE_GROUPS = Part.HOLD_SHARD + """
             SELECT message_group, first_sequence FROM fifo_message_group AS ready
             WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
               AND ready_at < 9000000000000000000 AND last_sequence >= first_sequence
@@ -83,8 +85,8 @@ class DeadLetterRepository {
 
     private static final String INSERT = """
             INSERT INTO delivery (queue_id, consumer_group_id, bucket, id, sent_at, source, attributes, body, visible_at)
-            SELECT *, :now FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :id::int8[], :sentAt::int8[],
-                                       :source::text[], :attributes::bytea[], :body::bytea[])
+            VALUES (:queueId, unnest(:consumerGroupId::int4[]), unnest(:bucket::int4[]), unnest(:id::int8[]), unnest(:sentAt::int8[]),
+                    unnest(:source::text[]), unnest(:attributes::bytea[]), unnest(:body::bytea[]), :now)
             """;
 
     private record Head(String messageGroup, long sequence) {}
@@ -98,15 +100,9 @@ class DeadLetterRepository {
     }
 
     /** The routes on which a dead letter is due. Of a FIFO queue, it may read all message groups that are ready. */
-    List<DeadLetterRoute> withDue(List<DeadLetterRoute> routes, Times times) {
-        return distribution.split(routes, route -> route.source().id()).stream()
-                .flatMap(part -> withDue(part, times).stream())
-                .toList();
-    }
-
-    private List<DeadLetterRoute> withDue(Part<DeadLetterRoute> part, Times times) {
-        List<DeadLetterRoute> routes = part.rows();
-        return part.sql(jdbc, ANY_DUE)
+    List<DeadLetterRoute> withDue(Shard<DeadLetterRoute> shard, Times times) {
+        List<DeadLetterRoute> routes = shard.rows();
+        return shard.sql(jdbc, ANY_DUE)
                 .param(
                         "consumerGroupId",
                         ints(routes, route -> route.source().primary().id()))
@@ -148,7 +144,12 @@ class DeadLetterRepository {
 
     /** Adds messages to standard queues, where they are visible at once. */
     void insert(List<Arrival> rows, long now) {
-        jdbc.sql(INSERT)
+        distribution.split(rows, row -> row.queue().id()).forEach(part -> insert(part, now));
+    }
+
+    private void insert(Part<Arrival> part, long now) {
+        List<Arrival> rows = part.rows();
+        part.sql(jdbc, part.insert(INSERT))
                 .param("queueIds", longs(rows, row -> row.queue().id()))
                 .param(
                         "consumerGroupId",

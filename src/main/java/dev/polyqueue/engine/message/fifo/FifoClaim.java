@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.fifo;
 
+import dev.polyqueue.engine.database.Pipeline;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
@@ -8,6 +9,7 @@ import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.LockResult;
 import dev.polyqueue.engine.message.Watermarks.Scan;
 import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository.Head;
+import dev.polyqueue.engine.message.fifo.MessageGroupRepository.NewHead;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository.Ready;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,8 +32,10 @@ final class FifoClaim {
 
     private final FifoDeliveryRepository deliveries;
     private final MessageGroupRepository messageGroups;
+    private final Pipeline pipeline;
     private final ClaimRequest request;
     private final long now;
+    private final long hiddenUntil;
     private final long maxBytes;
     private @Nullable DeadLetterTarget target;
     private boolean targetBusy;
@@ -39,13 +43,16 @@ final class FifoClaim {
     FifoClaim(
             FifoDeliveryRepository deliveries,
             MessageGroupRepository messageGroups,
+            Pipeline pipeline,
             ClaimRequest request,
             long now,
             long maxBytes) {
         this.deliveries = deliveries;
         this.messageGroups = messageGroups;
+        this.pipeline = pipeline;
         this.request = request;
         this.now = now;
+        this.hiddenUntil = now + request.visibilityTimeoutMillis();
         this.maxBytes = maxBytes;
         this.target = request.deadLetters().get();
     }
@@ -70,11 +77,9 @@ final class FifoClaim {
         if (!plan.exhausted.isEmpty()) {
             deadLetter(plan.exhausted);
         }
-        if (!plan.expired.isEmpty()) {
-            deliveries.remove(keys(plan.expired));
-        }
-        List<List<Delivery>> shares = claim(plan.shares);
-        messageGroups.updateHeads(plan.visited, group -> now, true);
+        deliveries.remove(keys(plan.expired));
+        List<List<Delivery>> shares = claim(plan);
+        messageGroups.updateHeads(plan.shortened, now);
         while (!plan.stopped() && shares.size() < request.limits().length) {
             shares.add(List.of());
         }
@@ -103,22 +108,21 @@ final class FifoClaim {
         deliveries.append(rows);
     }
 
-    private List<List<Delivery>> claim(List<List<Head>> planned) {
+    private List<List<Delivery>> claim(Plan plan) {
+        List<FifoKey> keys = keys(plan.shares.stream().flatMap(List::stream).toList());
+        Map<Long, Delivery> claimed = new HashMap<>();
+        pipeline.run(
+                messageGroups.settingHeads(plan.visited),
+                deliveries.claiming(keys, now, hiddenUntil, row -> claimed.put(row.id(), delivery(row))));
         List<List<Delivery>> shares = new ArrayList<>();
-        if (!planned.isEmpty()) {
-            List<FifoKey> keys = keys(planned.stream().flatMap(List::stream).toList());
-            Map<Long, Delivery> claimed = new HashMap<>();
-            for (FifoRow row : deliveries.claim(keys, now, now + request.visibilityTimeoutMillis())) {
-                claimed.put(
-                        row.id(),
-                        request.delivery(
-                                row.message(), Channel.NO_BUCKET, row.receiveCount(), row.firstReceivedAt(), now));
-            }
-            planned.forEach(share -> shares.add(share.stream()
-                    .map(head -> Objects.requireNonNull(claimed.get(head.id())))
-                    .toList()));
-        }
+        plan.shares.forEach(share -> shares.add(share.stream()
+                .map(head -> Objects.requireNonNull(claimed.get(head.id())))
+                .toList()));
         return shares;
+    }
+
+    private Delivery delivery(FifoRow row) {
+        return request.delivery(row.message(), Channel.NO_BUCKET, row.receiveCount(), row.firstReceivedAt(), now);
     }
 
     private boolean onePerMessageGroup() {
@@ -150,8 +154,11 @@ final class FifoClaim {
         final List<Head> expired = new ArrayList<>();
         final List<Head> exhausted = new ArrayList<>();
 
-        /** The message groups that have had their turn. */
-        final List<MessageGroupKey> visited = new ArrayList<>();
+        /** The message groups that have had their turn, which puts them behind others that are ready. */
+        final List<NewHead> visited = new ArrayList<>();
+
+        /** The message groups that lose messages, so that the first one must be looked up. */
+        final List<MessageGroupKey> shortened = new ArrayList<>();
 
         long bytes;
         private long removedBytes;
@@ -163,10 +170,8 @@ final class FifoClaim {
             int[] limits = request.limits();
             List<Head> share = new ArrayList<>();
             for (int i = 0; i < ready.size() && shares.size() < limits.length && !full; i++) {
-                String name = ready.get(i).name();
-                visited.add(new MessageGroupKey(
-                        request.queue().id(), request.consumerGroup().id(), name));
-                take(byGroup.getOrDefault(name, List.of()), share, limits[shares.size()]);
+                Ready group = ready.get(i);
+                visit(group, byGroup.getOrDefault(group.group().name(), List.of()), share, limits[shares.size()]);
                 if (share.size() == limits[shares.size()]) {
                     shares.add(share);
                     share = new ArrayList<>();
@@ -174,6 +179,22 @@ final class FifoClaim {
             }
             if (!share.isEmpty()) {
                 shares.add(share);
+            }
+        }
+
+        private void visit(Ready group, List<Head> heads, List<Head> share, int limit) {
+            int taken = share.size();
+            int removed = expired.size() + exhausted.size();
+            take(heads, share, limit);
+            if (heads.isEmpty() || expired.size() + exhausted.size() > removed) {
+                shortened.add(group.group());
+            }
+            if (!heads.isEmpty()) {
+                Head first = heads.get(0);
+                long readyAt = share.size() > taken ? hiddenUntil : Math.max(now, first.visibleAt());
+                long lastSeen = heads.get(heads.size() - 1).key().sequence();
+                visited.add(new NewHead(
+                        group.group(), group.version(), readyAt, first.key().sequence(), lastSeen));
             }
         }
 

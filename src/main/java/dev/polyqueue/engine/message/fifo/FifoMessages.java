@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.fifo;
 
+import dev.polyqueue.engine.EngineException.QueueChanged;
 import dev.polyqueue.engine.database.Pipeline;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.ClaimRequest;
@@ -21,7 +22,6 @@ import dev.polyqueue.engine.queue.QueueSettings.DeduplicationScope;
 import dev.polyqueue.engine.time.Clocks.Times;
 import dev.polyqueue.engine.time.UniqueIds;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -57,23 +57,27 @@ public class FifoMessages {
         this.ids = ids;
     }
 
-    /** Locks the message groups of everything that the transaction is going to send and settle. */
-    public void lock(List<RoutedMessage> messages, List<Receipt> receipts) {
-        List<MessageGroupKey> keys = new ArrayList<>();
-        messages.forEach(message -> keys.add(MessageGroupKey.of(message)));
-        receipts.forEach(receipt -> keys.add(MessageGroupKey.of(receipt)));
-        if (!keys.isEmpty()) {
-            messageGroups.lock(keys);
+    /**
+     * Locks the message groups of everything that the transaction is going to send and settle.
+     *
+     * @param queues those of the messages, and others whose settings have decided where they go
+     * @throws QueueChanged if one of the queues is outdated; the transaction must then roll back
+     */
+    public MessageGroupLocks lock(List<Queue> queues, List<RoutedMessage> messages, List<Receipt> receipts) {
+        List<MessageGroupKey> appending =
+                messages.stream().map(MessageGroupKey::of).toList();
+        MessageGroupLocks locks = messageGroups.lock(
+                appending, receipts.stream().map(MessageGroupKey::of).toList());
+        if (!messages.stream().allMatch(message -> locks.confirms(message.queue()))) {
+            throw new QueueChanged();
         }
+        pipeline.run(active.versionChecks(
+                queues.stream().filter(queue -> !locks.confirms(queue)).toList()));
+        return locks;
     }
 
-    /**
-     * Appends messages to their locked message groups, except duplicates.
-     *
-     * @throws dev.polyqueue.engine.EngineException.QueueChanged if one of the queues is outdated
-     */
-    public List<SentMessage> send(Collection<Queue> queues, List<RoutedMessage> messages, Times times) {
-        pipeline.run(active.versionChecks(queues));
+    /** Appends messages to their locked message groups, except duplicates. Must precede other changes of these groups. */
+    public List<SentMessage> send(MessageGroupLocks locks, List<RoutedMessage> messages, Times times) {
         List<NewFifoDelivery> rows = messages.stream()
                 .map(message -> row(message, times.of(message.queue().account())))
                 .toList();
@@ -84,7 +88,7 @@ public class FifoMessages {
                 distinct.add(row);
             }
         }
-        Map<Long, Long> sequences = deliveries.append(distinct);
+        Map<Long, Long> sequences = deliveries.append(locks, distinct);
 
         Map<DeduplicationKey, Original> originals = new HashMap<>();
         List<DeduplicationKey> usedBefore = new ArrayList<>();
@@ -96,9 +100,7 @@ public class FifoMessages {
                 originals.put(key, new Original(row.id(), sequence));
             }
         });
-        if (!usedBefore.isEmpty()) {
-            originals.putAll(deliveries.originals(usedBefore));
-        }
+        originals.putAll(deliveries.originals(usedBefore));
         return rows.stream()
                 .map(row -> {
                     Original original = row.deduplicationId() == null
@@ -143,11 +145,12 @@ public class FifoMessages {
                     .merge(Received.of(each), each, (first, last) -> isOnce(last) ? first : last);
             times.put(MessageGroupKey.of(each.receipt()), each.now());
         }
-        Set<Received> hidden = new HashSet<>(
-                changes.isEmpty() ? Set.of() : deliveries.hideInFlight(changes.values(), Settlement::hiddenUntil));
-        Set<Received> deleted =
-                new HashSet<>(deletions.isEmpty() ? Set.of() : deliveries.deleteInFlight(deletions.values()));
-        messageGroups.updateHeads(times.keySet(), group -> Objects.requireNonNull(times.get(group)), false);
+        Set<Received> hidden = new HashSet<>();
+        Set<Received> deleted = new HashSet<>();
+        pipeline.run(
+                deliveries.hidingInFlight(changes.values(), Settlement::hiddenUntil, hidden::add),
+                deliveries.deletingInFlight(deletions.values(), deleted::add),
+                messageGroups.updatingHeads(times.keySet(), group -> Objects.requireNonNull(times.get(group))));
 
         Map<Settlement, Settled> done = new IdentityHashMap<>();
         List<FifoKey> missed = new ArrayList<>();
@@ -162,7 +165,7 @@ public class FifoMessages {
                 missed.add(received.key());
             }
         }
-        Set<FifoKey> existing = missed.isEmpty() ? Set.of() : deliveries.existing(missed);
+        Set<FifoKey> existing = deliveries.existing(missed);
         return settlements.stream()
                 .map(each -> done.getOrDefault(
                         each, existing.contains(FifoKey.of(each.receipt())) ? Settled.STALE : Settled.GONE))
@@ -175,7 +178,7 @@ public class FifoMessages {
 
     /** @param maxBytes how much of bodies and attributes to read at most */
     public ClaimResult claim(ClaimRequest request, long now, long maxBytes) {
-        return new FifoClaim(deliveries, messageGroups, request, now, maxBytes)
+        return new FifoClaim(deliveries, messageGroups, pipeline, request, now, maxBytes)
                 .run(watermarks.begin(request, Channel.NO_BUCKET));
     }
 }

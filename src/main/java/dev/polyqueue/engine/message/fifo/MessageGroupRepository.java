@@ -1,20 +1,27 @@
 package dev.polyqueue.engine.message.fifo;
 
+import static dev.polyqueue.engine.database.SqlArrays.booleans;
 import static dev.polyqueue.engine.database.SqlArrays.ints;
 import static dev.polyqueue.engine.database.SqlArrays.longs;
 import static dev.polyqueue.engine.database.SqlArrays.texts;
 
+import dev.polyqueue.engine.database.BoundStatement;
 import dev.polyqueue.engine.database.Distribution;
 import dev.polyqueue.engine.database.Part;
+import dev.polyqueue.engine.database.Pipeline;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.LockResult;
 import dev.polyqueue.engine.message.Watermarks.Scan;
+import dev.polyqueue.engine.message.fifo.MessageGroupLocks.Tail;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
 
 /**
@@ -28,23 +35,33 @@ import org.springframework.stereotype.Repository;
 @Repository
 public class MessageGroupRepository {
 
-    private static final String LOCK_CONSUMER_GROUPS = """
-            SELECT count(*) FROM unnest(:queueIds::int8[], :consumerGroupId::int4[]) AS wanted(queue_id, consumer_group_id)
+    private static final String LOCK_CONSUMER_GROUPS = Part.HOLD_SHARD + """
+            SELECT wanted.consumer_group_id, active.queue_version
+            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[]) AS wanted(queue_id, consumer_group_id)
             CROSS JOIN LATERAL (
-              SELECT 1 FROM active_consumer_group
+              SELECT queue_version FROM active_consumer_group
               WHERE (:anyQueue OR queue_id = :queueId) AND queue_id = wanted.queue_id AND consumer_group_id = wanted.consumer_group_id
               FOR NO KEY UPDATE) AS active
             """;
 
+    // The snapshot is older than the lock, but has every message: nobody appends without the lock of the consumer
+    // group. Whether all have been removed since is told by the locked row.
     private static final String LOCK = """
-            SELECT count(*) FROM unnest(:consumerGroupId::int4[], :messageGroup::text[]) AS wanted(consumer_group_id, message_group)
+            SELECT wanted.position, latest.version, latest.last_sequence,
+                   CASE WHEN wanted.appending AND latest.ready_at < 9000000000000000000 THEN (
+                     SELECT sequence FROM fifo_delivery
+                     WHERE (:anyQueue OR queue_id = :queueId) AND consumer_group_id = wanted.consumer_group_id
+                       AND message_group = wanted.message_group AND sequence >= latest.first_sequence
+                     ORDER BY sequence DESC LIMIT 1) END
+            FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :appending::bool[])
+                 WITH ORDINALITY AS wanted(consumer_group_id, message_group, appending, position)
             CROSS JOIN LATERAL (
-              SELECT 1 FROM fifo_message_group
+              SELECT version, ready_at, first_sequence, last_sequence FROM fifo_message_group
               WHERE (:anyQueue OR queue_id = :queueId) AND consumer_group_id = wanted.consumer_group_id AND message_group = wanted.message_group
               ORDER BY version DESC LIMIT 1 FOR UPDATE) AS latest
             """;
 
-    private static final String TRY_LOCK_CONSUMER_GROUP = """
+    private static final String TRY_LOCK_CONSUMER_GROUP = Part.HOLD_SHARD + """
             SELECT EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
                            FOR NO KEY UPDATE SKIP LOCKED),
                    EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
@@ -61,64 +78,80 @@ public class MessageGroupRepository {
             FROM unnest(:messageGroup::text[]) AS wanted(name)
             """;
 
-    private static final String LOCK_READY = """
-            SELECT message_group, ready_at, first_sequence FROM fifo_message_group
+    private static final String LOCK_READY = Part.HOLD_SHARD + """
+            SELECT message_group, version, ready_at, first_sequence FROM fifo_message_group
             WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
               AND (ready_at, first_sequence) >= (:startReadyAt, :startSequence) AND ready_at <= :now AND ready_at < 9000000000000000000
               AND EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
             ORDER BY ready_at, first_sequence LIMIT :limit FOR UPDATE SKIP LOCKED
             """;
 
+    private static final String SET_HEADS = """
+            INSERT INTO fifo_message_group AS known (queue_id, consumer_group_id, message_group, version, ready_at, first_sequence, last_sequence)
+            VALUES (:queueId, unnest(:consumerGroupId::int4[]), unnest(:messageGroup::text[]), unnest(:version::int8[]),
+                    unnest(:readyAt::int8[]), unnest(:firstSequence::int8[]), unnest(:lastSequence::int8[]))
+            ON CONFLICT (consumer_group_id, message_group, version, queue_id) DO UPDATE
+              SET version = known.version + 1, ready_at = EXCLUDED.ready_at, first_sequence = EXCLUDED.first_sequence,
+                  last_sequence = greatest(known.last_sequence, EXCLUDED.last_sequence)
+            """;
+
     // A ready_at of 9000000000000000000 and more says that the message group is empty, and since when.
     private static final String UPDATE_HEADS = """
             WITH head AS MATERIALIZED (
-              SELECT latest.consumer_group_id, latest.message_group, latest.version,
+              SELECT latest.queue_id, changed.consumer_group_id, changed.message_group, latest.version,
                      coalesce(message.sequence, latest.first_sequence) AS sequence,
                      CASE WHEN message.sequence IS NULL AND latest.ready_at < 9000000000000000000
                             THEN 9000000000000000000 + changed.now
                           WHEN message.visible_at > changed.now THEN message.visible_at
-                          WHEN message.sequence IS NOT NULL
-                            AND (:received OR latest.ready_at > changed.now OR message.sequence > latest.first_sequence) THEN changed.now
-                          ELSE latest.ready_at END AS next_ready_at,
-                     greatest(latest.last_sequence, (
-                       SELECT max(sequence) FROM fifo_delivery
-                       WHERE :received AND (:anyQueue OR queue_id = :queueId) AND consumer_group_id = latest.consumer_group_id
-                         AND message_group = latest.message_group AND sequence >= latest.first_sequence)) AS last_sequence
+                          WHEN message.sequence IS NOT NULL AND (latest.ready_at > changed.now OR message.sequence > latest.first_sequence)
+                            THEN changed.now
+                          ELSE latest.ready_at END AS next_ready_at
               FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :now::int8[])
                    AS changed(consumer_group_id, message_group, now)
               CROSS JOIN LATERAL (
-                SELECT * FROM fifo_message_group
+                SELECT queue_id, version, ready_at, first_sequence FROM fifo_message_group
                 WHERE (:anyQueue OR queue_id = :queueId) AND consumer_group_id = changed.consumer_group_id
                   AND message_group = changed.message_group
                 ORDER BY version DESC LIMIT 1) AS latest
               LEFT JOIN LATERAL (
                 SELECT sequence, visible_at FROM fifo_delivery
-                WHERE (:anyQueue OR queue_id = :queueId) AND consumer_group_id = latest.consumer_group_id
-                  AND message_group = latest.message_group AND sequence >= latest.first_sequence
+                WHERE (:anyQueue OR queue_id = :queueId) AND consumer_group_id = changed.consumer_group_id
+                  AND message_group = changed.message_group AND sequence >= latest.first_sequence
                 ORDER BY sequence LIMIT 1) AS message ON true)
             UPDATE fifo_message_group
-            SET version = head.version + 1, ready_at = head.next_ready_at, first_sequence = head.sequence,
-                last_sequence = head.last_sequence
+            SET version = head.version + 1, ready_at = head.next_ready_at, first_sequence = head.sequence
             FROM head
-            WHERE (:anyQueue OR fifo_message_group.queue_id = :queueId) AND fifo_message_group.consumer_group_id = head.consumer_group_id
-              AND fifo_message_group.message_group = head.message_group AND fifo_message_group.version = head.version
-              AND (head.next_ready_at, head.sequence, head.last_sequence)
-                  <> (fifo_message_group.ready_at, fifo_message_group.first_sequence, fifo_message_group.last_sequence)
+            WHERE (:anyQueue OR fifo_message_group.queue_id = :queueId) AND fifo_message_group.queue_id = head.queue_id
+              AND fifo_message_group.consumer_group_id = head.consumer_group_id AND fifo_message_group.message_group = head.message_group
+              AND fifo_message_group.version = head.version
+              AND (head.next_ready_at, head.sequence) <> (fifo_message_group.ready_at, fifo_message_group.first_sequence)
             """;
 
     /**
      * A message group whose first message is visible.
      *
+     * @param version that of its row
      * @param readyAt epoch milliseconds since which that message is visible
      * @param firstSequence the sequence number of that message
      */
-    record Ready(String name, long readyAt, long firstSequence) {}
+    record Ready(MessageGroupKey group, long version, long readyAt, long firstSequence) {}
+
+    /**
+     * The first message of a locked message group, after a change.
+     *
+     * @param version that of the group's row, which becomes one higher; or the one with which it is created
+     * @param readyAt epoch milliseconds from which that message is visible
+     * @param lastSequence the highest sequence number that a receive has just seen, else 0
+     */
+    record NewHead(MessageGroupKey group, long version, long readyAt, long firstSequence, long lastSequence) {}
 
     private final JdbcClient jdbc;
+    private final Pipeline pipeline;
     private final Distribution distribution;
 
-    MessageGroupRepository(JdbcClient jdbc, Distribution distribution) {
+    MessageGroupRepository(JdbcClient jdbc, Pipeline pipeline, Distribution distribution) {
         this.jdbc = jdbc;
+        this.pipeline = pipeline;
         this.distribution = distribution;
     }
 
@@ -128,19 +161,50 @@ public class MessageGroupRepository {
      * deadlock, which the lock timeout ends.
      */
     public void lock(Collection<MessageGroupKey> messageGroups) {
-        List<MessageGroupKey> sorted =
-                messageGroups.stream().distinct().sorted(MessageGroupKey.ORDER).toList();
-        List<Part<MessageGroupKey>> parts = distribution.split(sorted, MessageGroupKey::queueId);
-        for (Part<MessageGroupKey> part : parts) {
-            part.sql(jdbc, LOCK_CONSUMER_GROUPS)
-                    .param("queueIds", longs(part.rows(), MessageGroupKey::queueId))
-                    .param("consumerGroupId", ints(part.rows(), MessageGroupKey::consumerGroupId))
-                    .query(row -> {});
-        }
-        parts.forEach(part -> withGroups(LOCK, part).query(row -> {}));
+        lock(List.of(), messageGroups);
     }
 
-    /** Like {@link #lock} for message groups of a dead-letter queue, but does not wait. */
+    /**
+     * Like {@link #lock(Collection)}.
+     *
+     * @param appending the message groups whose tails are wanted
+     */
+    MessageGroupLocks lock(Collection<MessageGroupKey> appending, Collection<MessageGroupKey> others) {
+        Set<MessageGroupKey> withTail = Set.copyOf(appending);
+        List<MessageGroupKey> sorted = Stream.concat(appending.stream(), others.stream())
+                .distinct()
+                .sorted(MessageGroupKey.ORDER)
+                .toList();
+        List<Part<MessageGroupKey>> parts = distribution.split(sorted, MessageGroupKey::queueId);
+        MessageGroupLocks locks = new MessageGroupLocks();
+        pipeline.run(
+                parts.stream().map(part -> lockConsumerGroups(part, locks)).toList(),
+                parts.stream().map(part -> lockGroups(part, withTail, locks)).toList());
+        return locks;
+    }
+
+    private static BoundStatement lockConsumerGroups(Part<MessageGroupKey> part, MessageGroupLocks locks) {
+        Map<Integer, Long> queueIds = new TreeMap<>();
+        part.rows().forEach(group -> queueIds.put(group.consumerGroupId(), group.queueId()));
+        return part.bind(LOCK_CONSUMER_GROUPS)
+                .param("queueIds", longs(queueIds.values(), Long::longValue))
+                .param("consumerGroupId", ints(queueIds.keySet(), Integer::intValue))
+                .onRow(row -> locks.setQueueVersion(row.getInt(1), row.getLong(2)));
+    }
+
+    private static BoundStatement lockGroups(
+            Part<MessageGroupKey> part, Set<MessageGroupKey> appending, MessageGroupLocks locks) {
+        return withGroups(LOCK, part)
+                .param("appending", booleans(part.rows(), appending::contains))
+                .onRow(row -> {
+                    long lastMessage = row.getLong(4); // 0 if there is none
+                    locks.setTail(
+                            part.rows().get(row.getInt(1) - 1),
+                            new Tail(row.getLong(2), Math.max(row.getLong(3), lastMessage), lastMessage == 0));
+                });
+    }
+
+    /** Like {@link #lock(Collection)} for message groups of a dead-letter queue, but does not wait. */
     public LockResult tryLock(DeadLetterTarget target, Collection<String> names) {
         LockResult queue = jdbc.sql(TRY_LOCK_CONSUMER_GROUP)
                 .param("queueId", target.queue().id())
@@ -159,38 +223,55 @@ public class MessageGroupRepository {
 
     /** Locks message groups whose first message is visible and that nobody else has locked, the longest waiting first. */
     List<Ready> lockReady(ClaimRequest request, Scan scan, long now, int limit) {
+        long queueId = request.queue().id();
+        int consumerGroupId = request.consumerGroup().id();
         return jdbc.sql(LOCK_READY)
-                .param("queueId", request.queue().id())
-                .param("consumerGroupId", request.consumerGroup().id())
+                .param("queueId", queueId)
+                .param("consumerGroupId", consumerGroupId)
                 .param("startReadyAt", scan.startVisibleAt())
                 .param("startSequence", scan.startId())
                 .param("now", now)
                 .param("limit", limit)
-                .query((row, n) -> new Ready(row.getString(1), row.getLong(2), row.getLong(3)))
+                .query((row, n) -> new Ready(
+                        new MessageGroupKey(queueId, consumerGroupId, row.getString(1)),
+                        row.getLong(2),
+                        row.getLong(3),
+                        row.getLong(4)))
                 .list();
     }
 
     /** After a change of their messages, makes each locked message group ready when its first message is visible. */
     public void updateHeads(Collection<MessageGroupKey> groups, long now) {
-        updateHeads(groups, group -> now, false);
+        pipeline.run(updatingHeads(groups, group -> now));
     }
 
     /**
+     * The statements of {@link #updateHeads}.
+     *
      * @param now the time of each message group's account
-     * @param received whether messages of the groups were received, which puts the groups behind others that are ready
      */
-    void updateHeads(Collection<MessageGroupKey> groups, ToLongFunction<MessageGroupKey> now, boolean received) {
-        List<MessageGroupKey> distinct = groups.stream().distinct().toList();
-        for (Part<MessageGroupKey> part : distribution.split(distinct, MessageGroupKey::queueId)) {
-            withGroups(UPDATE_HEADS, part)
-                    .param("now", longs(part.rows(), now))
-                    .param("received", received)
-                    .update();
-        }
+    List<BoundStatement> updatingHeads(Collection<MessageGroupKey> groups, ToLongFunction<MessageGroupKey> now) {
+        return distribution.split(groups.stream().distinct().toList(), MessageGroupKey::queueId).stream()
+                .map(part -> withGroups(UPDATE_HEADS, part).param("now", longs(part.rows(), now)))
+                .toList();
     }
 
-    private StatementSpec withGroups(String sql, Part<MessageGroupKey> part) {
-        return part.sql(jdbc, sql)
+    /** Like {@link #updatingHeads} for those who know the first messages, and cheaper. Creates message groups that have no row. */
+    List<BoundStatement> settingHeads(List<NewHead> heads) {
+        return distribution.split(heads, head -> head.group().queueId()).stream()
+                .map(part -> part.bind(part.insert(SET_HEADS))
+                        .param("queueIds", longs(part.rows(), head -> head.group().queueId()))
+                        .param("consumerGroupId", ints(part.rows(), head -> head.group().consumerGroupId()))
+                        .param("messageGroup", texts(part.rows(), head -> head.group().name()))
+                        .param("version", longs(part.rows(), NewHead::version))
+                        .param("readyAt", longs(part.rows(), NewHead::readyAt))
+                        .param("firstSequence", longs(part.rows(), NewHead::firstSequence))
+                        .param("lastSequence", longs(part.rows(), NewHead::lastSequence)))
+                .toList();
+    }
+
+    private static BoundStatement withGroups(String sql, Part<MessageGroupKey> part) {
+        return part.bind(sql)
                 .param("consumerGroupId", ints(part.rows(), MessageGroupKey::consumerGroupId))
                 .param("messageGroup", texts(part.rows(), MessageGroupKey::name));
     }

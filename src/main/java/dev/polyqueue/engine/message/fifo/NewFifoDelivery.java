@@ -53,6 +53,22 @@ public record NewFifoDelivery(
                 row.body());
     }
 
+    NewFifoDelivery withSequence(long newSequence) {
+        return new NewFifoDelivery(
+                group,
+                scope,
+                deduplicationId,
+                visibleAt,
+                id,
+                newSequence,
+                sentAt,
+                receives,
+                firstReceivedAt,
+                source,
+                attributes,
+                body);
+    }
+
     DeduplicationKey deduplicationKey() {
         return new DeduplicationKey(
                 group.queueId(), group.consumerGroupId(), scope, Objects.requireNonNull(deduplicationId));

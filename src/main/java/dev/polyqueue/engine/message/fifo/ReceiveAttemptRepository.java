@@ -26,7 +26,7 @@ class ReceiveAttemptRepository {
 
     private static final long KEPT_MILLIS = 300_000;
 
-    private static final String FIND = """
+    private static final String FIND = Part.HOLD_SHARD + """
             SELECT receipts FROM receive_attempt
             WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND attempt_id = :attemptId AND expires_at > :now FOR UPDATE
             """;
@@ -46,9 +46,9 @@ class ReceiveAttemptRepository {
             FROM (
               SELECT message.*, receipt.position,
                      sum(octet_length(message.body) + coalesce(octet_length(message.attributes), 0)) OVER () AS bytes
-              FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[], :receives::int4[]) WITH ORDINALITY
-                   AS receipt(consumer_group_id, message_group, sequence, receives, position)
-              JOIN fifo_delivery AS message ON message.consumer_group_id = receipt.consumer_group_id
+              FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[], :receives::int4[])
+                   WITH ORDINALITY AS receipt(queue_id, consumer_group_id, message_group, sequence, receives, position)
+              JOIN fifo_delivery AS message ON message.queue_id = receipt.queue_id AND message.consumer_group_id = receipt.consumer_group_id
                 AND message.message_group = receipt.message_group AND message.sequence = receipt.sequence
                 AND message.receive_count = receipt.receives AND message.visible_at = :hiddenUntil
               WHERE :anyQueue OR message.queue_id = :queueId) AS untouched
@@ -98,6 +98,7 @@ class ReceiveAttemptRepository {
         List<Receipt> receipts = attempt.receipts();
         return new Part<>(receipts, receipts.get(0).queueId(), false)
                 .sql(jdbc, READ)
+                .param("queueIds", longs(receipts, Receipt::queueId))
                 .param("consumerGroupId", ints(receipts, Receipt::consumerGroupId))
                 .param("messageGroup", texts(receipts, Receipt::messageGroup))
                 .param("sequence", longs(receipts, Receipt::id))

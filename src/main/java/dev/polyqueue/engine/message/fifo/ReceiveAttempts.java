@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.fifo;
 
+import dev.polyqueue.engine.database.Pipeline;
 import dev.polyqueue.engine.message.Attempt;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.Receipt;
@@ -18,14 +19,17 @@ public class ReceiveAttempts {
     private final ReceiveAttemptRepository attempts;
     private final FifoDeliveryRepository deliveries;
     private final MessageGroupRepository messageGroups;
+    private final Pipeline pipeline;
 
     ReceiveAttempts(
             ReceiveAttemptRepository attempts,
             FifoDeliveryRepository deliveries,
-            MessageGroupRepository messageGroups) {
+            MessageGroupRepository messageGroups,
+            Pipeline pipeline) {
         this.attempts = attempts;
         this.deliveries = deliveries;
         this.messageGroups = messageGroups;
+        this.pipeline = pipeline;
     }
 
     /** @param receipts those of one receive, at least one */
@@ -55,8 +59,9 @@ public class ReceiveAttempts {
         List<Settlement> changes = receipts.stream()
                 .map(receipt -> new Settlement(receipt, ReceiptRule.IN_FLIGHT, timeoutMillis, now))
                 .toList();
-        deliveries.hideInFlight(changes, change -> now + timeoutMillis);
-        messageGroups.updateHeads(keys, now);
+        pipeline.run(
+                deliveries.hidingInFlight(changes, change -> now + timeoutMillis, hidden -> {}),
+                messageGroups.updatingHeads(keys, group -> now));
         attempts.save(queueId, consumerGroupId, attemptId, new Stored(now + timeoutMillis, receipts), now);
         // With the original receipts, so that the receipt handles stay the same.
         return new Attempt.Repeated(IntStream.range(0, receipts.size())
