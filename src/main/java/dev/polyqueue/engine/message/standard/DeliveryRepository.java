@@ -205,11 +205,11 @@ public class DeliveryRepository {
               WITH RECURSIVE walk AS (
                 SELECT buckets.low::int8 - 1 AS bucket
                 UNION ALL
-                SELECT (SELECT bucket FROM delivery
-                        WHERE (:anyQueue OR queue_id = :queueId) AND consumer_group_id = wanted.consumer_group_id
-                          AND bucket > walk.bucket AND bucket <= buckets.high
-                        ORDER BY bucket LIMIT 1)
-                FROM walk WHERE walk.bucket IS NOT NULL)
+                SELECT next.bucket FROM walk CROSS JOIN LATERAL (
+                  SELECT bucket FROM delivery
+                  WHERE (:anyQueue OR queue_id = :queueId) AND consumer_group_id = wanted.consumer_group_id
+                    AND bucket > walk.bucket AND bucket <= buckets.high
+                  ORDER BY bucket LIMIT 1) AS next)
               SELECT bucket FROM walk WHERE bucket >= buckets.low) AS used
             CROSS JOIN LATERAL (
               SELECT 1 FROM delivery

@@ -37,11 +37,11 @@ class FairQueueRepository {
                  WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket = start.bucket
                    AND visible_at BETWEEN start.visible_at AND :now ORDER BY visible_at LIMIT 1)
                 UNION ALL
-                SELECT (SELECT visible_at / 60000 FROM delivery
-                        WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket = start.bucket
-                          AND visible_at BETWEEN (walk.minute + 1) * 60000 AND :now ORDER BY visible_at LIMIT 1)
-                FROM walk WHERE walk.minute IS NOT NULL)
-              SELECT minute FROM walk WHERE minute IS NOT NULL) AS used
+                SELECT following.visible_at / 60000 FROM walk CROSS JOIN LATERAL (
+                  SELECT visible_at FROM delivery
+                  WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket = start.bucket
+                    AND visible_at BETWEEN (walk.minute + 1) * 60000 AND :now ORDER BY visible_at LIMIT 1) AS following)
+              SELECT minute FROM walk) AS used
             CROSS JOIN LATERAL (
               SELECT candidate.*,
                      CASE WHEN count(*) OVER () < :candidates OR wanted.low = wanted.high AND cardinality(:low::int8[]) = 1
