@@ -9,6 +9,7 @@ import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
  *
  * <p>Such a statement has {@code (:anyQueue OR queue_id = :queueId)} for each table. Citus plans with the values, and so finds the shard.
  * PostgreSQL plans without them, and so cannot take the condition for a reason to read a whole queue, as it may with {@code = ANY}.
+ * A node of Citus would, so a join with arrays of keys includes the queue. The condition then seems to leave few keys too.
  *
  * @param queueId the queue of all rows, unless {@code anyQueue}
  * @param anyQueue whether the rows are of several queues

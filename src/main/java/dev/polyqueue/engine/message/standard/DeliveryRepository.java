@@ -100,10 +100,12 @@ public class DeliveryRepository {
               UPDATE delivery
               SET bucket = key.next_bucket, visible_at = key.hidden_until, receive_count = receive_count + 1,
                   first_received_at = coalesce(first_received_at, key.now)
-              FROM unnest(:consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[], :nextBucket::int4[],
-                          :hiddenUntil::int8[], :now::int8[]) AS key(consumer_group_id, bucket, visible_at, id, next_bucket, hidden_until, now)
-              WHERE (:anyQueue OR delivery.queue_id = :queueId) AND delivery.consumer_group_id = key.consumer_group_id
-                AND delivery.bucket = key.bucket AND delivery.visible_at = key.visible_at AND delivery.id = key.id
+              FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[], :nextBucket::int4[],
+                          :hiddenUntil::int8[], :now::int8[])
+                   AS key(queue_id, consumer_group_id, bucket, visible_at, id, next_bucket, hidden_until, now)
+              WHERE (:anyQueue OR delivery.queue_id = :queueId) AND delivery.queue_id = key.queue_id
+                AND delivery.consumer_group_id = key.consumer_group_id AND delivery.bucket = key.bucket
+                AND delivery.visible_at = key.visible_at AND delivery.id = key.id
               RETURNING delivery.*)
             SELECT bucket, visible_at, id, receive_count, first_received_at, sent_at, source, channel,
                    coalesce(claimed.attributes, shared.attributes), coalesce(claimed.body, shared.body), queue_id, consumer_group_id
@@ -116,33 +118,35 @@ public class DeliveryRepository {
     private static final String DELETE = """
             WITH deleted AS (
               DELETE FROM delivery
-              USING unnest(:consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[], :receives::int4[])
-                    AS key(consumer_group_id, bucket, visible_at, id, receives)
-              WHERE (:anyQueue OR delivery.queue_id = :queueId) AND delivery.consumer_group_id = key.consumer_group_id
-                AND delivery.bucket = key.bucket AND delivery.visible_at = key.visible_at AND delivery.id = key.id
+              USING unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[], :receives::int4[])
+                    AS key(queue_id, consumer_group_id, bucket, visible_at, id, receives)
+              WHERE (:anyQueue OR delivery.queue_id = :queueId) AND delivery.queue_id = key.queue_id
+                AND delivery.consumer_group_id = key.consumer_group_id AND delivery.bucket = key.bucket
+                AND delivery.visible_at = key.visible_at AND delivery.id = key.id
                 AND (key.receives < 0 OR delivery.receive_count = key.receives)
               RETURNING delivery.queue_id, delivery.consumer_group_id, delivery.id),
             forgotten AS (
               DELETE FROM moved_delivery USING deleted
-              WHERE (:anyQueue OR moved_delivery.queue_id = :queueId)
+              WHERE (:anyQueue OR moved_delivery.queue_id = :queueId) AND moved_delivery.queue_id = deleted.queue_id
                 AND moved_delivery.consumer_group_id = deleted.consumer_group_id AND moved_delivery.id = deleted.id)
             SELECT queue_id, consumer_group_id, id FROM deleted
             """;
 
     private static final String HIDE = """
             UPDATE delivery SET visible_at = key.hidden_until
-            FROM unnest(:consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[], :receives::int4[],
-                        :hiddenUntil::int8[]) AS key(consumer_group_id, bucket, visible_at, id, receives, hidden_until)
-            WHERE (:anyQueue OR delivery.queue_id = :queueId) AND delivery.consumer_group_id = key.consumer_group_id
-              AND delivery.bucket = key.bucket AND delivery.visible_at = key.visible_at AND delivery.id = key.id
+            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[], :receives::int4[],
+                        :hiddenUntil::int8[]) AS key(queue_id, consumer_group_id, bucket, visible_at, id, receives, hidden_until)
+            WHERE (:anyQueue OR delivery.queue_id = :queueId) AND delivery.queue_id = key.queue_id
+              AND delivery.consumer_group_id = key.consumer_group_id AND delivery.bucket = key.bucket
+              AND delivery.visible_at = key.visible_at AND delivery.id = key.id
               AND (key.receives < 0 OR delivery.receive_count = key.receives)
             RETURNING delivery.queue_id, delivery.consumer_group_id, delivery.bucket, delivery.visible_at, delivery.id
             """;
 
     private static final String FIND_MOVED = """
             SELECT moved.queue_id, moved.consumer_group_id, moved.bucket, moved.visible_at, moved.id
-            FROM unnest(:consumerGroupId::int4[], :id::int8[]) AS wanted(consumer_group_id, id)
-            JOIN moved_delivery AS moved ON moved.consumer_group_id = wanted.consumer_group_id AND moved.id = wanted.id
+            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :id::int8[]) AS wanted(queue_id, consumer_group_id, id)
+            JOIN moved_delivery AS moved USING (queue_id, consumer_group_id, id)
             WHERE :anyQueue OR moved.queue_id = :queueId
             """;
 
@@ -155,9 +159,11 @@ public class DeliveryRepository {
     private static final String DEAD_LETTER = """
             WITH removed AS (
               DELETE FROM delivery
-              USING unnest(:consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[]) AS key(consumer_group_id, bucket, visible_at, id)
-              WHERE (:anyQueue OR delivery.queue_id = :queueId) AND delivery.consumer_group_id = key.consumer_group_id
-                AND delivery.bucket = key.bucket AND delivery.visible_at = key.visible_at AND delivery.id = key.id
+              USING unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
+                    AS key(queue_id, consumer_group_id, bucket, visible_at, id)
+              WHERE (:anyQueue OR delivery.queue_id = :queueId) AND delivery.queue_id = key.queue_id
+                AND delivery.consumer_group_id = key.consumer_group_id AND delivery.bucket = key.bucket
+                AND delivery.visible_at = key.visible_at AND delivery.id = key.id
               RETURNING delivery.*)
             INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at, receive_count, previous_receives,
                                   first_received_at, source, channel, message_group_hash, attributes, body)
@@ -170,14 +176,12 @@ public class DeliveryRepository {
     // Locks the row of the dead-letter group, because messages moved there during a purge would be lost.
     private static final String MOVE_EXHAUSTED = """
             WITH removed AS (
-              DELETE FROM delivery
-              USING (SELECT ctid AS row_id FROM delivery
-                     WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND visible_at <= :now
-                       AND receive_count >= :maxReceiveCount
-                       AND EXISTS (SELECT 1 FROM active_consumer_group
-                                   WHERE queue_id = :queueId AND consumer_group_id = :targetConsumerGroupId FOR KEY SHARE)
-                     LIMIT :limit FOR UPDATE SKIP LOCKED) AS exhausted
-              WHERE (:anyQueue OR delivery.queue_id = :queueId) AND delivery.ctid = exhausted.row_id
+              DELETE FROM delivery WHERE (:anyQueue OR queue_id = :queueId) AND ctid = ANY (ARRAY(
+                SELECT ctid FROM delivery
+                WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND visible_at <= :now AND receive_count >= :maxReceiveCount
+                  AND EXISTS (SELECT 1 FROM active_consumer_group
+                              WHERE queue_id = :queueId AND consumer_group_id = :targetConsumerGroupId FOR KEY SHARE)
+                LIMIT :limit FOR UPDATE SKIP LOCKED))
               RETURNING delivery.*)
             INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at, receive_count, first_received_at,
                                   channel, attributes, body)
@@ -357,9 +361,7 @@ public class DeliveryRepository {
     /** Stores where deliveries are now, so that the receipts of earlier receives still find them. */
     public void recordMoved(Collection<DeliveryKey> keys) {
         for (Part<DeliveryKey> part : distribution.split(keys, DeliveryKey::queueId)) {
-            withKeys(part.insert(RECORD_MOVED), part)
-                    .param("queueIds", longs(part.rows(), DeliveryKey::queueId))
-                    .update();
+            withKeys(part.insert(RECORD_MOVED), part).update();
         }
     }
 
@@ -394,6 +396,7 @@ public class DeliveryRepository {
         List<DeliveryKey> keys = new ArrayList<>();
         for (Part<DeliveryId> part : distribution.split(ids, DeliveryId::queueId)) {
             keys.addAll(part.sql(jdbc, FIND_MOVED)
+                    .param("queueIds", longs(part.rows(), DeliveryId::queueId))
                     .param("consumerGroupId", ints(part.rows(), DeliveryId::consumerGroupId))
                     .param("id", longs(part.rows(), DeliveryId::id))
                     .query(DeliveryKey::read)
@@ -472,6 +475,7 @@ public class DeliveryRepository {
 
     private static StatementSpec withKeys(StatementSpec statement, List<DeliveryKey> keys) {
         return statement
+                .param("queueIds", longs(keys, DeliveryKey::queueId))
                 .param("consumerGroupId", ints(keys, DeliveryKey::consumerGroupId))
                 .param("bucket", ints(keys, DeliveryKey::bucket))
                 .param("visibleAt", longs(keys, DeliveryKey::visibleAt))
