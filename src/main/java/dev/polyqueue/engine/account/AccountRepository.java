@@ -251,9 +251,11 @@ class AccountRepository {
 
     /** Stops redrives and dead letters, which lock the consumer groups that they move messages to. */
     private static final String LOCK_CONSUMER_GROUPS = Part.HOLD_SHARD + """
-            SELECT 1 FROM active_consumer_group
-            WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND queue_id = ANY (:queueIds::int8[])
-            ORDER BY consumer_group_id FOR UPDATE
+            SELECT 1 FROM unnest(:queueIds::int8[]) AS kept(id)
+            CROSS JOIN LATERAL (
+              SELECT 1 FROM active_consumer_group
+              WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND queue_id = kept.id
+              ORDER BY consumer_group_id FOR UPDATE) AS active
             """;
 
     /** Identifies a snapshot. */
