@@ -46,6 +46,8 @@ BEGIN
         SELECT shard, 0, number, 0, 0 FROM unnest(shards) AS shard, generate_series(1, 100) AS number;
         INSERT INTO fifo_delivery (queue_id, consumer_group_id, message_group, sequence, visible_at, id, sent_at, body)
         SELECT shard, 0, '', number, 0, number, 0, '' FROM unnest(shards) AS shard, generate_series(1, 100) AS number;
+        INSERT INTO fifo_message_group (queue_id, consumer_group_id, message_group, version, ready_at, first_sequence)
+        SELECT shard, 0, number, number, 0, 0 FROM unnest(shards) AS shard, generate_series(1, 100) AS number;
     END IF;
 
     -- Always empty. A transaction that writes to it commits in two phases, see TransactionSettings.

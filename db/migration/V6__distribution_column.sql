@@ -44,4 +44,8 @@ END
 $$;
 
 DROP TABLE consumer_group_owner;
-ANALYZE delivery, moved_delivery, fifo_delivery;
+
+-- For the planner, as in V1.
+INSERT INTO fifo_message_group (queue_id, consumer_group_id, message_group, version, ready_at, first_sequence)
+SELECT 0, 0, number, number, 0, 0 FROM generate_series(1, 100) AS number;
+ANALYZE delivery, moved_delivery, fifo_delivery, fifo_message_group;

@@ -28,7 +28,7 @@ import org.springframework.stereotype.Repository;
  * Locks message groups and keeps track of their first messages. Every transaction that changes a message group locks it first, and reads
  * its messages with a later statement, whose snapshot includes the commits of earlier lock holders.
  *
- * <p>The table has one row for each message group. Every change raises its version, which is the last part of the key, so that the newest
+ * <p>The table has one row for each message group. Every change raises its version, which is part of the key, so that the newest
  * version is the first that an index scan from the end finds, however many old versions PostgreSQL must keep for a long transaction. For
  * the same reason the row stores the first message of the group, and is kept for a while after the last message is deleted.
  */
