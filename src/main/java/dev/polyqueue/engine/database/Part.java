@@ -36,7 +36,8 @@ public record Part<R>(List<R> rows, long queueId, boolean anyQueue) {
 
     /**
      * The text of an {@code INSERT ... VALUES (:queueId, unnest(...), ...)}, which Citus passes on to one shard without planning it. For
-     * rows of several queues, it takes their IDs from the array {@code queueIds} instead.
+     * rows of several queues, it takes their IDs from the array {@code queueIds} instead. Citus refuses an expression around
+     * an {@code unnest}.
      */
     public String insert(String statement) {
         return anyQueue ? statement.replace("VALUES (:queueId,", "VALUES (unnest(:queueIds::int8[]),") : statement;

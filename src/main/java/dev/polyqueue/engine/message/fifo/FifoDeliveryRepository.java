@@ -57,7 +57,7 @@ public class FifoDeliveryRepository {
                                        previous_receives, first_received_at, source, attributes, body)
             VALUES (:queueId, unnest(:consumerGroupId::int4[]), unnest(:messageGroup::text[]), unnest(:sequence::int8[]),
                     unnest(:visibleAt::int8[]), unnest(:id::int8[]), unnest(:sentAt::int8[]), unnest(:receives::int4[]),
-                    unnest(:receives::int4[]), nullif(unnest(:firstReceivedAt::int8[]), 0), unnest(:source::text[]),
+                    unnest(:receives::int4[]), unnest(:firstReceivedAt::int8[]), unnest(:source::text[]),
                     unnest(:attributes::bytea[]), unnest(:body::bytea[]))
             """;
 
@@ -242,7 +242,11 @@ public class FifoDeliveryRepository {
                 .param("visibleAt", longs(rows, NewFifoDelivery::visibleAt))
                 .param("sentAt", longs(rows, NewFifoDelivery::sentAt))
                 .param("receives", ints(rows, NewFifoDelivery::receives))
-                .param("firstReceivedAt", longs(rows, NewFifoDelivery::firstReceivedAt))
+                .param(
+                        "firstReceivedAt",
+                        rows.stream()
+                                .map(row -> row.firstReceivedAt() == 0 ? null : row.firstReceivedAt())
+                                .toArray(Long[]::new))
                 .param("source", texts(rows, NewFifoDelivery::source))
                 .param("attributes", bytes(rows, NewFifoDelivery::attributes))
                 .param("body", bytes(rows, NewFifoDelivery::body));
