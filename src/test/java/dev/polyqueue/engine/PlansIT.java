@@ -62,7 +62,7 @@ class PlansIT {
         server.close();
     }
 
-    private static final Pattern PARAMETER = Pattern.compile("(?<!:):([a-zA-Z]+)");
+    private static final Pattern PARAMETER = Pattern.compile("(?<!:|\\[\\[):([a-zA-Z]+)");
 
     /** Statements with positional parameters do not touch messages. */
     private static final Pattern STATEMENT = Pattern.compile("(?s)(SELECT|WITH|INSERT|UPDATE|DELETE)\\b(?!.*\\?)");
@@ -267,13 +267,15 @@ class PlansIT {
             prepare.execute("DEALLOCATE ALL");
             prepare.execute("PREPARE statement AS " + numbered(text));
         }
-        String values = lines("""
-                SELECT coalesce('(' || string_agg(quote_literal(
-                  CASE WHEN type::text LIKE '%[]' THEN '{"' || value || '"}' ELSE value END), ', ') || ')', '')
+        List<String> values = lines("""
+                SELECT format('%L::%s', CASE WHEN type::text LIKE '%[]' THEN '{"' || value || '"}' ELSE value END, type)
                 FROM pg_prepared_statements, unnest(parameter_types) AS type, coalesce(
                   CASE replace(type::text, '[]', '') WHEN 'boolean' THEN 'false' WHEN 'tid' THEN '(0,1)' END, '1') AS value
-                """);
-        return lines("EXPLAIN (COSTS OFF) EXECUTE statement " + values);
+                """).lines().toList();
+        return lines("EXPLAIN (COSTS OFF) "
+                + Pattern.compile("\\$(\\d+)")
+                        .matcher(numbered(text))
+                        .replaceAll(number -> values.get(Integer.parseInt(number.group(1)) - 1)));
     }
 
     private static String numbered(String text) {

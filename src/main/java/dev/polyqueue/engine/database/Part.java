@@ -18,7 +18,8 @@ public record Part<R>(List<R> rows, long queueId, boolean anyQueue) {
 
     /**
      * Goes before a {@code SELECT} that takes the first row lock of a transaction on a queue, and deletes nothing. Citus would otherwise
-     * move the shard to another node without waiting for the transaction, and leave the lock behind.
+     * move the shard to another node without waiting for the transaction, and leave the lock behind. It must also come between a
+     * read of a queue and an {@code INSERT ... SELECT} into it from elsewhere, which Citus would not count as a write when it commits.
      */
     public static final String HOLD_SHARD = """
             WITH held AS (DELETE FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = 0 AND queue_version < 0)
