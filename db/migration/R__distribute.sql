@@ -52,8 +52,10 @@ BEGIN
 
     -- Always empty. A transaction that writes to it commits in two phases, see TransactionSettings.
     IF NOT EXISTS (SELECT 1 FROM pg_dist_partition WHERE logicalrelid = to_regclass('coordinator_write')) THEN
-        CREATE TABLE IF NOT EXISTS coordinator_write (filler bytea);
-        ALTER TABLE coordinator_write ALTER filler SET STORAGE EXTERNAL;
+        IF to_regclass('coordinator_write') IS NULL THEN -- a restored dump has it
+            CREATE TABLE coordinator_write (filler bytea);
+            ALTER TABLE coordinator_write ALTER filler SET STORAGE EXTERNAL;
+        END IF;
         PERFORM citus_add_local_table_to_metadata('coordinator_write');
     END IF;
 END

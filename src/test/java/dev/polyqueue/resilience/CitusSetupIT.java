@@ -45,8 +45,8 @@ class CitusSetupIT {
             try (ContinuousLoad load = ContinuousLoad.start(old.sqs(), busy.url(), ledger)) {
                 await().until(() -> ledger.deletions() > 10);
                 citus.install(database, citus.workers());
-                await().until(() -> old.server().bean(Distribution.class).citus());
                 try (Node next = Node.start(database, nodes(citus.workers()))) {
+                    await().until(() -> old.server().bean(Distribution.class).citus());
                     int before = ledger.deletions();
                     await("the old server to go on").until(() -> ledger.deletions() > before + 10);
                     assertThat(fifo.through(next.sqs()).receive())

@@ -22,7 +22,7 @@ public final class Distribution {
         this.citus = citus;
     }
 
-    /** Whether the database has Citus. It may get it while this server runs, and another server then distributes the tables. */
+    /** Whether Citus distributes the tables of messages. Another server may bring that about while this one runs. */
     public boolean citus() {
         return citus;
     }

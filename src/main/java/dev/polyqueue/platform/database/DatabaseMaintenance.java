@@ -96,7 +96,7 @@ class DatabaseMaintenance {
     /** Writes and rolls back; throws if messages cannot be stored. On Citus, it tries only the coordinator. */
     @Transactional
     void tryToStore() {
-        if (distribution.citus() && citus.areTablesDistributed()) {
+        if (distribution.citus()) {
             citus.writeOnCoordinator();
         } else {
             store(0);
@@ -107,9 +107,7 @@ class DatabaseMaintenance {
     /** Inserts a message on each node of a Citus cluster and rolls back; throws if one cannot store messages. */
     @Transactional
     void tryToStoreOnEachNode() {
-        if (citus.areTablesDistributed()) {
-            citus.unusedQueueIdOfEachNode().forEach(this::store);
-        }
+        citus.unusedQueueIdOfEachNode().forEach(this::store);
         TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();
     }
 

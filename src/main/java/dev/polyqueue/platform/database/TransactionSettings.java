@@ -43,7 +43,7 @@ final class TransactionSettings {
      */
     private static final String IN_TWO_PHASES = """
             DO $$ BEGIN
-              IF pg_current_xact_id_if_assigned() IS NOT NULL AND to_regclass('coordinator_write') IS NOT NULL THEN
+              IF pg_current_xact_id_if_assigned() IS NOT NULL THEN
                 DELETE FROM coordinator_write;
               END IF;
             END $$""";

@@ -14,7 +14,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Notices when the database gets Citus, and from then on which of its workers do not answer. Requests for their queues then fail at
+ * Notices when another server distributes the tables, and from then on which Citus workers do not answer. Requests for their queues then fail at
  * once, and do not hold up the batches of the other queues.
  */
 @Component
@@ -52,9 +52,9 @@ class WorkerMonitor {
     void check() {
         if (distribution.citus()) {
             checkWorkers();
-        } else if (transactions.call(() -> Citus.isInstalled(jdbc))) {
+        } else if (transactions.call(() -> Citus.isInstalled(jdbc) && citus.areTablesDistributed())) {
             distribution.switchToCitus();
-            log.info("The database has got the extension citus. The next server that starts distributes the tables");
+            log.info("Another server has distributed the tables with Citus");
         }
     }
 
@@ -63,9 +63,7 @@ class WorkerMonitor {
                 .filter(answer -> !answer.success())
                 .toList();
         List<String> workers = failed.stream().map(Answer::worker).toList();
-        Set<Long> ids = failed.isEmpty()
-                ? Set.of()
-                : transactions.call(() -> citus.areTablesDistributed() ? citus.storedOn(workers) : Set.of());
+        Set<Long> ids = failed.isEmpty() ? Set.of() : transactions.call(() -> citus.storedOn(workers));
         boolean more = !unreachable.stream().map(Answer::worker).toList().containsAll(workers);
         distribution.setUnreachable(ids);
         unreachable = failed;
