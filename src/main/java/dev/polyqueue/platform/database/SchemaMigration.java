@@ -106,8 +106,10 @@ class SchemaMigration implements FlywayMigrationStrategy {
         }
         jdbc.execute(LOCK);
         MigrateResult result = flyway.migrate();
-        if (result.migrationsExecuted > 0) {
+        if (result.targetSchemaVersion != null) {
             log.info("Migrated the database schema to version {}", result.targetSchemaVersion);
+        } else if (result.migrationsExecuted > 0 && citus) {
+            log.info("Distributed the tables with Citus");
         }
     }
 
