@@ -5,7 +5,7 @@ cd "$(dirname "$0")/.."
 build=$PWD/target/bench-build
 
 if [ ! -f target/polyqueue.jar ] || [ -n "$(find pom.xml db src/main -newer target/polyqueue.jar)" ]; then
-  mvn -q -B package -Dmaven.test.skip=true
+  mvn -q -B package -Dmaven.test.skip
 fi
 rm -rf "$build"
 mvn -q -B -f bench/pom.xml dependency:copy-dependencies -DoutputDirectory="$build/libraries" -Dmdep.stripVersion=true

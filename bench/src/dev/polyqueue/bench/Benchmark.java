@@ -57,7 +57,7 @@ public final class Benchmark implements Callable<Integer> {
     @Option(names = "--out", paramLabel = "DIRECTORY", description = "For results, logs and data (${DEFAULT-VALUE})")
     private Path out = Path.of("target", "bench");
 
-    @Option(names = "--help", usageHelp = true)
+    @Option(names = "--help", usageHelp = true, description = "Show this text")
     private boolean help;
 
     public static void main(String[] args) {

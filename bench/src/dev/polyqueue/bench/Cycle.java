@@ -65,6 +65,9 @@ final class Cycle implements Workload {
             sending = true;
             lastReceive = System.nanoTime();
             dispatch();
+            // until the producers have their full lead, they take more than their share of the server
+            long steady = deleted + (long) LEAD * batch;
+            client.runUntil(() -> deleted >= steady);
             Measurement measurement = Measurement.ofRate(queues.deployment(), client, duration, () -> deleted);
             sending = false;
             client.runUntil(() -> outstanding == 0);

@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 record Measurement(double value, double p99, long messages, Usage usage) {
 
     /** How long the load runs before it is measured. */
-    static final Duration RAMP_UP = Duration.ofMillis(500);
+    static final Duration RAMP_UP = Duration.ofMillis(250);
 
     /** Lets the load run that the client has begun, and measures how fast its count of messages grows. */
     static Measurement ofRate(Deployment deployment, Client client, Duration duration, LongSupplier count) {

@@ -40,10 +40,10 @@ final class Polyqueue implements Contender {
 
     static final class Running {
 
-        @Option(names = "--url", required = true, description = "A server on this machine that is running already")
+        @Option(names = "--url", required = true, paramLabel = "URL", description = "A server on this machine that is running already")
         private URI url;
 
-        @Option(names = "--pid", required = true, description = "Its process")
+        @Option(names = "--pid", required = true, paramLabel = "PID", description = "Its process")
         private long pid;
     }
 
