@@ -2,6 +2,7 @@ package dev.polyqueue.bench;
 
 import java.io.IOException;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
 
 /**
  * The messages that are in a queue before the load begins. Sending millions would take too long, so one is sent, and SQL
@@ -17,6 +19,9 @@ import java.util.concurrent.ThreadLocalRandom;
 final class Backlog {
 
     private static final String FOUR_HOURS_LATER = "visible_at + 14400000";
+
+    /** A backlog is a multiple of this. */
+    private static final int ROWS_PER_INSERT = 100_000;
 
     private final int messages;
     private final Map<String, String> columns;
@@ -77,8 +82,11 @@ final class Backlog {
                     values.add(value(row.getMetaData().getColumnName(column)));
                 }
             }
-            sql.execute("INSERT INTO delivery SELECT %s FROM delivery, generate_series(0, %d) AS i WHERE %s AND id = %d"
-                    .formatted(String.join(", ", values), messages - 1, ofQueue, id));
+            String copy = "INSERT INTO delivery SELECT %s FROM delivery, generate_series(?, ?) AS i WHERE %s AND id = %d"
+                    .formatted(String.join(", ", values), ofQueue, id);
+            IntStream.range(0, messages / ROWS_PER_INSERT)
+                    .parallel()
+                    .forEach(part -> insert(database, copy, part * ROWS_PER_INSERT));
             sql.execute("DELETE FROM delivery WHERE %s AND id = %d".formatted(ofQueue, id));
             if (deleted) {
                 snapshot = openSnapshot(database);
@@ -100,6 +108,17 @@ final class Backlog {
             connection.commit(); // fails if PostgreSQL has ended the transaction meanwhile
         }
         return 0;
+    }
+
+    private static void insert(Database database, String copy, int first) {
+        try (Connection connection = database.connect();
+                PreparedStatement insert = connection.prepareStatement(copy)) {
+            insert.setInt(1, first);
+            insert.setInt(2, first + ROWS_PER_INSERT - 1);
+            insert.executeUpdate();
+        } catch (SQLException e) {
+            throw new IllegalStateException("Cannot fill the queue", e);
+        }
     }
 
     private String value(String column) {
