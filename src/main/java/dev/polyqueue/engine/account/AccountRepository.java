@@ -258,6 +258,9 @@ class AccountRepository {
               ORDER BY consumer_group_id FOR UPDATE) AS active
             """;
 
+    /** Citus does not count rows that it copies into a shard as a write if it has only read there before, and ignores a failed commit. */
+    private static final String BEGIN_WRITING = Part.HOLD_SHARD + "SELECT 1";
+
     /** Identifies a snapshot. */
     private record Key(String account, String name) {
 
@@ -381,6 +384,9 @@ class AccountRepository {
 
     /** Copies messages to other groups, which are empty; returns how many. */
     private long copy(List<Shard<Copy>> copies, long shift, long expiryShift) {
+        List<Copy> all = copies.stream().flatMap(shard -> shard.rows().stream()).toList();
+        shards.split(all, Copy::targetQueueId)
+                .forEach(target -> target.sql(jdbc, BEGIN_WRITING).query(row -> {}));
         return copies.stream()
                 .mapToLong(shard -> shard.sql(jdbc, COPY)
                         .param("sourceQueueId", longs(shard.rows(), Copy::sourceQueueId))

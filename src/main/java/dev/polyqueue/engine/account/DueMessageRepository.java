@@ -70,11 +70,15 @@ class DueMessageRepository {
 
     private static final String REMOVE_EXPIRED_FIFO = """
             WITH gone AS (
-              DELETE FROM fifo_delivery
-              USING unnest(:consumerGroupId::int4[], :messageGroup::text[], :expiredUntil::int8[])
-                    AS locked(consumer_group_id, message_group, expired_until)
-              WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND fifo_delivery.consumer_group_id = locked.consumer_group_id
-                AND fifo_delivery.message_group = locked.message_group AND fifo_delivery.sent_at <= locked.expired_until
+              DELETE FROM fifo_delivery WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND ctid = ANY (ARRAY(
+                SELECT expired.row_id
+                FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :expiredUntil::int8[])
+                     AS locked(consumer_group_id, message_group, expired_until)
+                CROSS JOIN LATERAL (
+                  SELECT ctid AS row_id FROM fifo_delivery
+                  WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND consumer_group_id = locked.consumer_group_id
+                    AND message_group = locked.message_group AND sent_at <= locked.expired_until
+                  FOR UPDATE) AS expired))
               RETURNING queue_id, id)
             SELECT queue_id, array_agg(id) FROM gone GROUP BY queue_id
             """;

@@ -4,7 +4,7 @@ import static dev.polyqueue.engine.database.SqlArrays.ints;
 import static dev.polyqueue.engine.database.SqlArrays.longs;
 import static dev.polyqueue.engine.database.SqlArrays.texts;
 
-import dev.polyqueue.engine.database.Shard;
+import dev.polyqueue.engine.database.Part;
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
 import dev.polyqueue.engine.message.search.MessagePosition;
@@ -30,9 +30,10 @@ class SelectedMessageRepository {
     private static final String DELETE = """
             DELETE FROM delivery WHERE (:anyQueue OR queue_id = :queueId) AND ctid = ANY (ARRAY(
               SELECT delivery.ctid
-              FROM unnest(:consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
-                   AS seen(consumer_group_id, bucket, visible_at, id)
-              JOIN delivery ON delivery.consumer_group_id = seen.consumer_group_id AND delivery.bucket = seen.bucket
+              FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
+                   AS seen(queue_id, consumer_group_id, bucket, visible_at, id)
+              JOIN delivery ON delivery.queue_id = seen.queue_id
+                AND delivery.consumer_group_id = seen.consumer_group_id AND delivery.bucket = seen.bucket
                 AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
               WHERE :anyQueue OR delivery.queue_id = :queueId
               FOR UPDATE OF delivery SKIP LOCKED))
@@ -43,9 +44,10 @@ class SelectedMessageRepository {
             UPDATE delivery SET visible_at = CASE WHEN :toOriginalPosition::boolean THEN sent_at ELSE :now END
             WHERE (:anyQueue OR queue_id = :queueId) AND ctid = ANY (ARRAY(
               SELECT delivery.ctid
-              FROM unnest(:consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
-                   AS seen(consumer_group_id, bucket, visible_at, id)
-              JOIN delivery ON delivery.consumer_group_id = seen.consumer_group_id AND delivery.bucket = seen.bucket
+              FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
+                   AS seen(queue_id, consumer_group_id, bucket, visible_at, id)
+              JOIN delivery ON delivery.queue_id = seen.queue_id
+                AND delivery.consumer_group_id = seen.consumer_group_id AND delivery.bucket = seen.bucket
                 AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
               WHERE :anyQueue OR delivery.queue_id = :queueId
               FOR UPDATE OF delivery SKIP LOCKED))
@@ -60,9 +62,10 @@ class SelectedMessageRepository {
                 SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :targetConsumerGroupId FOR KEY SHARE
               ) AND ctid = ANY (ARRAY(
                 SELECT delivery.ctid
-                FROM unnest(:consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
-                     AS seen(consumer_group_id, bucket, visible_at, id)
-                JOIN delivery ON delivery.consumer_group_id = seen.consumer_group_id AND delivery.bucket = seen.bucket
+                FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
+                     AS seen(queue_id, consumer_group_id, bucket, visible_at, id)
+                JOIN delivery ON delivery.queue_id = seen.queue_id
+                  AND delivery.consumer_group_id = seen.consumer_group_id AND delivery.bucket = seen.bucket
                   AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
                 WHERE :anyQueue OR delivery.queue_id = :queueId
                 FOR UPDATE OF delivery SKIP LOCKED))
@@ -74,9 +77,10 @@ class SelectedMessageRepository {
 
     private static final String FIFO_DELETE = """
             DELETE FROM fifo_delivery AS message
-            USING unnest(:consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[], :visibleAt::int8[])
-                  AS seen(consumer_group_id, message_group, sequence, visible_at)
+            USING unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[], :visibleAt::int8[])
+                  AS seen(queue_id, consumer_group_id, message_group, sequence, visible_at)
             WHERE (:anyQueue OR message.queue_id = :queueId)
+              AND message.queue_id = seen.queue_id
               AND message.consumer_group_id = seen.consumer_group_id AND message.message_group = seen.message_group
               AND message.sequence = seen.sequence AND message.visible_at = seen.visible_at
             RETURNING message.id
@@ -84,9 +88,10 @@ class SelectedMessageRepository {
 
     private static final String FIFO_RELEASE = """
             UPDATE fifo_delivery AS message SET visible_at = :now
-            FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[], :visibleAt::int8[])
-                 AS seen(consumer_group_id, message_group, sequence, visible_at)
+            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[], :visibleAt::int8[])
+                 AS seen(queue_id, consumer_group_id, message_group, sequence, visible_at)
             WHERE (:anyQueue OR message.queue_id = :queueId)
+              AND message.queue_id = seen.queue_id
               AND message.consumer_group_id = seen.consumer_group_id AND message.message_group = seen.message_group
               AND message.sequence = seen.sequence AND message.visible_at = seen.visible_at
             RETURNING message.id
@@ -152,18 +157,18 @@ class SelectedMessageRepository {
     /** Deletes messages and returns the ids of those that were there. */
     Set<Long> delete(Queue queue, int consumerGroupId, List<MessagePosition> seen, long now) {
         return queue.isFifo()
-                ? changeFifo(sql(FIFO_DELETE, queue), queue, consumerGroupId, seen, now)
-                : ids(standard(sql(DELETE, queue), consumerGroupId, seen));
+                ? changeFifo(sql(FIFO_DELETE, queue, seen), queue, consumerGroupId, seen, now)
+                : ids(standard(sql(DELETE, queue, seen), consumerGroupId, seen));
     }
 
     /** Makes messages visible and returns the ids of those that were there. */
     Set<Long> release(Queue queue, int consumerGroupId, List<MessagePosition> seen, long now) {
         if (queue.isFifo()) {
-            return changeFifo(sql(FIFO_RELEASE, queue).param("now", now), queue, consumerGroupId, seen, now);
+            return changeFifo(sql(FIFO_RELEASE, queue, seen).param("now", now), queue, consumerGroupId, seen, now);
         }
         // As after a change of visibility, messages of OCI queues return to their original position.
         boolean toOriginalPosition = queue.settings().bucketing() == Bucketing.CHANNEL;
-        List<DeliveryKey> released = standard(sql(RELEASE, queue), consumerGroupId, seen)
+        List<DeliveryKey> released = standard(sql(RELEASE, queue, seen), consumerGroupId, seen)
                 .param("toOriginalPosition", toOriginalPosition)
                 .param("now", now)
                 .query((row, n) -> new DeliveryKey(
@@ -182,15 +187,16 @@ class SelectedMessageRepository {
     Set<Long> returnToConsumerGroup(
             Queue queue, int consumerGroupId, int targetConsumerGroupId, List<MessagePosition> seen, long now) {
         return ids(standard(
-                sql(RETURN_TO_GROUP, queue)
+                sql(RETURN_TO_GROUP, queue, seen)
                         .param("targetConsumerGroupId", targetConsumerGroupId)
                         .param("now", now),
                 consumerGroupId,
                 seen));
     }
 
-    private StatementSpec sql(String statement, Queue queue) {
-        return Shard.of(queue.id(), List.of()).sql(jdbc, statement);
+    /** For a statement that joins the keys of so many messages. With the queue in each key, Citus's nodes probe the index for each. */
+    private StatementSpec sql(String statement, Queue queue, List<?> keys) {
+        return new Part<>(keys, queue.id(), false).sql(jdbc, statement).param("queueIds", longs(keys, key -> queue.id()));
     }
 
     private static StatementSpec standard(StatementSpec change, int consumerGroupId, List<MessagePosition> seen) {

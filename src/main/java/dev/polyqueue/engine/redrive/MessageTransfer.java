@@ -5,7 +5,7 @@ import static dev.polyqueue.engine.database.SqlArrays.longs;
 import static dev.polyqueue.engine.database.SqlArrays.texts;
 
 import dev.polyqueue.engine.EngineException.QueueChanged;
-import dev.polyqueue.engine.database.Shard;
+import dev.polyqueue.engine.database.Part;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.MessageObserver.Moved;
@@ -47,9 +47,10 @@ public class MessageTransfer {
     private static final String SEEN = """
             SELECT '', delivery.visible_at, delivery.id, delivery.sent_at, delivery.source,
                    coalesce(octet_length(delivery.attributes), 0) + coalesce(octet_length(delivery.body), 0), delivery.bucket
-            FROM unnest(:consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
-                 AS seen(consumer_group_id, bucket, visible_at, id)
-            JOIN delivery ON delivery.consumer_group_id = seen.consumer_group_id AND delivery.bucket = seen.bucket
+            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
+                 AS seen(queue_id, consumer_group_id, bucket, visible_at, id)
+            JOIN delivery ON delivery.queue_id = seen.queue_id
+              AND delivery.consumer_group_id = seen.consumer_group_id AND delivery.bucket = seen.bucket
               AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
             WHERE :anyQueue OR delivery.queue_id = :queueId
             """;
@@ -58,8 +59,10 @@ public class MessageTransfer {
     private static final String SEEN_FIFO = """
             SELECT message.message_group, message.visible_at, message.sequence, message.sent_at, message.source,
                    coalesce(octet_length(message.attributes), 0) + octet_length(message.body), 0
-            FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[]) AS seen(consumer_group_id, message_group, sequence)
-            JOIN fifo_delivery AS message ON message.consumer_group_id = seen.consumer_group_id AND message.message_group = seen.message_group
+            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[])
+                 AS seen(queue_id, consumer_group_id, message_group, sequence)
+            JOIN fifo_delivery AS message ON message.queue_id = seen.queue_id
+              AND message.consumer_group_id = seen.consumer_group_id AND message.message_group = seen.message_group
               AND message.sequence = seen.sequence
             WHERE (:anyQueue OR message.queue_id = :queueId) AND NOT EXISTS (
               SELECT 1 FROM fifo_delivery AS earlier
@@ -71,9 +74,10 @@ public class MessageTransfer {
     private static final String REMOVE = """
             DELETE FROM delivery WHERE (:anyQueue OR queue_id = :queueId) AND ctid = ANY (ARRAY(
               SELECT delivery.ctid
-              FROM unnest(:consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
-                   AS wanted(consumer_group_id, bucket, visible_at, id)
-              JOIN delivery ON delivery.consumer_group_id = wanted.consumer_group_id AND delivery.bucket = wanted.bucket
+              FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
+                   AS wanted(queue_id, consumer_group_id, bucket, visible_at, id)
+              JOIN delivery ON delivery.queue_id = wanted.queue_id
+                AND delivery.consumer_group_id = wanted.consumer_group_id AND delivery.bucket = wanted.bucket
                 AND delivery.visible_at = wanted.visible_at AND delivery.id = wanted.id
               WHERE :anyQueue OR delivery.queue_id = :queueId
               FOR UPDATE OF delivery SKIP LOCKED))
@@ -114,7 +118,7 @@ public class MessageTransfer {
     public List<MoveCandidate> seen(Queue source, List<MessagePosition> messages, long now) {
         int consumerGroupId = source.primary().id();
         if (source.isFifo()) {
-            return sql(SEEN_FIFO, source)
+            return sql(SEEN_FIFO, source, messages)
                     .param("consumerGroupId", ints(messages, message -> consumerGroupId))
                     .param("messageGroup", texts(messages, MessagePosition::messageGroup))
                     .param("sequence", longs(messages, MessagePosition::sequence))
@@ -124,7 +128,7 @@ public class MessageTransfer {
         }
         List<MessagePosition> visible =
                 messages.stream().filter(message -> message.visibleAt() <= now).toList();
-        return sql(SEEN, source)
+        return sql(SEEN, source, visible)
                 .param("consumerGroupId", ints(visible, message -> consumerGroupId))
                 .param("bucket", ints(visible, MessagePosition::bucket))
                 .param("visibleAt", longs(visible, MessagePosition::visibleAt))
@@ -154,7 +158,8 @@ public class MessageTransfer {
         queues.add(source);
         moved.forEach(message -> queues.add(message.destination()));
         for (Queue queue : queues) {
-            sql(LOCK_QUEUE, queue)
+            jdbc.sql(LOCK_QUEUE)
+                    .param("queueId", queue.id())
                     .param("consumerGroupId", queue.primary().id())
                     .param("queueVersion", queue.version())
                     .query(Integer.class)
@@ -212,7 +217,7 @@ public class MessageTransfer {
      */
     private List<Removed> remove(Queue source, List<MoveCandidate> messages) {
         int consumerGroupId = source.primary().id();
-        List<Removed> removed = sql(REMOVE, source)
+        List<Removed> removed = sql(REMOVE, source, messages)
                 .param("consumerGroupId", ints(messages, message -> consumerGroupId))
                 .param("bucket", ints(messages, MoveCandidate::bucket))
                 .param("visibleAt", longs(messages, message -> message.key().visibleAt()))
@@ -256,13 +261,15 @@ public class MessageTransfer {
 
     /** The names of the queues that the messages of a queue were dead-lettered from. Reads all its messages. */
     List<String> origins(Queue queue) {
-        return sql(ORIGINS, queue)
+        return jdbc.sql(ORIGINS)
+                .param("queueId", queue.id())
                 .param("consumerGroupId", queue.primary().id())
                 .query((row, n) -> row.getString(1))
                 .list();
     }
 
-    private StatementSpec sql(String statement, Queue queue) {
-        return Shard.of(queue.id(), List.of()).sql(jdbc, statement);
+    /** For a statement that joins the keys of so many messages. With the queue in each key, Citus's nodes probe the index for each. */
+    private StatementSpec sql(String statement, Queue queue, List<?> keys) {
+        return new Part<>(keys, queue.id(), false).sql(jdbc, statement).param("queueIds", longs(keys, key -> queue.id()));
     }
 }

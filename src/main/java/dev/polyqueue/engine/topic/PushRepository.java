@@ -59,6 +59,8 @@ class PushRepository {
             SELECT topic_id, subscription_id, due_at FROM walk
             """;
 
+    // Here and below, the keys have the condition on the topic too. A node of Citus believes that few rows meet it, and would otherwise
+    // go through all keys for each row of the table.
     private static final String LEASE = """
             WITH due AS (
               SELECT next.topic_id, next.publication_id, next.subscription_id, next.due_at, wanted.leased_until
@@ -73,6 +75,7 @@ class PushRepository {
             FROM due, publication
             WHERE (:anyQueue OR push.topic_id = :queueId OR push.topic_id = ANY (:queueIds))
               AND (:anyQueue OR publication.topic_id = :queueId OR publication.topic_id = ANY (:queueIds))
+              AND (:anyQueue OR due.topic_id = :queueId OR due.topic_id = ANY (:queueIds))
               AND push.topic_id = due.topic_id AND push.publication_id = due.publication_id
               AND push.subscription_id = due.subscription_id
               AND publication.topic_id = due.topic_id AND publication.id = due.publication_id
@@ -99,6 +102,7 @@ class PushRepository {
             USING unnest(:topicId::int8[], :publicationId::int8[], :subscriptionId::int8[], :dueAt::int8[])
                   AS lease(topic_id, publication_id, subscription_id, due_at)
             WHERE (:anyQueue OR push.topic_id = :queueId OR push.topic_id = ANY (:queueIds))
+              AND (:anyQueue OR lease.topic_id = :queueId OR lease.topic_id = ANY (:queueIds))
               AND push.topic_id = lease.topic_id AND push.publication_id = lease.publication_id
               AND push.subscription_id = lease.subscription_id AND push.due_at = lease.due_at
             RETURNING push.topic_id, push.publication_id, push.subscription_id, lease.due_at
@@ -110,6 +114,7 @@ class PushRepository {
                         :failures::int4[], :nextDueAt::int8[])
                  AS lease(topic_id, publication_id, subscription_id, due_at, failures, next_due_at)
             WHERE (:anyQueue OR push.topic_id = :queueId OR push.topic_id = ANY (:queueIds))
+              AND (:anyQueue OR lease.topic_id = :queueId OR lease.topic_id = ANY (:queueIds))
               AND push.topic_id = lease.topic_id AND push.publication_id = lease.publication_id
               AND push.subscription_id = lease.subscription_id AND push.due_at = lease.due_at
             RETURNING push.topic_id, push.publication_id, push.subscription_id, lease.due_at
@@ -121,6 +126,7 @@ class PushRepository {
             SELECT 1 FROM unnest(:topicId::int8[], :publicationId::int8[]) AS ended(topic_id, publication_id)
             JOIN publication ON publication.topic_id = ended.topic_id AND publication.id = ended.publication_id
             WHERE (:anyQueue OR publication.topic_id = :queueId OR publication.topic_id = ANY (:queueIds))
+              AND (:anyQueue OR ended.topic_id = :queueId OR ended.topic_id = ANY (:queueIds))
             ORDER BY publication.topic_id, publication.id FOR UPDATE OF publication
             """;
 
@@ -129,6 +135,7 @@ class PushRepository {
             DELETE FROM publication
             USING unnest(:topicId::int8[], :publicationId::int8[]) AS ended(topic_id, publication_id)
             WHERE (:anyQueue OR publication.topic_id = :queueId OR publication.topic_id = ANY (:queueIds))
+              AND (:anyQueue OR ended.topic_id = :queueId OR ended.topic_id = ANY (:queueIds))
               AND publication.topic_id = ended.topic_id AND publication.id = ended.publication_id AND NOT EXISTS (
               SELECT 1 FROM push
               WHERE (:anyQueue OR push.topic_id = :queueId OR push.topic_id = ANY (:queueIds))
