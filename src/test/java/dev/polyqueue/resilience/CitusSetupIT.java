@@ -107,11 +107,12 @@ class CitusSetupIT {
                     .containsEntry("lock_timeout", "300ms")
                     .containsEntry("port", Integer.toString(citus.workerOf(admin, queues.get(0).name()).port()));
             assertThat(node.admin().metrics()).contains("hikaricp_connections_max{pool=\"polyqueue-nodes\"}");
+            Long rows = admin.jdbc().queryForObject("SELECT count(*) FROM fifo_delivery", Long.class);
             await("the statistics of the workers")
                     .untilAsserted(() -> assertThat(node.admin().get("/server").get("tables"))
                             .filteredOn(table -> table.get("name").asString().equals("fifo_delivery"))
                             .singleElement()
-                            .satisfies(table -> assertThat(table.get("live").asLong()).isEqualTo(4)));
+                            .satisfies(table -> assertThat(table.get("live").asLong()).isEqualTo(rows)));
         }
     }
 
