@@ -158,13 +158,15 @@ public class MessageTransfer {
         queues.add(source);
         moved.forEach(message -> queues.add(message.destination()));
         for (Queue queue : queues) {
-            jdbc.sql(LOCK_QUEUE)
+            List<Integer> current = jdbc.sql(LOCK_QUEUE)
                     .param("queueId", queue.id())
                     .param("consumerGroupId", queue.primary().id())
                     .param("queueVersion", queue.version())
-                    .query(Integer.class)
-                    .optional()
-                    .orElseThrow(QueueChanged::new);
+                    .query((row, n) -> row.getInt(1))
+                    .list();
+            if (current.isEmpty()) {
+                throw new QueueChanged();
+            }
         }
         return moved;
     }

@@ -111,7 +111,7 @@ class SchemaIT {
     void migrationScriptsDoNotChange() throws IOException {
         Map<String, String> checksums = new TreeMap<>();
         try (Stream<Path> scripts = Files.list(Path.of("db/migration"))) {
-            for (Path script : scripts.toList()) {
+            for (Path script : scripts.filter(file -> file.getFileName().toString().startsWith("V")).toList()) {
                 CRC32 checksum = new CRC32();
                 checksum.update(Files.readAllBytes(script));
                 checksums.put(script.getFileName().toString(), "%08x".formatted(checksum.getValue()));
@@ -128,7 +128,11 @@ class SchemaIT {
                         "V4__fair_queues.sql",
                         "d0b5ab61",
                         "V5__last_receives.sql",
-                        "2ec3cca3"));
+                        "2ec3cca3",
+"V6__distribution_column.sql",
+"351d8b9d",
+"V7__released_deliveries.sql",
+"c1b7d232"));
     }
 
     @Test
