@@ -136,7 +136,7 @@ class CitusWorkerIT {
         boolean acknowledged = killInCommit(victim, () -> topic.publish("both"));
 
         long copies = victim == Victim.PREPARED ? 1 : 0;
-        assertThat(acknowledged).isEqualTo(victim == Victim.PREPARED);
+        assertThat(acknowledged).isFalse();
         await().ignoreException(ServiceException.class)
                 .untilAsserted(() -> assertThat(List.of(one.counts().get(0), other.counts().get(0)))
                         .containsOnly(copies));
@@ -149,8 +149,11 @@ class CitusWorkerIT {
         SqsQueue deadLetters = sqsQueue(second);
         exhaustOneMessage(source, deadLetters);
 
-        killInCommit(victim, source::receive);
+        boolean acknowledged = killInCommit(victim, source::receive);
 
+        assertThat(acknowledged)
+                .as("a receive whose claims the worker does not show yet, so that a deletion would miss them")
+                .isFalse();
         assertSizes(source, deadLetters, victim == Victim.PREPARED ? List.of(0, 1) : List.of(1, 0));
     }
 

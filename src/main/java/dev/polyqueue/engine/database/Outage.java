@@ -1,6 +1,7 @@
 package dev.polyqueue.engine.database;
 
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -33,10 +34,13 @@ public enum Outage {
             "Add prepareThreshold=0 to the parameters of POLYQUEUE_DATABASE_URL"),
     SYSTEM_ERROR("The database has trouble with its files", "Look at the log of PostgreSQL and at its disk");
 
+    private static final String INCOMPLETE_COMMIT = "failed to commit transaction on ";
+
     /** Citus has no error code of its own for these, and does not translate them. */
     private static final Pattern WORKER_LOST = Pattern.compile("(ERROR: )?(connection to the remote node"
             + "|could not establish any connections to the node|connection establishment for node"
-            + "|failure on connection marked as essential|could not commit transaction for shard|failed to execute task)");
+            + "|failure on connection marked as essential|could not commit transaction for shard|failed to execute task"
+            + "|" + INCOMPLETE_COMMIT + ")");
 
     private static final String RELAYED = "while executing command on ";
 
@@ -66,6 +70,11 @@ public enum Outage {
     public static boolean isOnOtherNode(Throwable failure) {
         SQLException sql = sql(failure);
         return sql != null && (isRelayed(sql) || of(sql) == WORKER_UNREACHABLE);
+    }
+
+    /** Whether Citus warns that a worker has not confirmed a commit, which may have taken effect on the other nodes. */
+    public static boolean isIncompleteCommit(SQLWarning warning) {
+        return String.valueOf(warning.getMessage()).startsWith(INCOMPLETE_COMMIT);
     }
 
     private static boolean isRelayed(SQLException failure) {

@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.database;
 
+import dev.polyqueue.engine.database.Outage;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -7,6 +8,7 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Objects;
@@ -19,6 +21,8 @@ final class SupervisedConnection implements InvocationHandler {
 
     /** Lets the database report its own statement timeout first, after which it is known that nothing was committed. */
     private static final Duration GRACE = Duration.ofSeconds(1);
+
+    private static final String TRANSACTION_RESOLUTION_UNKNOWN = "08007";
 
     @FunctionalInterface
     private interface Call {
@@ -85,10 +89,16 @@ final class SupervisedConnection implements InvocationHandler {
             case "equals" -> proxy == arguments[0];
             case "hashCode" -> System.identityHashCode(proxy);
             case "prepareStatement", "prepareCall", "createStatement" -> statement(method, arguments);
-            case "commit", "rollback" -> {
-                if (settingsSent && method.getName().equals("commit")) {
+            case "commit" -> {
+                if (settingsSent) {
                     beforeCommit();
                 }
+                settingsSent = false;
+                supervise(settings.statementTimeout(), () -> forward(target, method, arguments));
+                requireCommitOnAllNodes();
+                yield null;
+            }
+            case "rollback" -> {
                 settingsSent &=
                         method.getParameterCount() > 0; // a rollback to a savepoint does not end the transaction
                 yield supervise(settings.statementTimeout(), () -> forward(target, method, arguments));
@@ -109,6 +119,20 @@ final class SupervisedConnection implements InvocationHandler {
         if (sql != null && !target.isReadOnly()) {
             try (PreparedStatement statement = target.prepareStatement(sql)) {
                 supervise(settings.statementTimeout(), statement::execute);
+            }
+        }
+    }
+
+    /**
+     * Citus only warns if a worker misses the second phase of a commit, and completes it later. Until then that worker shows the old
+     * rows: the deletion of a message that was received would find nothing, succeed, and be undone. So nobody may learn the result.
+     */
+    private void requireCommitOnAllNodes() throws SQLException {
+        SQLWarning first = target.getWarnings();
+        target.clearWarnings();
+        for (SQLWarning warning = first; warning != null; warning = warning.getNextWarning()) {
+            if (Outage.isIncompleteCommit(warning)) {
+                throw new SQLException(warning.getMessage(), TRANSACTION_RESOLUTION_UNKNOWN);
             }
         }
     }

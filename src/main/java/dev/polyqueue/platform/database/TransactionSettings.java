@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class TransactionSettings {
 
     // READ COMMITTED: a statement must see what was committed while the one before it waited for a lock.
-    // Stricter values of synchronous_commit stay. PostgreSQL has transaction_timeout from version 17 on.
+    // Stricter values of synchronous_commit stay, except on Citus.
+    // PostgreSQL has transaction_timeout from version 17 on.
     private static final String ISOLATION = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED";
     private static final String SELECT = """
             SELECT set_config('statement_timeout', ?, true),
@@ -126,8 +127,9 @@ final class TransactionSettings {
         }
         everywhere.addAll(PLANNER);
         // Citus needs the values of parameters to choose a shard. With one connection to each other node for each of
-        // ours, their number is known.
+        // ours, their number is known. Only a warning tells of a commit that a worker has missed.
         List<Setting> here = List.of(
+                new Setting("client_min_messages", "warning"),
                 new Setting("plan_cache_mode", "force_custom_plan"),
                 new Setting("citus.max_adaptive_executor_pool_size", 1),
                 new Setting(
