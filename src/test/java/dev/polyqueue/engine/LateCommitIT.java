@@ -3,12 +3,14 @@ package dev.polyqueue.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.engine.account.AccountService;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.resilience.Breakpoint;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
@@ -89,6 +91,29 @@ class LateCommitIT {
                 () -> engine.messages.delete(queue, List.of(receipt), ReceiptRule.IN_FLIGHT));
 
         assertThat(EngineFixture.bodies(engine.receive(queue, 1))).containsExactly("second");
+    }
+
+    @Test
+    void aQueueThatIsCreatedAndChangedWhileItsAccountIsPurgedTakesMessages() throws SQLException {
+        engine.standard();
+        CompletableFuture<?> purged;
+        Queue changed;
+        try (Breakpoint afterReadingQueues = new Breakpoint(database, "DELETE ON active_consumer_group")) {
+            Queue created;
+            try (Breakpoint afterLockingQueues = new Breakpoint(database, "UPDATE ON queue")) {
+                purged = CompletableFuture.runAsync(
+                        () -> server.bean(AccountService.class).purge(EngineFixture.ACCOUNT));
+                afterLockingQueues.awaitHit();
+                created = engine.standard();
+            }
+            afterReadingQueues.awaitHit();
+            changed = engine.queues.change(created.key(), definition -> definition).orElseThrow();
+        }
+        EngineFixture.get(purged);
+
+        engine.send(changed, "taken");
+
+        assertThat(EngineFixture.bodies(engine.receive(changed, 1))).containsExactly("taken");
     }
 
     private static void send(Queue queue, String body) {

@@ -14,14 +14,17 @@ import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
 
 /**
- * Deletes, keeps and restores everything that an account owns. In SQL, because it copies whole tables of rows. A snapshot consists of the definitions of queues and topics in {@code snapshot}, and of
- * copies of the messages in consumer groups of their own. The caller activates the queues that a purge or a restore leaves.
+ * Deletes, keeps and restores everything that an account owns. In SQL, because it copies whole tables of rows. A snapshot consists of
+ * the definitions of queues and topics in {@code snapshot}, and of copies of the messages in consumer groups of their own. The caller
+ * activates the queues that a purge or a restore has changed.
  */
 @Repository
 class AccountRepository {
@@ -46,9 +49,11 @@ class AccountRepository {
             SELECT consumer_group.consumer_group_id, consumer_group.queue_id, :since
             FROM queue JOIN consumer_group ON consumer_group.queue_id = queue.id WHERE queue.account = :account;
             UPDATE consumer_group SET consumer_group_id = nextval('consumer_group_number')
-            WHERE queue_id IN (SELECT id FROM queue WHERE account = :account);
-            UPDATE queue SET version = version + 1 WHERE account = :account
+            WHERE queue_id IN (SELECT id FROM queue WHERE account = :account)
             """;
+
+    private static final String RAISE_VERSIONS =
+            "UPDATE queue SET version = version + 1 WHERE account = :account RETURNING id";
 
     private static final String BULK_TASKS = "DELETE FROM bulk_task WHERE account = :account";
 
@@ -132,6 +137,7 @@ class AccountRepository {
               deduplication_scope = EXCLUDED.deduplication_scope, bucketing = EXCLUDED.bucketing,
               attributes = EXCLUDED.attributes, tags = EXCLUDED.tags, created_at = EXCLUDED.created_at,
               modified_at = EXCLUDED.modified_at, version = queue.version + 1
+            RETURNING id
             """;
 
     private static final String RESTORE_GROUPS = """
@@ -269,6 +275,9 @@ class AccountRepository {
         }
     }
 
+    /** A snapshot, and the IDs that its queues have now. */
+    record Restored(Snapshot snapshot, Set<Long> queueIds) {}
+
     /** A snapshot and when it was taken, by the clock of the account. */
     private record Taken(Snapshot snapshot, long at) {}
 
@@ -297,20 +306,22 @@ class AccountRepository {
         long since = clocks.service().now();
         discardPushes(account);
         empty(account, since);
-        deactivate(jdbc.sql(DELETE_QUEUES).param("account", account));
+        ids(jdbc.sql(DELETE_QUEUES).param("account", account)).forEach(active::deactivate);
         jdbc.sql(DELETE_REST).param("account", account).update();
         remove(account, null, Long.MAX_VALUE, since);
     }
 
-    /** Deletes all messages, deduplication IDs, pushes, tasks and snapshots of an account. */
-    void purge(String account) {
+    /** Deletes all messages, deduplication IDs, pushes, tasks and snapshots of an account. Returns the IDs of its queues. */
+    Set<Long> purge(String account) {
         long since = clocks.service().now();
         jdbc.sql(MOVE_TASKS).param("account", account).update(); // first, like each step of a task
         jdbc.sql(BULK_TASKS).param("account", account).update();
         jdbc.sql(LOCK_QUEUES).param("account", account).query((row, n) -> true).list();
         jdbc.sql(PURGE).param("account", account).param("since", since).update();
+        Set<Long> queueIds = ids(jdbc.sql(RAISE_VERSIONS).param("account", account));
         discardPushes(account);
         remove(account, null, Long.MAX_VALUE, since);
+        return queueIds;
     }
 
     /** Deletes the messages of topics that are still to be pushed. */
@@ -357,25 +368,27 @@ class AccountRepository {
      *
      * @param now the time of the account, in epoch milliseconds
      */
-    Optional<Snapshot> restore(String account, String name, long now) {
+    Optional<Restored> restore(String account, String name, long now) {
         Key key = new Key(account, name);
-        Optional<Taken> taken = key.on(jdbc, LOCK)
+        return key.on(jdbc, LOCK)
                 .query((row, n) -> new Taken(snapshot(row), row.getLong(4)))
-                .optional();
-        if (taken.isPresent()) {
-            empty(account, clocks.service().now());
-            deactivate(key.on(jdbc, DELETE_OTHER_QUEUES));
-            key.on(jdbc, RESTORE_QUEUES).update();
-            key.on(jdbc, RESTORE_TOPICS).update();
-            key.on(jdbc, RESTORE_SUBSCRIPTIONS).update();
-            long shift = now - taken.get().at();
-            copy(copies(key.on(jdbc, RESTORE_GROUPS)), shift, shift - NEVER);
-        }
-        return taken.map(Taken::snapshot);
+                .optional()
+                .map(taken -> new Restored(taken.snapshot(), restore(key, now - taken.at())));
     }
 
-    private void deactivate(StatementSpec deletedQueues) {
-        deletedQueues.query((row, n) -> row.getLong(1)).list().stream().sorted().forEach(active::deactivate);
+    private Set<Long> restore(Key key, long shift) {
+        empty(key.account(), clocks.service().now());
+        ids(key.on(jdbc, DELETE_OTHER_QUEUES)).forEach(active::deactivate);
+        Set<Long> queueIds = ids(key.on(jdbc, RESTORE_QUEUES));
+        key.on(jdbc, RESTORE_TOPICS).update();
+        key.on(jdbc, RESTORE_SUBSCRIPTIONS).update();
+        copy(copies(key.on(jdbc, RESTORE_GROUPS)), shift, shift - NEVER);
+        return queueIds;
+    }
+
+    /** In the order in which queues are locked. */
+    private static Set<Long> ids(StatementSpec queues) {
+        return new TreeSet<>(queues.query((row, n) -> row.getLong(1)).list());
     }
 
     private List<Shard<Copy>> copies(StatementSpec select) {

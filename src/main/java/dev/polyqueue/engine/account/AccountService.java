@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.account;
 
+import dev.polyqueue.engine.account.AccountRepository.Restored;
 import dev.polyqueue.engine.database.ChangeCounter;
 import dev.polyqueue.engine.database.DatabaseTimeouts;
 import dev.polyqueue.engine.database.Transactions;
@@ -11,6 +12,7 @@ import dev.polyqueue.engine.topic.TopicCache;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
@@ -55,7 +57,7 @@ public class AccountService {
     public void delete(String account) {
         List<Queue> before = queues.ofAccount(account);
         repository.delete(account);
-        replaced(before, List.of());
+        replaced(before, List.of(), Set.of());
     }
 
     /**
@@ -64,9 +66,9 @@ public class AccountService {
      */
     public void purge(String account) {
         List<Queue> before = queues.ofAccount(account);
-        repository.purge(account);
+        Set<Long> purged = repository.purge(account);
         deletions.forEach(records -> records.forget(account));
-        replaced(before, queues.ofAccount(account));
+        replaced(before, queues.ofAccount(account), purged);
     }
 
     /** Deletes the messages of an account's topics that are still to be pushed. */
@@ -82,16 +84,17 @@ public class AccountService {
     /** Restores what was kept under a name, any number of times; empty if there is nothing. */
     public Optional<Snapshot> restore(String account, String name) {
         List<Queue> before = queues.ofAccount(account);
-        Optional<Snapshot> restored = repository.restore(account, name, clocks.now(account));
+        Optional<Restored> restored = repository.restore(account, name, clocks.now(account));
         if (restored.isPresent()) {
-            replaced(before, queues.ofAccount(account));
+            replaced(before, queues.ofAccount(account), restored.get().queueIds());
             pendingWork.forEach(work -> work.finish(account)); // its times are those of the snapshot
         }
-        return restored;
+        return restored.map(Restored::snapshot);
     }
 
-    private void replaced(List<Queue> before, List<Queue> after) {
-        after.forEach(active::activate);
+    /** @param changed the IDs of the queues that this transaction has locked. Others were created since, and may have changed again */
+    private void replaced(List<Queue> before, List<Queue> after, Set<Long> changed) {
+        after.stream().filter(queue -> changed.contains(queue.id())).forEach(active::activate);
         changes.raise();
         Transactions.afterCommit(() -> {
             topics.forgetAll();
