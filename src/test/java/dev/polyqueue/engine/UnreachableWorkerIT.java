@@ -4,6 +4,9 @@ import static dev.polyqueue.engine.EngineFixture.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.engine.database.Shard;
+import dev.polyqueue.engine.database.Shards;
+import dev.polyqueue.engine.database.Shards.Results;
 import dev.polyqueue.engine.message.VisibilityWindow;
 import dev.polyqueue.engine.message.maintenance.MessageMaintenanceService;
 import dev.polyqueue.engine.message.search.MessageQueryService;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** What a server does for all queues at once goes on for the other workers of Citus while one cannot be reached. */
 class UnreachableWorkerIT {
@@ -55,6 +59,23 @@ class UnreachableWorkerIT {
 
             await().until(() -> maintenance.removeExpired() == 0 && rows(database, lost) == 0);
         }
+    }
+
+    @Test
+    void aWorkerIsNotLeftOutForAStepOfMaintenanceThatHasTimedOut() {
+        CitusCluster.get();
+        Shards shards = TestServer.shared().bean(Shards.class);
+        JdbcClient jdbc = TestServer.shared().bean(JdbcClient.class);
+
+        Results<Long> failed = shards.maintain(List.of(1L), Long::longValue, shard -> {
+            jdbc.sql("SET LOCAL statement_timeout = 500").update();
+            jdbc.sql("SELECT pg_sleep(60)").query(row -> {});
+            return shard.rows();
+        });
+
+        assertThat(failed.complete()).isFalse();
+        assertThat(shards.poll(List.of(1L), Long::longValue, Shard::rows).values())
+                .containsExactly(1L);
     }
 
     private static Queue queueOn(Node worker, EngineFixture engine, TestDatabase database) {

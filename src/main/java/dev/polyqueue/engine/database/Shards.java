@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -29,8 +30,10 @@ public class Shards {
 
     private static final Logger log = LoggerFactory.getLogger(Shards.class);
 
-    /** A node that has failed is left alone for so many times as long as it took to find that out. */
+    /** A node that has an outage is left alone for so many times as long as it took to find that out. */
     private static final int BACKOFF_FACTOR = 5;
+
+    private static final long MAX_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** For Citus only. All distributed tables are co-located with this one. */
     private static final String LOCATE = """
@@ -114,17 +117,24 @@ public class Shards {
                 if (!distribution.citus()) {
                     throw failure;
                 }
-                long failedAt = System.nanoTime();
-                if (retryAt.put(node.getKey(), failedAt + BACKOFF_FACTOR * (failedAt - startedAt)) == null) {
-                    log.warn(
-                            "Polls and maintenance leave out the Citus worker of group {} until it answers: {}",
-                            node.getKey(),
-                            NestedExceptionUtils.getMostSpecificCause(failure).getMessage());
+                if (Outage.of(failure) != null) { // a slow statement or a lock must not stop the other jobs
+                    backOff(node.getKey(), startedAt, failure);
                 }
                 complete = false;
             }
         }
         return new Results<>(values, complete);
+    }
+
+    private void backOff(int node, long startedAt, StoreUnavailable failure) {
+        long failedAt = System.nanoTime();
+        long pause = Math.min(BACKOFF_FACTOR * (failedAt - startedAt), MAX_BACKOFF_NANOS);
+        if (retryAt.put(node, failedAt + pause) == null) {
+            log.warn(
+                    "Polls and maintenance leave out the Citus worker of group {} until it answers: {}",
+                    node,
+                    NestedExceptionUtils.getMostSpecificCause(failure).getMessage());
+        }
     }
 
     private <R> boolean isKnownDown(List<Placement<R>> node) {
