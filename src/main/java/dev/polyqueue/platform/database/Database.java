@@ -59,8 +59,9 @@ record Database(
     Database at(List<String> hosts) {
         for (String host : hosts) {
             if (!HOST.matcher(host).matches() || Driver.parseURL(JDBC + "//" + host + "/", null) == null) {
+                // Not quoted, because it may be a login, or any part of one that has a comma
                 throw new DatabaseFailure("POLYQUEUE_DATABASE_NODES must be hosts with optional ports, such as "
-                        + "worker-1:5432,worker-2:5432, but contains " + hidden(host) + ".");
+                        + "worker-1:5432,worker-2:5432, but its entry " + (hosts.indexOf(host) + 1) + " is not.");
             }
         }
         String url = JDBC + "//" + String.join(",", hosts) + jdbcUrl.substring(jdbcUrl.indexOf('/', JDBC.length() + 2));

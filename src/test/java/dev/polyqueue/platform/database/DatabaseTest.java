@@ -3,6 +3,7 @@ package dev.polyqueue.platform.database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,6 +35,16 @@ class DatabaseTest {
         assertThatThrownBy(() -> Database.parse("mysql://u:hidden@db/q", null, null))
                 .isInstanceOf(DatabaseFailure.class)
                 .hasMessageContaining("mysql://")
+                .hasMessageNotContaining("hidden");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"worker-1,u:hidden@worker-2", "worker-1,postgres://u:hidden,too@worker-2/q"})
+    void aLoginAmongTheNodesIsRefusedWithoutShowingThePassword(String nodes) {
+        Database database = Database.parse("postgres://db/q", null, null);
+        assertThatThrownBy(() -> database.at(List.of(nodes.split(","))))
+                .isInstanceOf(DatabaseFailure.class)
+                .hasMessageContaining("entry 2")
                 .hasMessageNotContaining("hidden");
     }
 
