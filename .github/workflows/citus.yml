@@ -16,6 +16,8 @@ jobs:
         include:
           - name: conformance
             options: -Dit.test=dev/polyqueue/api/**/conformance/**/*IT failsafe:integration-test@other-sdks
+          - name: plans
+            options: -Dit.test=PlansIT,UnreachableWorkerIT
           - name: faults
             options: -Dit.test=Citus*IT -DlongRuns -Dfaults.minutes=15
     name: ${{ matrix.name }}
