@@ -44,7 +44,11 @@ public class ActiveConsumerGroupRepository {
         this.distribution = distribution;
     }
 
-    /** Lets a queue take messages as it is now, and no longer as it was. Waits for transactions that have locked its consumer groups. */
+    /**
+     * Lets a queue take messages as it is now, and no longer as it was. Waits for transactions that have locked its consumer groups.
+     *
+     * @param queue one whose row this transaction has written, so that nobody can change it meanwhile
+     */
     public void activate(Queue queue) {
         int[] ids = ints(queue.allConsumerGroups(), ConsumerGroup::id);
         deleteOthers(queue.id(), ids);
