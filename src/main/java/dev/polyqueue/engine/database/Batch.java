@@ -20,7 +20,10 @@ public record Batch<J>(List<J> jobs, @Nullable Duration lockTimeout, Function<Pr
         this(jobs, lockTimeout, condition -> List.of());
     }
 
-    /** Adds jobs that have been submitted since it began, as far as there is room. They overtake other waiting jobs of their keys. */
+    /**
+     * Adds waiting jobs, at most as many as fit into a batch of their own. They overtake the other waiting jobs of their keys. A batch
+     * of keys that are set aside admits none.
+     */
     public void admit(Predicate<J> condition) {
         latecomers.apply(condition).forEach(jobs::add);
     }

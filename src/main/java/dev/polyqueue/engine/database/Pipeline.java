@@ -28,6 +28,12 @@ public class Pipeline {
      */
     private static final int MAX_FOLLOWING_BYTES = 32 << 10;
 
+    /**
+     * The driver prepares each statement anew for each combination that it occurs in. Citus gets a statement for each queue of a batch,
+     * so there would be thousands in each session.
+     */
+    private static final int MAX_STATEMENTS = 4;
+
     private record Parsed(ParsedSql named, String positional) {
 
         static Parsed of(String sql) {
@@ -43,7 +49,7 @@ public class Pipeline {
         this.jdbc = jdbc;
     }
 
-    /** Runs the statements in one round trip, unless others than the first are large. */
+    /** Runs the statements in one round trip, unless there are many, or others than the first are large. */
     @SafeVarargs
     public final void run(List<BoundStatement>... statements) {
         List<BoundStatement> roundTrip = new ArrayList<>();
@@ -51,7 +57,7 @@ public class Pipeline {
         for (List<BoundStatement> some : statements) {
             for (BoundStatement statement : some) {
                 following += roundTrip.isEmpty() ? 0 : statement.bytes();
-                if (following > MAX_FOLLOWING_BYTES) {
+                if (following > MAX_FOLLOWING_BYTES || roundTrip.size() == MAX_STATEMENTS) {
                     execute(roundTrip);
                     roundTrip.clear();
                     following = 0;
