@@ -240,7 +240,6 @@ public class MessageTransfer {
             moved.add(message);
             rows.add(NewFifoDelivery.redriven(row, message.destination(), message.newId(), now));
         }
-        messageGroups.lock(rows.stream().map(NewFifoDelivery::group).toList());
         fifo.append(rows);
         return moved;
     }

@@ -33,8 +33,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
 /**
- * The statements that change the messages of FIFO queues, for several queues at once. Their message groups must be locked before, and
- * except after appending be updated afterwards, see {@link MessageGroupRepository}.
+ * The statements that change the messages of FIFO queues, for several queues at once. Their message groups must be locked before.
+ * Appending sets their heads, and after any other change the caller must, see {@link MessageGroupRepository}.
  */
 @Repository
 public class FifoDeliveryRepository {
@@ -190,15 +190,12 @@ public class FifoDeliveryRepository {
         List<NewHead> heads = new ArrayList<>();
         for (NewFifoDelivery row : accepted) {
             Tail tail = locks.tail(row.group());
-            long version = tail.version();
             if (tail.empty()) {
                 // A new row starts above the versions of an earlier one that PostgreSQL may still keep.
-                boolean created = version == 0;
-                heads.add(new NewHead(
-                        row.group(), created ? row.sequence() : version, row.visibleAt(), row.sequence(), 0));
-                version = created ? row.sequence() : version + 1;
+                long version = tail.version() == 0 ? row.sequence() : tail.version();
+                heads.add(new NewHead(row.group(), version, row.visibleAt(), row.sequence(), 0));
             }
-            locks.setTail(row.group(), new Tail(version, row.sequence(), false));
+            locks.setTail(row.group(), new Tail(tail.version(), row.sequence(), false));
             sequences.put(row.id(), row.sequence());
         }
         pipeline.run(

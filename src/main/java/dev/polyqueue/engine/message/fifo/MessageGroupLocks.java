@@ -11,7 +11,7 @@ public final class MessageGroupLocks {
     /**
      * The end of a message group.
      *
-     * @param version that of the group's row, or 0 if it has none
+     * @param version that of the group's row when it was locked, or 0 if it had none
      * @param sequence no later message may get this sequence number, or a lower one
      */
     record Tail(long version, long sequence, boolean empty) {
