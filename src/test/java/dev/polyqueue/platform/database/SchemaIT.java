@@ -136,6 +136,30 @@ class SchemaIT {
     }
 
     @Test
+    void messagesFromBeforeTheDistributionColumnGetTheIdOfTheirQueue() throws SQLException {
+        FluentConfiguration flyway = flyway("db/migration", target).placeholders(Map.of("citus", "false"));
+        flyway.target("5").load().migrate();
+        execute("""
+                INSERT INTO queue VALUES (7, 'SQS', '', '', 'orders', 'STANDARD', 0, 0, 0, 0, 0, NULL, NULL, 'QUEUE', 'NONE', '{}', '{}',
+                                          now(), now(), 3);
+                INSERT INTO consumer_group VALUES (1, 7, 'primary', NULL, true, NULL, NULL, '{}', '{}', now(), now());
+                INSERT INTO discarded_consumer_group VALUES (2, 8, 0);
+                INSERT INTO snapshot VALUES ('', '', 0, 0, '[{"consumer_groups": [{"consumer_group_id": 3, "queue_id": 9}]}]', '[]', 1);
+                INSERT INTO delivery (consumer_group_id, visible_at, id, sent_at) SELECT number, 0, 0, 0 FROM generate_series(1, 3) AS number
+                """);
+
+        flyway.target("latest").load().migrate();
+
+        assertThat(database.jdbc()
+                        .queryForList(
+                                "SELECT queue_id FROM delivery WHERE consumer_group_id > 0 ORDER BY consumer_group_id",
+                                Long.class))
+                .containsExactly(7L, 8L, 9L);
+        assertThat(database.jdbc().queryForMap("SELECT * FROM active_consumer_group WHERE queue_id > 0"))
+                .isEqualTo(Map.of("queue_id", 7L, "queue_version", 3L, "consumer_group_id", 1));
+    }
+
+    @Test
     void serversThatStartTogetherTakeTurns() throws SQLException {
         Executor threads = task -> new Thread(task).start();
         Stream.generate(() -> CompletableFuture.runAsync(() -> migrate("db/schema-test", target), threads))

@@ -1,8 +1,6 @@
 package dev.polyqueue.api.mns.management;
 
 import dev.polyqueue.api.mns.MnsCaller;
-import dev.polyqueue.api.mns.Names;
-import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.queue.DlqPolicy;
 import org.jspecify.annotations.Nullable;
@@ -22,13 +20,7 @@ record DlqPolicyParameter(
      */
     @Nullable
     String target() {
-        if (!Boolean.TRUE.equals(enabled)) {
-            return null;
-        }
-        if (deadLetterTargetQueue == null) {
-            throw MnsErrors.invalidArgument("A DlqPolicy that is enabled needs a DeadLetterTargetQueue");
-        }
-        return Names.checkQueue(deadLetterTargetQueue);
+        return new DlqPolicy(Boolean.TRUE.equals(enabled), deadLetterTargetQueue, maxReceiveCount).checkedTarget();
     }
 
     /** @throws MnsException if the policy would be a way around the caller's rights to its target */
