@@ -50,7 +50,15 @@ final class Backlog {
     static Backlog inFlight(int messages) {
         return new Backlog(
                 messages,
-                Map.of("visible_at", FOUR_HOURS_LATER, "bucket", "-1", "receive_count", "1", "first_received_at", "sent_at"),
+                Map.of(
+                        "visible_at",
+                        FOUR_HOURS_LATER,
+                        "bucket",
+                        "-1",
+                        "receive_count",
+                        "1",
+                        "first_received_at",
+                        "sent_at"),
                 false);
     }
 
@@ -74,7 +82,8 @@ final class Backlog {
             List<String> values = new ArrayList<>();
             String ofQueue;
             long id;
-            try (ResultSet row = sql.executeQuery("SELECT * FROM delivery WHERE body = '" + original.body() + "' LIMIT 1")) {
+            try (ResultSet row =
+                    sql.executeQuery("SELECT * FROM delivery WHERE body = '" + original.body() + "' LIMIT 1")) {
                 row.next();
                 ofQueue = "consumer_group_id = " + row.getInt("consumer_group_id");
                 id = row.getLong("id");
@@ -82,8 +91,9 @@ final class Backlog {
                     values.add(value(row.getMetaData().getColumnName(column)));
                 }
             }
-            String copy = "INSERT INTO delivery SELECT %s FROM delivery, generate_series(?, ?) AS i WHERE %s AND id = %d"
-                    .formatted(String.join(", ", values), ofQueue, id);
+            String copy =
+                    "INSERT INTO delivery SELECT %s FROM delivery, generate_series(?, ?) AS i WHERE %s AND id = %d"
+                            .formatted(String.join(", ", values), ofQueue, id);
             IntStream.range(0, messages / ROWS_PER_INSERT)
                     .parallel()
                     .forEach(part -> insert(database, copy, part * ROWS_PER_INSERT));

@@ -45,7 +45,11 @@ public final class Benchmark implements Callable<Integer> {
     @Option(names = "--cases", split = ",", paramLabel = "NAME", description = "Only these cases")
     private List<Case> cases = new ArrayList<>(Case.DEFAULT);
 
-    @Option(names = "--contenders", split = ",", paramLabel = "NAME", description = "By default all, or none beside --add")
+    @Option(
+            names = "--contenders",
+            split = ",",
+            paramLabel = "NAME",
+            description = "By default all, or none beside --add")
     private List<Contender> chosen = new ArrayList<>();
 
     @ArgGroup(exclusive = false, multiplicity = "0..*", heading = "To add a contender, any number of times:%n")
@@ -78,14 +82,16 @@ public final class Benchmark implements Callable<Integer> {
         List<Contender> contenders = new ArrayList<>(chosen.isEmpty() && added.isEmpty() ? BUILT_IN : chosen);
         contenders.addAll(added);
         contenders.removeIf(contender -> cases.stream().noneMatch(contender::runs));
-        if (contenders.isEmpty() || contenders.stream().map(Contender::name).distinct().count() < contenders.size()) {
+        if (contenders.isEmpty()
+                || contenders.stream().map(Contender::name).distinct().count() < contenders.size()) {
             throw new IllegalArgumentException("The cases need contenders that can run them, with different names");
         }
         Map<Contender, Deployment> deployments = new LinkedHashMap<>();
         for (Contender contender : contenders) {
             deployments.put(contender, new Deployment(out.resolve("contenders").resolve(contender.name())));
         }
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> deployments.values().forEach(Deployment::stop)));
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(() -> deployments.values().forEach(Deployment::stop)));
         for (Contender contender : contenders) {
             log("Starting " + contender.name());
             contender.start(deployments.get(contender));
@@ -119,7 +125,8 @@ public final class Benchmark implements Callable<Integer> {
         Files.writeString(out.resolve("results.md"), markdown);
         Files.writeString(out.resolve("results.csv"), Report.csv(results));
         List<String> names = charted.stream().map(Contender::name).toList();
-        Files.writeString(out.resolve("results.svg"), Chart.svg(results, names.isEmpty() ? results.contenders() : names));
+        Files.writeString(
+                out.resolve("results.svg"), Chart.svg(results, names.isEmpty() ? results.contenders() : names));
         System.out.println(markdown);
         log("Wrote results.md, results.csv and results.svg to " + out);
     }

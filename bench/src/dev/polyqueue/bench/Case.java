@@ -45,9 +45,17 @@ record Case(String name, String title, Unit unit, Kind kind, Setup setup) {
                     on -> new WakeUp(Queues.create(on, SQS, 1))),
             rate("queues", "1,000 queues", Kind.SQS, cycle(SQS, 1000, 1)),
             rate("oci", "OCI Queue", Kind.POLYQUEUE, cycle(OCI, 1, 1)),
-            rate("oci-groups", "OCI Queue, deliveries to 10 consumer groups", Kind.POLYQUEUE, cycle(new OciApi(10), 1, 1)),
+            rate(
+                    "oci-groups",
+                    "OCI Queue, deliveries to 10 consumer groups",
+                    Kind.POLYQUEUE,
+                    cycle(new OciApi(10), 1, 1)),
             rate("mns", "MNS", Kind.POLYQUEUE, cycle(new MnsApi(), 1, 1)),
-            backlog("snapshot", "A million deleted under an old snapshot", SQS, () -> Backlog.deletedUnderSnapshot(MILLION)),
+            backlog(
+                    "snapshot",
+                    "A million deleted under an old snapshot",
+                    SQS,
+                    () -> Backlog.deletedUnderSnapshot(MILLION)),
             backlog(
                     "oci-snapshot",
                     "OCI Queue, a million deleted under an old snapshot",

@@ -51,7 +51,10 @@ final class Chart {
         StringBuilder content = new StringBuilder();
         for (int i = 0; i < panels.size(); i++) {
             content.append("<g transform=\"translate(%d %d)\">\n%s</g>\n"
-                    .formatted(MARGIN + i % COLUMNS * PANEL_WIDTH, MARGIN + i / COLUMNS * panelHeight, draw(panels.get(i))));
+                    .formatted(
+                            MARGIN + i % COLUMNS * PANEL_WIDTH,
+                            MARGIN + i / COLUMNS * panelHeight,
+                            draw(panels.get(i))));
         }
         int rows = (panels.size() + COLUMNS - 1) / COLUMNS;
         return DOCUMENT.formatted(MARGIN + COLUMNS * PANEL_WIDTH, MARGIN + rows * panelHeight, content);
@@ -86,7 +89,8 @@ final class Chart {
     }
 
     private static String draw(Panel panel) {
-        double scale = BAR_WIDTH / panel.bars.stream().mapToDouble(Bar::max).max().orElseThrow();
+        double scale =
+                BAR_WIDTH / panel.bars.stream().mapToDouble(Bar::max).max().orElseThrow();
         StringBuilder svg = new StringBuilder("""
                 <text class="title" y="14">%s</text>
                 <text class="legend" y="32">%s</text>
@@ -99,14 +103,14 @@ final class Chart {
                     <line x1="%.1f" x2="%.1f" y1="8.5" y2="8.5"/>\
                     <text x="%7$.1f" dx="6" y="13">%s</text></g>
                     """.formatted(
-                    LABEL_WIDTH,
-                    y,
-                    bar.contender,
-                    bar.contender.startsWith(Benchmark.PEER) ? "peer" : "own",
-                    bar.value * scale,
-                    bar.min * scale,
-                    bar.max * scale,
-                    panel.unit.format(bar.value)));
+                            LABEL_WIDTH,
+                            y,
+                            bar.contender,
+                            bar.contender.startsWith(Benchmark.PEER) ? "peer" : "own",
+                            bar.value * scale,
+                            bar.min * scale,
+                            bar.max * scale,
+                            panel.unit.format(bar.value)));
             y += ROW_HEIGHT;
         }
         return svg.toString();

@@ -47,7 +47,8 @@ record Database(String url) {
         try (Connection connection = connect();
                 Statement sql = connection.createStatement()) {
             List<Long> pids = numbers(sql, "SELECT pg_backend_pid()");
-            if (!numbers(sql, "SELECT oid FROM pg_extension WHERE extname = 'citus'").isEmpty()) {
+            if (!numbers(sql, "SELECT oid FROM pg_extension WHERE extname = 'citus'")
+                    .isEmpty()) {
                 pids.addAll(numbers(sql, "SELECT result FROM run_command_on_workers($$" + CHECKPOINTER + "$$)"));
             }
             return pids.stream()

@@ -25,7 +25,8 @@ record ElasticMq(String name, boolean persistent) implements Contender {
                             "-Drest-stats.enabled=false"));
                     if (persistent) {
                         arguments.add("-Dmessages-storage.enabled=true");
-                        arguments.add("-Dmessages-storage.uri=jdbc:h2:" + deployment.data().resolve("messages"));
+                        arguments.add("-Dmessages-storage.uri=jdbc:h2:"
+                                + deployment.data().resolve("messages"));
                     }
                     arguments.addAll(List.of("-cp", LIBRARIES + "/*", "org.elasticmq.server.Main"));
                     return arguments;

@@ -76,6 +76,7 @@ final class MnsApi implements Api {
     }
 
     private static String[] texts(Response response, String element) {
-        return StringUtils.substringsBetween(response.requireSuccess().body(), "<" + element + ">", "</" + element + ">");
+        return StringUtils.substringsBetween(
+                response.requireSuccess().body(), "<" + element + ">", "</" + element + ">");
     }
 }

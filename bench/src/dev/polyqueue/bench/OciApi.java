@@ -3,7 +3,6 @@ package dev.polyqueue.bench;
 import static java.util.stream.Collectors.joining;
 
 import java.util.List;
-import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -19,14 +18,16 @@ record OciApi(int consumerGroups) implements Api {
     public Queue createQueue(Client client, String name) {
         String capabilities = consumerGroups > 1 ? ",\"capabilities\":[{\"type\":\"CONSUMER_GROUPS\"}]" : "";
         client.call(request("POST", "/queues", """
-                {"displayName":"%s","compartmentId":"%s","visibilityInSeconds":%d%s}""".formatted(
-                name, COMPARTMENT, VISIBILITY_SECONDS, capabilities)));
-        String id = ids(client, "/queues?compartmentId=" + COMPARTMENT + "&displayName=" + name).get(0);
+                {"displayName":"%s","compartmentId":"%s","visibilityInSeconds":%d%s}""".formatted(name, COMPARTMENT, VISIBILITY_SECONDS, capabilities)));
+        String id = ids(client, "/queues?compartmentId=" + COMPARTMENT + "&displayName=" + name)
+                .get(0);
         for (int i = 1; i < consumerGroups; i++) {
             client.call(request("POST", "/consumerGroups", """
                     {"displayName":"group-%d","queueId":"%s"}""".formatted(i, id)));
         }
-        return consumerGroups == 1 ? new Queue(id) : new Queue(id, ids(client, "/consumerGroups?limit=100&queueId=" + id));
+        return consumerGroups == 1
+                ? new Queue(id)
+                : new Queue(id, ids(client, "/consumerGroups?limit=100&queueId=" + id));
     }
 
     @Override

@@ -15,7 +15,11 @@ final class Polyqueue implements Contender {
 
     private static final Request READINESS = new Request("GET", "/actuator/health/readiness", "", "");
 
-    @Option(names = "--add", required = true, paramLabel = "NAME", description = "A Polyqueue as the next options describe it")
+    @Option(
+            names = "--add",
+            required = true,
+            paramLabel = "NAME",
+            description = "A Polyqueue as the next options describe it")
     private String name;
 
     @Option(names = "--jar", paramLabel = "FILE", description = "Another build than target/polyqueue.jar")
@@ -27,10 +31,16 @@ final class Polyqueue implements Contender {
     @Option(names = "--servers", paramLabel = "N", description = "How many servers share the database")
     private int servers = 1;
 
-    @Option(names = "--delay", paramLabel = "MS", description = "Milliseconds to add to each round trip to the database")
+    @Option(
+            names = "--delay",
+            paramLabel = "MS",
+            description = "Milliseconds to add to each round trip to the database")
     private int delayMillis;
 
-    @Option(names = "--with", paramLabel = "OPTION", description = "Such as --with=-Xmx1g or --with=--polyqueue.console=off")
+    @Option(
+            names = "--with",
+            paramLabel = "OPTION",
+            description = "Such as --with=-Xmx1g or --with=--polyqueue.console=off")
     private List<String> options = new ArrayList<>();
 
     @ArgGroup(exclusive = false)
@@ -40,7 +50,11 @@ final class Polyqueue implements Contender {
 
     static final class Running {
 
-        @Option(names = "--url", required = true, paramLabel = "URL", description = "A server on this machine that is running already")
+        @Option(
+                names = "--url",
+                required = true,
+                paramLabel = "URL",
+                description = "A server on this machine that is running already")
         private URI url;
 
         @Option(names = "--pid", required = true, paramLabel = "PID", description = "Its process")
@@ -102,7 +116,11 @@ final class Polyqueue implements Contender {
                     List<String> arguments = new ArrayList<>();
                     options.stream().filter(option -> !option.startsWith("--")).forEach(arguments::add);
                     arguments.addAll(List.of(
-                            "-jar", jar.toString(), "--server.address=127.0.0.1", "--polyqueue.port=" + port, database));
+                            "-jar",
+                            jar.toString(),
+                            "--server.address=127.0.0.1",
+                            "--polyqueue.port=" + port,
+                            database));
                     options.stream().filter(option -> option.startsWith("--")).forEach(arguments::add);
                     return arguments;
                 },

@@ -28,7 +28,10 @@ final class Procfs {
     static double machineSeconds() {
         String[] total = read("stat").lines().findFirst().orElseThrow().split(" +");
         // user, nice, system, irq, softirq, steal
-        return IntStream.of(1, 2, 3, 6, 7, 8).mapToLong(i -> Long.parseLong(total[i])).sum() / TICKS_PER_SECOND;
+        return IntStream.of(1, 2, 3, 6, 7, 8)
+                        .mapToLong(i -> Long.parseLong(total[i]))
+                        .sum()
+                / TICKS_PER_SECOND;
     }
 
     /** The proportional set size, in which memory that processes share counts once. */

@@ -33,32 +33,37 @@ final class Report {
     static String csv(Results results) {
         StringBuilder csv = new StringBuilder(
                 "case,contender,unit,value,p99,messages,seconds,server_cpu_s,database_cpu_s,generator_cpu_s,others_cpu_s\n");
-        results.byCase().forEach((measured, byContender) -> byContender.forEach((contender, series) -> {
-            for (Measurement one : series.repetitions()) {
-                Usage usage = one.usage();
-                csv.append("%s,%s,%s,%.3f,%.3f,%d,%.3f,%.2f,%.2f,%.2f,%.2f\n"
-                        .formatted(
-                                measured.name(),
-                                contender,
-                                measured.unit(),
-                                one.value(),
-                                one.p99(),
-                                one.messages(),
-                                usage.elapsed(),
-                                usage.server(),
-                                usage.database(),
-                                usage.generator(),
-                                usage.others())
-                        .replace("NaN", ""));
-            }
-        }));
+        results.byCase()
+                .forEach((measured, byContender) -> byContender.forEach((contender, series) -> {
+                    for (Measurement one : series.repetitions()) {
+                        Usage usage = one.usage();
+                        csv.append("%s,%s,%s,%.3f,%.3f,%d,%.3f,%.2f,%.2f,%.2f,%.2f\n"
+                                .formatted(
+                                        measured.name(),
+                                        contender,
+                                        measured.unit(),
+                                        one.value(),
+                                        one.p99(),
+                                        one.messages(),
+                                        usage.elapsed(),
+                                        usage.server(),
+                                        usage.database(),
+                                        usage.generator(),
+                                        usage.others())
+                                .replace("NaN", ""));
+                    }
+                }));
         return csv.toString();
     }
 
     private void medians() {
-        text.append("\n## Medians\n\nIn parentheses is the ratio to `").append(base).append("`.\n\n");
+        text.append("\n## Medians\n\nIn parentheses is the ratio to `")
+                .append(base)
+                .append("`.\n\n");
         head(Stream.concat(Stream.of("Case"), contenders.stream()).toArray(String[]::new));
-        results.byCase().forEach((measured, series) -> compare(measured.title(), measured.unit(), series, Results.Series::median));
+        results.byCase()
+                .forEach((measured, series) ->
+                        compare(measured.title(), measured.unit(), series, Results.Series::median));
         if (!results.memoryAfterLoad().isEmpty()) {
             compare("Memory after load", Unit.MEBIBYTES, results.memoryAfterLoad(), Memory::total);
         }
@@ -73,7 +78,8 @@ final class Report {
             }
             double value = figure.apply(byContender.get(contender));
             boolean ratio = !contender.equals(base) && byContender.containsKey(base);
-            cells.add(unit.format(value) + (ratio ? " (%.2f)".formatted(value / figure.apply(byContender.get(base))) : ""));
+            cells.add(unit.format(value)
+                    + (ratio ? " (%.2f)".formatted(value / figure.apply(byContender.get(base))) : ""));
         }
         row(cells.toArray(String[]::new));
     }
@@ -87,20 +93,21 @@ final class Report {
 
                 """);
         head("Case", "Contender", "Median", "Range", "p99", "Server", "Database", "Generator", "Others");
-        results.byCase().forEach((measured, byContender) -> byContender.forEach((contender, series) -> {
-            Unit unit = measured.unit();
-            double p99 = series.median(Measurement::p99);
-            row(
-                    measured.name(),
-                    contender,
-                    unit.format(series.median()),
-                    unit.format(series.min()) + " to " + unit.format(series.max()),
-                    Double.isNaN(p99) ? "" : unit.format(p99),
-                    "%,.0f".formatted(series.median(Measurement::serverMicros)),
-                    "%,.0f".formatted(series.median(Measurement::databaseMicros)),
-                    "%.0f %%".formatted(series.median(Measurement::generatorPercent)),
-                    "%.0f %%".formatted(series.median(Measurement::othersPercent)));
-        }));
+        results.byCase()
+                .forEach((measured, byContender) -> byContender.forEach((contender, series) -> {
+                    Unit unit = measured.unit();
+                    double p99 = series.median(Measurement::p99);
+                    row(
+                            measured.name(),
+                            contender,
+                            unit.format(series.median()),
+                            unit.format(series.min()) + " to " + unit.format(series.max()),
+                            Double.isNaN(p99) ? "" : unit.format(p99),
+                            "%,.0f".formatted(series.median(Measurement::serverMicros)),
+                            "%,.0f".formatted(series.median(Measurement::databaseMicros)),
+                            "%.0f %%".formatted(series.median(Measurement::generatorPercent)),
+                            "%.0f %%".formatted(series.median(Measurement::othersPercent)));
+                }));
     }
 
     private void memory() {

@@ -54,7 +54,8 @@ record Schedule(Map<Contender, Deployment> contenders, Timing timing, Results re
             for (Contender contender : contenders.keySet()) {
                 if (contender.runs(next)) {
                     Deployment deployment = contenders.get(contender);
-                    entries.add(new Entry(next, contender, deployment, next.setup().on(deployment)));
+                    entries.add(
+                            new Entry(next, contender, deployment, next.setup().on(deployment)));
                 }
             }
         }
@@ -64,7 +65,9 @@ record Schedule(Map<Contender, Deployment> contenders, Timing timing, Results re
     /** Gives each contender the machine for that long, for its cases in turn. */
     private void warmUp(List<Entry> entries, Duration duration) {
         for (Contender contender : contenders.keySet()) {
-            List<Entry> own = entries.stream().filter(entry -> entry.contender == contender).toList();
+            List<Entry> own = entries.stream()
+                    .filter(entry -> entry.contender == contender)
+                    .toList();
             if (own.isEmpty() || duration.isZero()) {
                 continue;
             }
@@ -126,7 +129,8 @@ record Schedule(Map<Contender, Deployment> contenders, Timing timing, Results re
 
     private static IllegalStateException failure(Entry entry, Exception cause) {
         return new IllegalStateException(
-                "%s has failed in the case %s: %s".formatted(entry.contender.name(), entry.measured.name(), cause.getMessage()),
+                "%s has failed in the case %s: %s"
+                        .formatted(entry.contender.name(), entry.measured.name(), cause.getMessage()),
                 cause);
     }
 }

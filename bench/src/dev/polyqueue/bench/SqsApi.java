@@ -23,15 +23,18 @@ record SqsApi(boolean fifo) implements Api {
             Authorization: AWS4-HMAC-SHA256 Credential=test/%1$.8s/us-east-1/sqs/aws4_request, \
             SignedHeaders=content-type;host;x-amz-date;x-amz-target, Signature=%2$s\r
             """.formatted(
-            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").format(ZonedDateTime.now(ZoneOffset.UTC)),
-            "0".repeat(64));
+                    DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").format(ZonedDateTime.now(ZoneOffset.UTC)),
+                    "0".repeat(64));
 
     @Override
     public Queue createQueue(Client client, String name) {
-        String body = """
-                {"QueueName":"%s","Attributes":{"VisibilityTimeout":"%d"%s}}""".formatted(
-                fifo ? name + ".fifo" : name, VISIBILITY_SECONDS, fifo ? ",\"FifoQueue\":\"true\"" : "");
-        return new Queue(client.call(request("CreateQueue", body)).json().required("QueueUrl").asString());
+        String body =
+                """
+                {"QueueName":"%s","Attributes":{"VisibilityTimeout":"%d"%s}}""".formatted(fifo ? name + ".fifo" : name, VISIBILITY_SECONDS, fifo ? ",\"FifoQueue\":\"true\"" : "");
+        return new Queue(client.call(request("CreateQueue", body))
+                .json()
+                .required("QueueUrl")
+                .asString());
     }
 
     @Override

@@ -9,13 +9,19 @@ final class Timing {
     @Option(names = "--warm-up", paramLabel = "SECONDS", description = "For each server (${DEFAULT-VALUE})")
     private int warmUp = 60;
 
-    @Option(names = "--repetitions", paramLabel = "N", description = "Of each case on each contender (${DEFAULT-VALUE})")
+    @Option(
+            names = "--repetitions",
+            paramLabel = "N",
+            description = "Of each case on each contender (${DEFAULT-VALUE})")
     private int repetitions = 3;
 
     @Option(names = "--seconds", paramLabel = "SECONDS", description = "Of one repetition (${DEFAULT-VALUE})")
     private int seconds = 3;
 
-    @Option(names = "--rest", paramLabel = "SECONDS", description = "Before memory after load is read (${DEFAULT-VALUE})")
+    @Option(
+            names = "--rest",
+            paramLabel = "SECONDS",
+            description = "Before memory after load is read (${DEFAULT-VALUE})")
     private int rest = 30;
 
     Duration warmUp() {

@@ -41,7 +41,8 @@ final class WakeUp implements Workload {
             millis.clear();
             Usage before = queues.deployment().usage();
             sendFor(client, duration);
-            Measurement measurement = Measurement.ofLatency(queues.deployment().usage().minus(before), millis);
+            Measurement measurement =
+                    Measurement.ofLatency(queues.deployment().usage().minus(before), millis);
             // a poll that is merely abandoned could take a message of the next repetition
             polling = false;
             for (int i = 0; i < CONSUMERS; i++) {

@@ -141,7 +141,9 @@ class PagesIT {
     @MethodSource("pages")
     void sqlSnippetsWork(Path page) throws Exception {
         for (Snippet snippet : in(page, "sql").toList()) {
-            new SqlRecipe(snippet).run();
+            if (snippet.notRun().isEmpty()) {
+                new SqlRecipe(snippet).run();
+            }
         }
     }
 

@@ -1,10 +1,10 @@
 package dev.polyqueue.engine;
 
-import dev.polyqueue.engine.message.ClaimBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.engine.database.TransactionExecutor;
 import dev.polyqueue.engine.message.Attributes;
+import dev.polyqueue.engine.message.ClaimBudget;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
 import dev.polyqueue.engine.message.NewMessage;
@@ -230,7 +230,9 @@ class FairQueueCostIT {
                 .submit(() -> {
                     long[] before = read();
                     long start = System.nanoTime();
-                    ClaimResult result = server.bean(StandardMessages.class).claim(List.of(request), server.bean(Clocks.class).times(), new ClaimBudget(Long.MAX_VALUE)).get(0);
+                    ClaimResult result = server.bean(StandardMessages.class)
+                            .claim(List.of(request), server.bean(Clocks.class).times(), new ClaimBudget(Long.MAX_VALUE))
+                            .get(0);
                     long micros = (System.nanoTime() - start) / 1_000;
                     long[] after = read();
                     return new Cost(

@@ -107,7 +107,9 @@ class LateCommitIT {
                 created = engine.standard();
             }
             afterReadingQueues.awaitHit();
-            changed = engine.queues.change(created.key(), definition -> definition).orElseThrow();
+            changed = engine.queues
+                    .change(created.key(), definition -> definition)
+                    .orElseThrow();
         }
         EngineFixture.get(purged);
 

@@ -318,8 +318,8 @@ class MoveTaskIT {
 
     private static boolean lock(Connection connection, Queue queue, String option) throws SQLException {
         try (Statement select = connection.createStatement();
-                ResultSet locked = select.executeQuery("SELECT 1 FROM fifo_message_group WHERE queue_id = "
-                        + queue.id() + " FOR UPDATE " + option)) {
+                ResultSet locked = select.executeQuery(
+                        "SELECT 1 FROM fifo_message_group WHERE queue_id = " + queue.id() + " FOR UPDATE " + option)) {
             return locked.next();
         }
     }

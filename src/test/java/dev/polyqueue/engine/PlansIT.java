@@ -85,8 +85,7 @@ class PlansIT {
             Map.entry(
                     "DeliveryRepository.LOCK_VISIBLE",
                     List.of("delivery_pkey", "consumer_group_id = bucket = ROW(visible_at, id) >=")),
-            Map.entry(
-                    "DeliveryRepository.VISIBLE_CHANNELS", List.of("delivery_pkey", "consumer_group_id = bucket >")),
+            Map.entry("DeliveryRepository.VISIBLE_CHANNELS", List.of("delivery_pkey", "consumer_group_id = bucket >")),
             Map.entry(
                     "MessageQueryRepository.COUNT_IN_FLIGHT",
                     List.of("delivery_pkey", "consumer_group_id = bucket = visible_at >")),

@@ -84,7 +84,8 @@ class SharedCommitIT {
             assertThat(bodies(got)).containsExactly(queue.key().name());
             assertThat(server.database()
                             .jdbc()
-                            .queryForObject("SELECT visible_at FROM delivery WHERE queue_id = ?", Long.class, queue.id()))
+                            .queryForObject(
+                                    "SELECT visible_at FROM delivery WHERE queue_id = ?", Long.class, queue.id()))
                     .isEqualTo(receipt.visibleAt())
                     .isEqualTo(receipt.receivedAt() + 60_000L * (i + 1));
         }
@@ -101,6 +102,8 @@ class SharedCommitIT {
         return server.database()
                 .jdbc()
                 .queryForObject(
-                        "SELECT count(DISTINCT xmin::text) FROM delivery WHERE queue_id = ?", Integer.class, queue.id());
+                        "SELECT count(DISTINCT xmin::text) FROM delivery WHERE queue_id = ?",
+                        Integer.class,
+                        queue.id());
     }
 }

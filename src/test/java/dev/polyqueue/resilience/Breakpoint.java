@@ -38,7 +38,11 @@ public final class Breakpoint implements AutoCloseable {
     public int awaitHit() {
         return await("a transaction at the breakpoint")
                 .pollInterval(Duration.ofMillis(20))
-                .until(() -> locks.stream().flatMap(lock -> lock.waiter().stream()).findAny(), Optional::isPresent)
+                .until(
+                        () -> locks.stream()
+                                .flatMap(lock -> lock.waiter().stream())
+                                .findAny(),
+                        Optional::isPresent)
                 .orElseThrow();
     }
 

@@ -99,35 +99,43 @@ class CitusSetupIT {
             List<SqsQueue> queues = IntStream.range(0, 8)
                     .mapToObj(i -> node.createQueue(i % 2 == 0 ? SqsQueue.STANDARD : SqsQueue.FIFO))
                     .toList();
-            queues.forEach(queue -> assertThat(queue.send("kept").receiveOne().body()).isEqualTo("kept"));
+            queues.forEach(
+                    queue -> assertThat(queue.send("kept").receiveOne().body()).isEqualTo("kept"));
 
             assertThat(settingsOnAShard(node.server()))
                     .containsEntry("synchronous_commit", "on")
                     .containsEntry("enable_indexscan", "on")
                     .containsEntry("lock_timeout", "300ms")
-                    .containsEntry("port", Integer.toString(citus.workerOf(admin, queues.get(0).name()).port()));
+                    .containsEntry(
+                            "port",
+                            Integer.toString(
+                                    citus.workerOf(admin, queues.get(0).name()).port()));
             assertThat(node.admin().metrics()).contains("hikaricp_connections_max{pool=\"polyqueue-nodes\"}");
             Long rows = admin.jdbc().queryForObject("SELECT count(*) FROM fifo_delivery", Long.class);
             await("the statistics of the workers")
                     .untilAsserted(() -> assertThat(node.admin().get("/server").get("tables"))
                             .filteredOn(table -> table.get("name").asString().equals("fifo_delivery"))
                             .singleElement()
-                            .satisfies(table -> assertThat(table.get("live").asLong()).isEqualTo(rows)));
+                            .satisfies(table ->
+                                    assertThat(table.get("live").asLong()).isEqualTo(rows)));
         }
     }
 
     /** Citus evaluates a function where the row is, if it takes one of its columns. */
     private static Map<String, Object> settingsOnAShard(TestServer server) {
         JdbcClient jdbc = server.bean(JdbcClient.class);
-        return server.bean(Transactions.class).call(() -> jdbc.sql("""
+        return server.bean(Transactions.class)
+                .call(() -> jdbc.sql("""
                         SELECT current_setting('synchronous_commit' || here) AS synchronous_commit,
                           current_setting('enable_indexscan' || here) AS enable_indexscan,
                           current_setting('lock_timeout' || here) AS lock_timeout, current_setting('port' || here) AS port
                         FROM active_consumer_group, left(queue_id::text, 0) AS here WHERE queue_id = ? LIMIT 1
                         """)
-                .param(jdbc.sql("SELECT min(id) FROM queue").query(Long.class).single())
-                .query()
-                .singleRow());
+                        .param(jdbc.sql("SELECT min(id) FROM queue")
+                                .query(Long.class)
+                                .single())
+                        .query()
+                        .singleRow());
     }
 
     @Test
@@ -140,11 +148,12 @@ class CitusSetupIT {
             String change = "UPDATE active_consumer_group SET queue_version = 0 WHERE queue_id = 0";
             holder.setAutoCommit(false);
             Sql.run(holder, change);
-            CompletableFuture<Integer> changed = Background.call(() -> JdbcClient.create(
-                            new SingleConnectionDataSource(waiting, true))
-                    .sql(change)
-                    .update());
-            Sql.awaitBackend(database, "query = '" + change + "' AND state = 'active' AND query_start < now() - interval '4s'");
+            CompletableFuture<Integer> changed =
+                    Background.call(() -> JdbcClient.create(new SingleConnectionDataSource(waiting, true))
+                            .sql(change)
+                            .update());
+            Sql.awaitBackend(
+                    database, "query = '" + change + "' AND state = 'active' AND query_start < now() - interval '4s'");
             frozen.setAutoCommit(false);
             String pid = Sql.run(frozen, "SELECT pg_backend_pid()").get(0);
 
@@ -169,7 +178,10 @@ class CitusSetupIT {
 
         citus.install(database, List.of(member));
         assertRefused(citus.on(member, database.name()), nodes(List.of()), "is a Citus worker");
-        assertRefused(database, nodes(List.of(member, stranger)), stranger.address() + " of POLYQUEUE_DATABASE_NODES refuses");
+        assertRefused(
+                database,
+                nodes(List.of(member, stranger)),
+                stranger.address() + " of POLYQUEUE_DATABASE_NODES refuses");
 
         Sql.run(citus.on(stranger, "postgres"), "CREATE DATABASE " + database.name());
         assertRefused(database, nodes(List.of(member, stranger)), "is not in the Citus cluster");

@@ -83,8 +83,9 @@ class CitusWorkerIT {
     @BeforeEach
     void awaitRecovery() {
         await("all workers to store messages").until(() -> server.admin().metric("polyqueue_database_available") == 1);
-        citus.workers().forEach(worker -> await("prepared transactions to end")
-                .until(() -> Sql.run(on(worker), PREPARED).isEmpty()));
+        citus.workers()
+                .forEach(worker -> await("prepared transactions to end")
+                        .until(() -> Sql.run(on(worker), PREPARED).isEmpty()));
     }
 
     @ParameterizedTest
@@ -119,7 +120,8 @@ class CitusWorkerIT {
                         .contains("A Citus worker cannot be reached");
             }
 
-            await("the worker to be used again").until(() -> direct.admin().metric("polyqueue_database_available") == 1);
+            await("the worker to be used again")
+                    .until(() -> direct.admin().metric("polyqueue_database_available") == 1);
             assertThat(Clients.receiveAfterOutage(direct.sqs(), lost.url(), 600, 1))
                     .extracting(Message::body)
                     .containsExactly("before");
@@ -138,7 +140,8 @@ class CitusWorkerIT {
         long copies = victim == Victim.PREPARED ? 1 : 0;
         assertThat(acknowledged).isFalse();
         await().ignoreException(ServiceException.class)
-                .untilAsserted(() -> assertThat(List.of(one.counts().get(0), other.counts().get(0)))
+                .untilAsserted(() -> assertThat(
+                                List.of(one.counts().get(0), other.counts().get(0)))
                         .containsOnly(copies));
     }
 
@@ -172,7 +175,8 @@ class CitusWorkerIT {
                         .listMessageMoveTasks(list -> list.sourceArn(deadLetters.arn()))
                         .results())
                 .singleElement()
-                .satisfies(task -> assertThat(task.approximateNumberOfMessagesMoved()).isOne()));
+                .satisfies(task ->
+                        assertThat(task.approximateNumberOfMessagesMoved()).isOne()));
     }
 
     /** In one phase, the worker would commit the new version of a queue that the coordinator has forgotten. */
@@ -185,7 +189,8 @@ class CitusWorkerIT {
             Sql.awaitBackend(on(second), "wait_event = 'advisory'");
             HaltedNode.kill(database).close();
         }
-        await().ignoreExceptions().until(() -> Sql.backends(on(second), "wait_event = 'advisory'").isEmpty());
+        await().ignoreExceptions()
+                .until(() -> Sql.backends(on(second), "wait_event = 'advisory'").isEmpty());
         awaitRecovery();
 
         assertThat(Sql.run(database, """

@@ -1,6 +1,5 @@
 package dev.polyqueue.testing;
 
-import dev.polyqueue.engine.message.WriteListener;
 import dev.polyqueue.engine.EngineException.StoreUnavailable;
 import dev.polyqueue.engine.message.Attempt;
 import dev.polyqueue.engine.message.Browse;
@@ -23,6 +22,7 @@ import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.message.VisibilityWindow;
+import dev.polyqueue.engine.message.WriteListener;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clock;

@@ -31,10 +31,11 @@ public record TestDatabase(String name, String url, String user, String password
 
     /** Whether a transaction waits for a lock where the messages are. */
     public boolean hasLockWaiter() {
-        return messageNodes().stream().anyMatch(node -> Boolean.TRUE.equals(node.jdbc()
-                .queryForObject(
-                        "SELECT EXISTS (SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock')",
-                        Boolean.class)));
+        return messageNodes().stream()
+                .anyMatch(node -> Boolean.TRUE.equals(node.jdbc()
+                        .queryForObject(
+                                "SELECT EXISTS (SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock')",
+                                Boolean.class)));
     }
 
     /** Runs statements that create triggers, which Citus allows on its tables only on request. */

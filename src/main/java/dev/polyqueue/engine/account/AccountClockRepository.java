@@ -26,7 +26,8 @@ class AccountClockRepository {
     private static final String REMOVE =
             "DELETE FROM account_clock WHERE account = :account RETURNING account, lead_ms, frozen_at";
 
-    // A deadline keeps the time that was left, and one that had passed stays passed. The time of a delivery is part of its key, so
+    // A deadline keeps the time that was left, and one that had passed stays passed. The time of a delivery is part of
+    // its key, so
     // moved_delivery tells receipts where it is now. Message groups are locked in the same order as everywhere else.
     private static final String MOVE_BACK = """
             WITH moved AS (

@@ -203,7 +203,8 @@ class AccountRepository {
      */
     private static final long NEVER = 9_000_000_000_000_000_000L;
 
-    // Reads all four tables in one query, so that it sees them at the same moment also on Citus, which runs each part of a WITH by
+    // Reads all four tables in one query, so that it sees them at the same moment also on Citus, which runs each part
+    // of a WITH by
     // itself. The copies contain their bodies, even if the originals share them with other consumer groups.
     private static final String COPY = """
             WITH original AS MATERIALIZED (

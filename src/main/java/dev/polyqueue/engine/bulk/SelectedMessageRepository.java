@@ -196,7 +196,9 @@ class SelectedMessageRepository {
 
     /** For a statement that joins the keys of so many messages. With the queue in each key, Citus's nodes probe the index for each. */
     private StatementSpec sql(String statement, Queue queue, List<?> keys) {
-        return new Part<>(keys, queue.id(), false).sql(jdbc, statement).param("queueIds", longs(keys, key -> queue.id()));
+        return new Part<>(keys, queue.id(), false)
+                .sql(jdbc, statement)
+                .param("queueIds", longs(keys, key -> queue.id()));
     }
 
     private static StatementSpec standard(StatementSpec change, int consumerGroupId, List<MessagePosition> seen) {

@@ -1,9 +1,9 @@
 package dev.polyqueue.engine.database;
 
-import java.util.function.Predicate;
-import java.util.function.Function;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -216,7 +216,8 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
 
         private void run(Batch<J> batch) {
             List<J> jobs = withoutHopeless(batch.jobs());
-            RuntimeException failure = jobs.isEmpty() ? null : attempt(new Batch<>(jobs, batch.lockTimeout(), batch.latecomers()));
+            RuntimeException failure =
+                    jobs.isEmpty() ? null : attempt(new Batch<>(jobs, batch.lockTimeout(), batch.latecomers()));
             boolean again = failure != null && !closed && isWorthRepeating(jobs, failure);
             if (again) {
                 jobs.forEach(Job::rolledBack);
@@ -291,7 +292,8 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
             List<J> jobs = new ArrayList<>();
             int rows = 0;
             long bytes = 0;
-            for (Iterator<J> each = queue.iterator(); each.hasNext() && rows < MAX_BATCH_ROWS && bytes < MAX_BATCH_BYTES; ) {
+            for (Iterator<J> each = queue.iterator();
+                    each.hasNext() && rows < MAX_BATCH_ROWS && bytes < MAX_BATCH_BYTES; ) {
                 J job = each.next();
                 if (condition.test(job)) {
                     each.remove();

@@ -154,7 +154,9 @@ public class Shards {
         return transactions.call(() -> jdbc.sql(LOCATE)
                 .param("ids", SqlArrays.longs(byQueue.keySet(), Long::longValue))
                 .query((row, n) -> {
-                    List<Long> ids = Stream.of((Long[]) row.getArray(3).getArray()).sorted().toList();
+                    List<Long> ids = Stream.of((Long[]) row.getArray(3).getArray())
+                            .sorted()
+                            .toList();
                     List<R> own = ids.stream()
                             .flatMap(id -> byQueue.getOrDefault(id, List.of()).stream())
                             .toList();

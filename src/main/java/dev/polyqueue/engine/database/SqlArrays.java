@@ -1,6 +1,5 @@
 package dev.polyqueue.engine.database;
 
-import java.util.function.Predicate;
 import java.util.Collection;
 import java.util.function.Function;
 import java.util.function.Predicate;

@@ -1,7 +1,5 @@
 package dev.polyqueue.engine.message;
 
-import java.util.function.Consumer;
-import java.util.function.Predicate;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.EngineException.AttemptNotRepeatable;
 import dev.polyqueue.engine.EngineException.QueueChanged;
@@ -16,7 +14,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -107,10 +107,12 @@ public class MessageService {
                 routed.add(new RoutedMessage(request.queue(), message, recipients.of(request.queue(), message)));
             }
         }
-        // Receivers of the first queue are woken before the commit, so that their claim shares it. Others may have another writer.
+        // Receivers of the first queue are woken before the commit, so that their claim shares it. Others may have
+        // another writer.
         long first = targets.get(0).id();
         WriteListener<List<SentMessage>> listener = WriteListener.of(
-                sent -> wakeReceivers(routed, sent, queue -> queue.id() == first), sent -> reportSent(requests, routed, sent));
+                sent -> wakeReceivers(routed, sent, queue -> queue.id() == first),
+                sent -> reportSent(requests, routed, sent));
         return store.send(targets, routed, joint, listener).whenComplete((sent, failure) -> {
             if (sent != null) {
                 wakeReceivers(routed, sent, queue -> queue.id() != first);
@@ -135,7 +137,10 @@ public class MessageService {
             RoutedMessage message = routed.get(i);
             if (chosen.test(message.queue()) && !sent.get(i).duplicate()) {
                 for (ConsumerGroup consumerGroup : message.recipients()) {
-                    receivers.expectHere(consumerGroup.id(), message.message().bucket(), sent.get(i).visibleAt());
+                    receivers.expectHere(
+                            consumerGroup.id(),
+                            message.message().bucket(),
+                            sent.get(i).visibleAt());
                 }
             }
         }
@@ -188,7 +193,8 @@ public class MessageService {
                                 queue,
                                 current,
                                 rule,
-                                WriteListener.of(freeMessageGroups, settled -> observer.deleted(queue, current, settled))))
+                                WriteListener.of(
+                                        freeMessageGroups, settled -> observer.deleted(queue, current, settled))))
                 .whenComplete((settled, failure) -> {
                     if (queue.isFifo()) {
                         receivers.announce(queue.primary().id());

@@ -1,13 +1,13 @@
 package dev.polyqueue.engine.queue;
 
-import java.util.List;
 import static dev.polyqueue.engine.database.SqlArrays.ints;
 import static dev.polyqueue.engine.database.SqlArrays.longs;
 
 import dev.polyqueue.engine.EngineException.QueueChanged;
-import dev.polyqueue.engine.database.Distribution;
 import dev.polyqueue.engine.database.BoundStatement;
+import dev.polyqueue.engine.database.Distribution;
 import java.util.Collection;
+import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 

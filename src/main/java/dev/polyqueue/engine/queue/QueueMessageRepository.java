@@ -4,8 +4,8 @@ import static dev.polyqueue.engine.database.SqlArrays.ints;
 
 import java.time.Duration;
 import java.util.List;
-import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
 
 /** What a change of a queue does to its messages. In SQL, because messages are no entities. */

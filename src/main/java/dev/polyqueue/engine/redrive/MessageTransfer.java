@@ -248,9 +248,7 @@ public class MessageTransfer {
     private List<FifoRow> removeFifo(Queue source, List<MoveCandidate> messages, long now) {
         List<FifoRow> removed = fifo.remove(messages.stream()
                 .map(message -> FifoKey.of(
-                        source,
-                        message.key().messageGroup(),
-                        message.key().id()))
+                        source, message.key().messageGroup(), message.key().id()))
                 .toList());
         messageGroups.updateHeads(
                 removed.stream()
@@ -271,6 +269,8 @@ public class MessageTransfer {
 
     /** For a statement that joins the keys of so many messages. With the queue in each key, Citus's nodes probe the index for each. */
     private StatementSpec sql(String statement, Queue queue, List<?> keys) {
-        return new Part<>(keys, queue.id(), false).sql(jdbc, statement).param("queueIds", longs(keys, key -> queue.id()));
+        return new Part<>(keys, queue.id(), false)
+                .sql(jdbc, statement)
+                .param("queueIds", longs(keys, key -> queue.id()));
     }
 }

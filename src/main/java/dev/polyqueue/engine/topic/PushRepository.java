@@ -43,7 +43,8 @@ class PushRepository {
 
     private static final String TOPICS = "SELECT id FROM topic";
 
-    private static final String NEXT_TOPIC = "SELECT topic_id FROM push WHERE topic_id > :after ORDER BY topic_id LIMIT 1";
+    private static final String NEXT_TOPIC =
+            "SELECT topic_id FROM push WHERE topic_id > :after ORDER BY topic_id LIMIT 1";
 
     // Steps through the index from one subscription to the next, however many pushes each one has.
     private static final String BACKLOGS = """
@@ -59,7 +60,8 @@ class PushRepository {
             SELECT topic_id, subscription_id, due_at FROM walk
             """;
 
-    // Here and below, the keys have the condition on the topic too. A node of Citus believes that few rows meet it, and would otherwise
+    // Here and below, the keys have the condition on the topic too. A node of Citus believes that few rows meet it, and
+    // would otherwise
     // go through all keys for each row of the table.
     private static final String LEASE = """
             WITH due AS (

@@ -125,7 +125,10 @@ public final class DatabaseStatus {
             outage = null;
             if (warned) {
                 long seconds = TimeUnit.NANOSECONDS.toSeconds(nanoTime.getAsLong() - outageStart);
-                log.info("{} again, after {} s", workers == null ? "All workers store messages" : "The database works", seconds);
+                log.info(
+                        "{} again, after {} s",
+                        workers == null ? "All workers store messages" : "The database works",
+                        seconds);
             }
         }
     }

@@ -134,7 +134,9 @@ final class TransactionSettings {
                 new Setting("citus.max_adaptive_executor_pool_size", 1),
                 new Setting(
                         "citus.node_connection_timeout",
-                        Math.max(MIN_CONNECT_TIMEOUT.toMillis(), timeouts.request().toMillis() / 5)));
+                        Math.max(
+                                MIN_CONNECT_TIMEOUT.toMillis(),
+                                timeouts.request().toMillis() / 5)));
         return new TransactionSettings(timeouts, everywhere, here, beforeCommit);
     }
 

@@ -71,7 +71,8 @@ class WorkerMonitor {
             pools.abandonWaitingCalls();
         }
         if (!failed.isEmpty()) {
-            status.workerFailed(Outage.WORKER_UNREACHABLE, new SQLException(failed.get(0).result()));
+            status.workerFailed(
+                    Outage.WORKER_UNREACHABLE, new SQLException(failed.get(0).result()));
         }
     }
 
@@ -79,8 +80,8 @@ class WorkerMonitor {
     void tryWorkers() {
         List<Answer> failed = unreachable;
         if (!failed.isEmpty()) {
-            throw new IllegalStateException(
-                    new SQLException("connection to the remote node " + failed.get(0).worker() + " failed"));
+            throw new IllegalStateException(new SQLException(
+                    "connection to the remote node " + failed.get(0).worker() + " failed"));
         }
         maintenance.tryToStoreOnEachNode();
     }

@@ -160,7 +160,8 @@ class BatchExecutorTest {
     }
 
     private BatchExecutor<NamedJob> executor(Duration timeout) {
-        return new BatchExecutor<>("test", 1, new DatabaseTimeouts(timeout, timeout, timeout), key -> true, this::transaction);
+        return new BatchExecutor<>(
+                "test", 1, new DatabaseTimeouts(timeout, timeout, timeout), key -> true, this::transaction);
     }
 
     private void transaction(Batch<NamedJob> batch) {

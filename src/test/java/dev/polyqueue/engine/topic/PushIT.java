@@ -89,9 +89,7 @@ class PushIT {
 
         whileInsertsFail("publication", "topic_id", topic.id(), () -> engine.publish(topic, "x", null));
 
-        assertThat(writers(topic, first, second, fifo))
-                .hasSize(4)
-                .satisfies(PushIT::areOneTransaction);
+        assertThat(writers(topic, first, second, fifo)).hasSize(4).satisfies(PushIT::areOneTransaction);
         assertThat(engine.receive(first)).containsExactly("x", "x");
         assertThat(engine.receive(second)).containsExactly("x");
         assertThat(engine.receive(fifo)).containsExactly("x");
@@ -189,9 +187,7 @@ class PushIT {
         String body = "x".repeat(500_000);
 
         engine.publish(topic, body, "raw");
-        assertThat(writers(topic, raw))
-                .hasSize(20)
-                .satisfies(PushIT::areOneTransaction);
+        assertThat(writers(topic, raw)).hasSize(20).satisfies(PushIT::areOneTransaction);
 
         engine.publish(topic, body, "enveloped");
         await().until(() -> PUSH_SENDER.outcomes(TestPushSender.ENVELOPED).size() == 20);
@@ -265,12 +261,11 @@ class PushIT {
     private static List<String> writers(Topic topic, Queue... queues) {
         Stream<String> ofQueues = Stream.of(queues)
                 .map(queue -> (queue.isFifo() ? "fifo_delivery" : "delivery") + " WHERE queue_id = " + queue.id());
-        Stream<String> ofTopic = Stream.of("publication", "push").map(table -> table + " WHERE topic_id = " + topic.id());
+        Stream<String> ofTopic =
+                Stream.of("publication", "push").map(table -> table + " WHERE topic_id = " + topic.id());
         JdbcTemplate jdbc = server.database().jdbc();
         return Stream.concat(ofQueues, ofTopic)
-                .flatMap(rows -> jdbc
-                        .queryForList("SELECT xmin::text FROM " + rows, String.class)
-                        .stream())
+                .flatMap(rows -> jdbc.queryForList("SELECT xmin::text FROM " + rows, String.class).stream())
                 .toList();
     }
 

@@ -25,7 +25,7 @@ class DatabaseStatusTest {
     private @Nullable SQLException trial;
     private boolean requestsFail;
     private long now = TimeUnit.HOURS.toNanos(1);
-    private final DatabaseStatus status = 
+    private final DatabaseStatus status =
             new DatabaseStatus(outage -> store(), new DatabaseStatus(outage -> {}, null, () -> now), () -> now);
 
     @BeforeEach

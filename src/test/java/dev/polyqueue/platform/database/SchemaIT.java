@@ -111,7 +111,9 @@ class SchemaIT {
     void migrationScriptsDoNotChange() throws IOException {
         Map<String, String> checksums = new TreeMap<>();
         try (Stream<Path> scripts = Files.list(Path.of("db/migration"))) {
-            for (Path script : scripts.filter(file -> file.getFileName().toString().startsWith("V")).toList()) {
+            for (Path script : scripts.filter(
+                            file -> file.getFileName().toString().startsWith("V"))
+                    .toList()) {
                 CRC32 checksum = new CRC32();
                 checksum.update(Files.readAllBytes(script));
                 checksums.put(script.getFileName().toString(), "%08x".formatted(checksum.getValue()));
@@ -129,10 +131,10 @@ class SchemaIT {
                         "d0b5ab61",
                         "V5__last_receives.sql",
                         "2ec3cca3",
-"V6__distribution_column.sql",
-"351d8b9d",
-"V7__released_deliveries.sql",
-"c1b7d232"));
+                        "V6__distribution_column.sql",
+                        "351d8b9d",
+                        "V7__released_deliveries.sql",
+                        "c1b7d232"));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.polyqueue.admin.testtools.fault;
 
-import dev.polyqueue.engine.message.WriteListener;
 import dev.polyqueue.admin.testtools.fault.Fault.Effect;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.EngineException.StoreUnavailable;
@@ -23,6 +22,7 @@ import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.message.VisibilityWindow;
+import dev.polyqueue.engine.message.WriteListener;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;

@@ -1,14 +1,14 @@
 package dev.polyqueue.engine.message.batch;
 
-import dev.polyqueue.engine.message.MemoryBudget;
-import java.util.Objects;
 import dev.polyqueue.engine.message.Claim;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
 import dev.polyqueue.engine.message.DeadLetterTarget;
+import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.deadletter.MovedDeadLetters;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Claims messages for the receivers of a consumer group. */

@@ -1,6 +1,5 @@
 package dev.polyqueue.engine.message.batch;
 
-import dev.polyqueue.engine.message.WriteListener;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.EngineException.StoreUnavailable;
 import dev.polyqueue.engine.database.CommitOrder;
@@ -24,6 +23,7 @@ import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.message.VisibilityWindow;
+import dev.polyqueue.engine.message.WriteListener;
 import dev.polyqueue.engine.message.fifo.ReceiveAttempts;
 import dev.polyqueue.engine.message.search.MessageQueryService;
 import dev.polyqueue.engine.message.standard.DeliveryRepository;

@@ -1,15 +1,15 @@
 package dev.polyqueue.engine.message.batch;
 
-import dev.polyqueue.engine.message.MemoryBudget.Reservation;
-import dev.polyqueue.engine.message.ClaimBudget;
 import dev.polyqueue.engine.database.Batch;
 import dev.polyqueue.engine.database.CommitOrder;
 import dev.polyqueue.engine.database.LockTimeout;
+import dev.polyqueue.engine.message.ClaimBudget;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.JointWrite;
 import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
@@ -199,14 +199,16 @@ class MessageBatchService {
         wanted.forEach(job -> job.movedBefore = moveDueDeadLetters(job.wanted(), times));
         try (Reservation readable = memory.reserveForClaims()) {
             ClaimBudget budget = new ClaimBudget(readable.bytes());
-            List<ClaimJob> onStandard = only(wanted, job -> !job.wanted().queue().isFifo());
+            List<ClaimJob> onStandard =
+                    only(wanted, job -> !job.wanted().queue().isFifo());
             Iterator<ClaimResult> results = standard.claim(
                             onStandard.stream().map(ClaimJob::wanted).toList(), times, budget)
                     .iterator();
             onStandard.forEach(job -> job.claimed(results.next(), memory));
             for (ClaimJob job : only(wanted, each -> each.wanted().queue().isFifo())) {
                 ClaimRequest request = job.wanted();
-                ClaimResult result = fifo.claim(request, clocks.now(request.queue().account()), budget.left());
+                ClaimResult result =
+                        fifo.claim(request, clocks.now(request.queue().account()), budget.left());
                 budget.spend(result.bytes());
                 job.claimed(result, memory);
             }
@@ -218,7 +220,11 @@ class MessageBatchService {
         DeadLetterTarget target = request.queue().key().dialect().deadLettersOnTimeout()
                 ? request.deadLetters().get()
                 : null;
-        return target == null ? null : deadLetters.moveBeforeClaim(new DeadLetterRoute(request.queue(), target), times.of(request.queue().account()));
+        return target == null
+                ? null
+                : deadLetters.moveBeforeClaim(
+                        new DeadLetterRoute(request.queue(), target),
+                        times.of(request.queue().account()));
     }
 
     private static <J> List<J> only(Collection<J> all, Predicate<J> condition) {

@@ -1,10 +1,10 @@
 package dev.polyqueue.engine.message.batch;
 
-import dev.polyqueue.engine.message.WriteListener;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.Settlement;
+import dev.polyqueue.engine.message.WriteListener;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks.Times;
 import java.util.List;

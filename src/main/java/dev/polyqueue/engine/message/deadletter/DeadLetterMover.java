@@ -85,7 +85,8 @@ public class DeadLetterMover {
         if (!moved.ids().isEmpty()) {
             int from = route.source().primary().id();
             standard.delete(due.stream()
-                    .map(row -> new DeliveryKey(route.source().id(), from, row.bucket(), row.visibleAt(), row.id(), row.receiveCount()))
+                    .map(row -> new DeliveryKey(
+                            route.source().id(), from, row.bucket(), row.visibleAt(), row.id(), row.receiveCount()))
                     .toList());
         }
         return moved;

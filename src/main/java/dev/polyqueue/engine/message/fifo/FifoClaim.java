@@ -58,8 +58,7 @@ final class FifoClaim {
     }
 
     ClaimResult run(Scan scan) {
-        List<Ready> ready =
-                messageGroups.lockReady(request, scan, now, Math.min(MAX_MESSAGE_GROUPS, request.total()));
+        List<Ready> ready = messageGroups.lockReady(request, scan, now, Math.min(MAX_MESSAGE_GROUPS, request.total()));
         if (ready.isEmpty()) {
             scan.foundNothing(now);
             return ClaimResult.empty(request.limits().length);

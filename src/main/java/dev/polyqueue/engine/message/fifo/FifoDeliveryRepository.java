@@ -208,7 +208,8 @@ public class FifoDeliveryRepository {
         Map<MessageGroupKey, Long> reached = new HashMap<>();
         List<NewFifoDelivery> numbered = new ArrayList<>(rows.size());
         for (NewFifoDelivery row : rows) {
-            long last = reached.getOrDefault(row.group(), locks.tail(row.group()).sequence());
+            long last =
+                    reached.getOrDefault(row.group(), locks.tail(row.group()).sequence());
             long sequence = Math.max(row.sequence(), last + 1);
             reached.put(row.group(), sequence);
             numbered.add(row.withSequence(sequence));
@@ -219,7 +220,9 @@ public class FifoDeliveryRepository {
     /** Takes the deduplication IDs that are free, and returns the messages that are no duplicates. */
     private List<NewFifoDelivery> admit(List<NewFifoDelivery> rows) {
         Set<Long> admitted = new HashSet<>();
-        pipeline.run(split(rows.stream().filter(row -> row.deduplicationId() != null).toList())
+        pipeline.run(split(rows.stream()
+                        .filter(row -> row.deduplicationId() != null)
+                        .toList())
                 .map(part -> withRows(ADMIT, part)
                         .param("scope", texts(part.rows(), NewFifoDelivery::scope))
                         .param("deduplication", texts(part.rows(), NewFifoDelivery::deduplicationId))

@@ -260,9 +260,15 @@ public class MessageGroupRepository {
     List<BoundStatement> settingHeads(List<NewHead> heads) {
         return distribution.split(heads, head -> head.group().queueId()).stream()
                 .map(part -> part.bind(part.insert(SET_HEADS))
-                        .param("queueIds", longs(part.rows(), head -> head.group().queueId()))
-                        .param("consumerGroupId", ints(part.rows(), head -> head.group().consumerGroupId()))
-                        .param("messageGroup", texts(part.rows(), head -> head.group().name()))
+                        .param(
+                                "queueIds",
+                                longs(part.rows(), head -> head.group().queueId()))
+                        .param(
+                                "consumerGroupId",
+                                ints(part.rows(), head -> head.group().consumerGroupId()))
+                        .param(
+                                "messageGroup",
+                                texts(part.rows(), head -> head.group().name()))
                         .param("version", longs(part.rows(), NewHead::version))
                         .param("readyAt", longs(part.rows(), NewHead::readyAt))
                         .param("firstSequence", longs(part.rows(), NewHead::firstSequence))

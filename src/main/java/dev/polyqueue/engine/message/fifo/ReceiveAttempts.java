@@ -34,7 +34,8 @@ public class ReceiveAttempts {
 
     /** @param receipts those of one receive, at least one */
     public void remember(long queueId, int consumerGroupId, String attemptId, List<Receipt> receipts, long now) {
-        attempts.save(queueId, consumerGroupId, attemptId, new Stored(receipts.get(0).visibleAt(), receipts), now);
+        attempts.save(
+                queueId, consumerGroupId, attemptId, new Stored(receipts.get(0).visibleAt(), receipts), now);
     }
 
     /**

@@ -64,7 +64,8 @@ public class MessageMaintenanceService {
 
     /** Removes messages whose retention period is over. */
     public int removeExpired() {
-        Times times = clocks.times(); // first, so that no message expires by a retention period that had been raised by then
+        Times times =
+                clocks.times(); // first, so that no message expires by a retention period that had been raised by then
         return sum(remove(consumerGroups(false), shard -> report(repository.deleteExpired(shard, times))))
                 + sum(remove(consumerGroups(true), shard -> report(deleteExpiredFifo(shard, times))));
     }

@@ -96,8 +96,8 @@ public class MessageQueryService {
     }
 
     public CompletableFuture<List<String>> channels(Queue queue, ConsumerGroup consumerGroup) {
-        return shortTransactions.submit(
-                () -> repository.channels(queue.id(), consumerGroup.id(), queue.expiredUntil(clocks.now(queue.account()))));
+        return shortTransactions.submit(() ->
+                repository.channels(queue.id(), consumerGroup.id(), queue.expiredUntil(clocks.now(queue.account()))));
     }
 
     public CompletableFuture<List<Long>> nextVisible(List<VisibilityWindow> windows) {
@@ -113,7 +113,8 @@ public class MessageQueryService {
                             .values(),
                     Runnable::run); // in the caller's thread, so that polls do not pile up behind a silent node
         } else {
-            Shard<NumberedWindow> shard = distribution.citus() ? new Shard<>(numbered, queueIds) : Shard.whole(numbered);
+            Shard<NumberedWindow> shard =
+                    distribution.citus() ? new Shard<>(numbered, queueIds) : Shard.whole(numbered);
             found = shortTransactions.submit(() -> repository.nextVisible(shard));
         }
         return found.thenApply(times -> {

@@ -274,9 +274,8 @@ class MessageSearchRepository {
 
     /** Reads messages of all buckets in the order of their ids, see {@link #standard}. */
     List<Row> byId(Search search, long after, int rows, int limit) {
-        StatementSpec select = jdbc.sql(BY_ID)
-                .param("direction", direction(search))
-                .param("id", after);
+        StatementSpec select =
+                jdbc.sql(BY_ID).param("direction", direction(search)).param("id", after);
         return read(select, search, rows, limit);
     }
 
@@ -357,7 +356,13 @@ class MessageSearchRepository {
 
     /** Reads message groups, see {@link dev.polyqueue.engine.message.search.MessageSearchService#groups}. */
     List<MessageGroup> groups(
-            Queue queue, int consumerGroupId, String search, long readyAfter, MessageGroupOrder order, long after, int limit) {
+            Queue queue,
+            int consumerGroupId,
+            String search,
+            long readyAfter,
+            MessageGroupOrder order,
+            long after,
+            int limit) {
         CaselessText text = CaselessText.of(search);
         StatementSpec select = order == MessageGroupOrder.OLDEST_FIRST
                 ? jdbc.sql(GROUPS).param("after", after)

@@ -106,7 +106,8 @@ public class MessageSearchService {
                     : repository.standard(search, position, MAX_ROWS - read, limit - found.size());
             if (rows.isEmpty()) {
                 long bucket = position != null ? position.bucket() : descending ? Long.MAX_VALUE : Long.MIN_VALUE;
-                Optional<Integer> next = repository.nextBucket(search.queue(), search.consumerGroupId(), bucket, descending);
+                Optional<Integer> next =
+                        repository.nextBucket(search.queue(), search.consumerGroupId(), bucket, descending);
                 if (next.isEmpty()) {
                     return new SearchPage(found, null, read);
                 }
@@ -158,8 +159,8 @@ public class MessageSearchService {
             int limit) {
         return longTransactions.submit(() -> {
             long now = clocks.now(queue.account());
-            List<MessageGroup> groups =
-                    repository.groups(queue, consumerGroup.id(), text, blocked ? now : Long.MIN_VALUE, order, after, limit);
+            List<MessageGroup> groups = repository.groups(
+                    queue, consumerGroup.id(), text, blocked ? now : Long.MIN_VALUE, order, after, limit);
             return repository.withCounts(queue, consumerGroup.id(), groups, now);
         });
     }

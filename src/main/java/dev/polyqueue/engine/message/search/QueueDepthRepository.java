@@ -127,7 +127,10 @@ class QueueDepthRepository implements QueueDepths {
                 .param("deadLetters", booleans(rows, Counted::deadLetters))
                 .param("fifo", booleans(rows, Counted::fifo))
                 .param("fair", booleans(rows, each -> each.key().dialect() == Dialect.SQS))
-                .param("ownClock", booleans(rows, each -> times.own().containsKey(each.key().account())))
+                .param(
+                        "ownClock",
+                        booleans(
+                                rows, each -> times.own().containsKey(each.key().account())))
                 .param("time", longs(rows, each -> times.of(each.key().account())))
                 .param("now", times.service())
                 .param("noisyMessages", MessageCounts.NOISY_MESSAGES)

@@ -1,7 +1,7 @@
 package dev.polyqueue.engine.message.standard;
 
-import java.sql.SQLException;
 import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.Comparator;
 
 /**

@@ -1,38 +1,37 @@
 package dev.polyqueue.engine.message.standard;
 
-import dev.polyqueue.engine.database.BoundStatement;
-import dev.polyqueue.engine.database.Pipeline;
-import dev.polyqueue.engine.time.Clocks.Times;
-import java.util.Objects;
-import java.util.IdentityHashMap;
-import java.util.HashMap;
-import java.util.Map;
 import static dev.polyqueue.engine.database.SqlArrays.booleans;
-import static java.util.stream.Collectors.toSet;
-import java.util.HashSet;
-import java.util.ArrayList;
-import dev.polyqueue.engine.queue.ActiveConsumerGroupRepository;
-import dev.polyqueue.engine.database.Part;
-import dev.polyqueue.engine.database.Distribution;
 import static dev.polyqueue.engine.database.SqlArrays.bytes;
 import static dev.polyqueue.engine.database.SqlArrays.ints;
 import static dev.polyqueue.engine.database.SqlArrays.longs;
 import static dev.polyqueue.engine.database.SqlArrays.texts;
+import static java.util.stream.Collectors.toSet;
 
 import dev.polyqueue.engine.EngineException.QueueChanged;
+import dev.polyqueue.engine.database.BoundStatement;
+import dev.polyqueue.engine.database.Distribution;
+import dev.polyqueue.engine.database.Part;
+import dev.polyqueue.engine.database.Pipeline;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.LockResult;
 import dev.polyqueue.engine.message.Watermarks.Scan;
+import dev.polyqueue.engine.queue.ActiveConsumerGroupRepository;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
+import dev.polyqueue.engine.time.Clocks.Times;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -236,7 +235,12 @@ public class DeliveryRepository {
 
         static Locked read(ClaimRequest request, ResultSet row) throws SQLException {
             DeliveryKey key = new DeliveryKey(
- request.queue().id(), request.consumerGroup().id(), row.getInt(1), row.getLong(2), row.getLong(3), DeliveryKey.ANY_COUNT);
+                    request.queue().id(),
+                    request.consumerGroup().id(),
+                    row.getInt(1),
+                    row.getLong(2),
+                    row.getLong(3),
+                    DeliveryKey.ANY_COUNT);
             return new Locked(key, row.getLong(4), row.getInt(5), row.getLong(6), row.getLong(7));
         }
 
@@ -250,7 +254,8 @@ public class DeliveryRepository {
     private final Pipeline pipeline;
     private final ActiveConsumerGroupRepository active;
 
-    DeliveryRepository(JdbcClient jdbc, Distribution distribution, Pipeline pipeline, ActiveConsumerGroupRepository active) {
+    DeliveryRepository(
+            JdbcClient jdbc, Distribution distribution, Pipeline pipeline, ActiveConsumerGroupRepository active) {
         this.jdbc = jdbc;
         this.distribution = distribution;
         this.pipeline = pipeline;
@@ -347,7 +352,12 @@ public class DeliveryRepository {
                     .query(result -> {
                         DeliveryRow row = DeliveryRow.read(result, 0);
                         DeliveryKey key = new DeliveryKey(
-                                result.getLong(11), result.getInt(12), row.bucket(), row.visibleAt(), row.id(), row.receiveCount());
+                                result.getLong(11),
+                                result.getInt(12),
+                                row.bucket(),
+                                row.visibleAt(),
+                                row.id(),
+                                row.receiveCount());
                         claimed.put(key.deliveryId(), row);
                         if (row.receiveCount() > 1) {
                             again.add(key);
@@ -458,12 +468,20 @@ public class DeliveryRepository {
     /** The buckets of channels that have a visible delivery, by the ID of their consumer group. */
     Map<Integer, Set<Integer>> visibleChannels(List<ClaimRequest> requests, Times times) {
         Map<Integer, Set<Integer>> buckets = new HashMap<>();
-        for (Part<ClaimRequest> part : distribution.split(requests, request -> request.queue().id())) {
+        for (Part<ClaimRequest> part :
+                distribution.split(requests, request -> request.queue().id())) {
             part.sql(jdbc, VISIBLE_CHANNELS)
-                    .param("consumerGroupId", ints(part.rows(), request -> request.consumerGroup().id()))
-                    .param("now", longs(part.rows(), request -> times.of(request.queue().account())))
+                    .param(
+                            "consumerGroupId",
+                            ints(part.rows(), request -> request.consumerGroup().id()))
+                    .param(
+                            "now",
+                            longs(
+                                    part.rows(),
+                                    request -> times.of(request.queue().account())))
                     .query(row -> {
-                        buckets.computeIfAbsent(row.getInt(2), id -> new HashSet<>()).add(row.getInt(1));
+                        buckets.computeIfAbsent(row.getInt(2), id -> new HashSet<>())
+                                .add(row.getInt(1));
                     });
         }
         return buckets;

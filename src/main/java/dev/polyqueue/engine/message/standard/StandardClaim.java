@@ -1,8 +1,7 @@
 package dev.polyqueue.engine.message.standard;
 
-import dev.polyqueue.engine.message.ClaimBudget;
-import java.util.Collection;
 import dev.polyqueue.engine.message.Channel;
+import dev.polyqueue.engine.message.ClaimBudget;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
 import dev.polyqueue.engine.message.DeadLetterTarget;
@@ -14,6 +13,7 @@ import dev.polyqueue.engine.message.standard.DeliveryRepository.Locked;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -116,7 +116,9 @@ final class StandardClaim {
     Search nextSearch() {
         current = ThreadLocalRandom.current().nextInt(open.size());
         goal = open.size() == 1 ? request.limits().length : shares.size() + 1;
-        return search(open.get(current), Arrays.stream(request.limits(), shares.size(), goal).sum());
+        return search(
+                open.get(current),
+                Arrays.stream(request.limits(), shares.size(), goal).sum());
     }
 
     private Search search(List<Integer> buckets, int wanted) {
@@ -208,7 +210,10 @@ final class StandardClaim {
                 scan.foundNothing(now);
             } else {
                 DeliveryKey key = locked.get(first).key();
-                scan.found(key.visibleAt(), bucketing == Bucketing.CHANNEL ? 0 : key.id(), now); // a released one may have any ID
+                scan.found(
+                        key.visibleAt(),
+                        bucketing == Bucketing.CHANNEL ? 0 : key.id(),
+                        now); // a released one may have any ID
             }
         }
     }

@@ -1,11 +1,6 @@
 package dev.polyqueue.engine.message.standard;
 
-import dev.polyqueue.engine.message.standard.DeliveryRepository.Locked;
 import dev.polyqueue.engine.message.ClaimBudget;
-import java.util.Objects;
-import java.util.HashSet;
-import java.util.Set;
-import java.util.Map;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
 import dev.polyqueue.engine.message.NewMessage;
@@ -15,6 +10,7 @@ import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.Settlement;
 import dev.polyqueue.engine.message.Watermarks;
+import dev.polyqueue.engine.message.standard.DeliveryRepository.Locked;
 import dev.polyqueue.engine.message.standard.DeliveryRepository.Payload;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
@@ -22,7 +18,11 @@ import dev.polyqueue.engine.time.Clocks.Times;
 import dev.polyqueue.engine.time.UniqueIds;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import org.springframework.stereotype.Component;
 
 /** Sends, settles and claims the messages of standard queues. Results are in the order of the arguments. */

@@ -187,8 +187,8 @@ class DeadLetterIT {
                         "{name: dead}");
                 Connection other = DriverManager.getConnection(
                         database.getJdbcUrl(), database.getUsername(), database.getPassword());
-                PreparedStatement lockTarget = other.prepareStatement(
-                        "SELECT 1 FROM active_consumer_group WHERE queue_id = ? FOR UPDATE")) {
+                PreparedStatement lockTarget =
+                        other.prepareStatement("SELECT 1 FROM active_consumer_group WHERE queue_id = ? FOR UPDATE")) {
             account.send("source", "g", "x");
             account.receiveOne("source");
             account.send("source", "h", "never received");
