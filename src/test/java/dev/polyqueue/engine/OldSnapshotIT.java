@@ -4,10 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Delivery;
+import dev.polyqueue.engine.message.MessageStore;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
+import dev.polyqueue.engine.message.VisibilityWindow;
+import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.Queue.QueueKind;
+import dev.polyqueue.engine.queue.QueueSettings;
+import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
+import dev.polyqueue.engine.queue.QueueSettings.DeduplicationScope;
+import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testing.LongRun;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
@@ -19,6 +27,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -26,6 +35,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -88,6 +98,46 @@ class OldSnapshotIT {
         assertThat(ratio)
                 .as("processor time for a message, compared to the beginning")
                 .isLessThan(MAX_RATIO);
+    }
+
+    /** Each receiver that begins to wait asks when the next message becomes visible. */
+    @ParameterizedTest
+    @EnumSource(Bucketing.class)
+    void aLongRunningTransactionDoesNotSlowDownWaitingReceivers(Bucketing bucketing) throws SQLException {
+        Queue queue = engine.create(
+                Dialect.SQS,
+                QueueKind.STANDARD,
+                plain -> new QueueSettings(
+                        Duration.ZERO,
+                        Duration.ofSeconds(30),
+                        Duration.ofDays(1),
+                        Duration.ZERO,
+                        1 << 20,
+                        null,
+                        DeduplicationScope.QUEUE,
+                        bucketing));
+        lookAhead(queue);
+        long before = lookAhead(queue);
+
+        try (Statement statement = observer.createStatement()) {
+            statement.execute("""
+                    INSERT INTO delivery (queue_id, consumer_group_id, visible_at, id, sent_at, body)
+                    SELECT %1$d, %2$d, 1, id, 1, '' FROM generate_series(1, 100000) AS id;
+                    DELETE FROM delivery WHERE queue_id = %1$d AND consumer_group_id = %2$d
+                    """.formatted(queue.id(), queue.primary().id()));
+        }
+
+        assertThat((double) lookAhead(queue) / before).isLessThan(MAX_RATIO);
+    }
+
+    private static long lookAhead(Queue queue) {
+        long now = server.bean(Clocks.class).now(queue.account());
+        VisibilityWindow window = new VisibilityWindow(queue, queue.primary().id(), null, now, now + 1_000);
+        long before = processorTime();
+        for (int i = 0; i < 10 * SAMPLE; i++) {
+            EngineFixture.get(server.bean(MessageStore.class).nextVisible(List.of(window)));
+        }
+        return processorTime() - before;
     }
 
     /** The processor time, in nanoseconds, that the database takes for some messages one after another. */

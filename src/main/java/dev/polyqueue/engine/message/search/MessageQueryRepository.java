@@ -30,6 +30,7 @@ class MessageQueryRepository {
     // Where the buckets of a group are not known, the statements step through the index from the first entry of one
     // bucket to that of the next, however many deliveries each has.
 
+    // Steps only through the buckets of channels: the first entry of any other may lie behind a million dead ones.
     private static final String NEXT_VISIBLE = """
             SELECT waiting.position, min(next.visible_at)
             FROM unnest(:position::int4[], :consumerGroupId::int4[], :bucketing::text[], :bucket::int4[], :after::int8[], :until::int8[])
@@ -45,20 +46,22 @@ class MessageQueryRepository {
                FROM (
                  SELECT unnest(ARRAY[-3, -2, -1]) WHERE waiting.bucketing = 'NONE'
                  UNION ALL
-                 SELECT waiting.bucket WHERE waiting.bucketing IN ('NONE', 'CHANNEL')
+                 SELECT generate_series(1, 16) WHERE waiting.bucketing = 'PRIORITY'
                  UNION ALL
-                 (WITH RECURSIVE walk AS (
-                    (SELECT bucket FROM delivery
-                     WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
-                       AND consumer_group_id = waiting.consumer_group_id
-                     ORDER BY consumer_group_id, bucket LIMIT 1)
-                    UNION ALL
-                    SELECT (SELECT bucket FROM delivery
-                            WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
-                              AND consumer_group_id = waiting.consumer_group_id AND bucket > walk.bucket
-                            ORDER BY consumer_group_id, bucket LIMIT 1)
-                    FROM walk WHERE walk.bucket IS NOT NULL)
-                  SELECT bucket FROM walk WHERE bucket IS NOT NULL AND waiting.bucketing = 'ANY')) AS used(bucket)
+                 SELECT waiting.bucket WHERE waiting.bucketing <> 'FIFO'
+                 UNION ALL
+                 SELECT channels.bucket FROM (VALUES (-2147483648, -1), (1, 2147483647)) AS buckets(low, high)
+                 CROSS JOIN LATERAL (
+                   WITH RECURSIVE walk AS (
+                     SELECT buckets.low::int8 - 1 AS bucket
+                     UNION ALL
+                     SELECT following.bucket FROM walk CROSS JOIN LATERAL (
+                       SELECT bucket FROM delivery
+                       WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+                         AND consumer_group_id = waiting.consumer_group_id AND bucket > walk.bucket AND bucket <= buckets.high
+                       ORDER BY bucket LIMIT 1) AS following)
+                   SELECT bucket::int4 FROM walk WHERE bucket >= buckets.low) AS channels
+                 WHERE waiting.bucketing = 'ANY_CHANNEL') AS used(bucket)
                CROSS JOIN LATERAL (
                  SELECT visible_at FROM delivery
                  WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
@@ -249,10 +252,8 @@ class MessageQueryRepository {
         if (window.queue().isFifo()) {
             return "FIFO";
         }
-        if (window.queue().settings().bucketing() == Bucketing.NONE) {
-            return "NONE";
-        }
-        return window.channel() == null ? "ANY" : "CHANNEL";
+        Bucketing bucketing = window.queue().settings().bucketing();
+        return bucketing == Bucketing.CHANNEL && window.channel() == null ? "ANY_CHANNEL" : bucketing.name();
     }
 
     /** The names of the channels that have messages sent after the given time, in code point order. */
