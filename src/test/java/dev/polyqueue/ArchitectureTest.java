@@ -129,7 +129,7 @@ class ArchitectureTest {
     static final ArchRule PACKAGES_HAVE_NO_CYCLES =
             slices().matching("dev.(**)").should().beFreeOfCycles();
 
-    /** By name: types that are generated, or used only by a build, a test of another package, or for a constant. */
+    /** By name: types that are generated, or used only by a build, a test of another package, or for a constant or a local variable. */
     @ArchTest
     static final ArchRule PUBLIC_TYPES_ARE_USED_BY_OTHER_PACKAGES = classes()
             .that()
@@ -140,7 +140,7 @@ class ArchitectureTest {
             .and(
                     not(
                             nameMatching(
-                                    ".*\\.(ApiDocument|FilterVisitor|Limits|LingeringSocketFactory|LoginPaths|FilterExpressionValidator|OciResource|CapabilityDetails|MessageMaintenanceService|MultiPortProtocol|OpenApiConfiguration|QueueLoader|TestToolsPaths)")))
+                                    ".*\\.(ApiDocument|FilterVisitor|Limits|LingeringSocketFactory|LoginPaths|FilterExpressionValidator|OciResource|CapabilityDetails|MessageGroupLocks|MessageMaintenanceService|MultiPortProtocol|OpenApiConfiguration|QueueLoader|TestToolsPaths)")))
             .should(new ArchCondition<JavaClass>("be used by another package") {
                 @Override
                 public void check(JavaClass type, ConditionEvents events) {

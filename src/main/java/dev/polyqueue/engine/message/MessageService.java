@@ -116,7 +116,11 @@ public class MessageService {
         return store.send(targets, routed, joint, listener).whenComplete((sent, failure) -> {
             if (sent != null) {
                 wakeReceivers(routed, sent, queue -> queue.id() != first);
-                routed.forEach(message -> message.recipients().forEach(group -> receivers.announce(group.id())));
+                routed.stream()
+                        .flatMap(message -> message.recipients().stream())
+                        .map(ConsumerGroup::id)
+                        .distinct()
+                        .forEach(receivers::announce);
             } else if (EngineException.causeOf(failure) instanceof QueueChanged) {
                 targets.forEach(queues::invalidate);
             }

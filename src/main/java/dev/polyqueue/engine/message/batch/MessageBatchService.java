@@ -153,15 +153,12 @@ class MessageBatchService {
                 messages,
                 settles.stream().flatMap(job -> job.receipts.stream()).toList());
         Times times = clocks.times();
-        List<SentMessage> sent = sendFifo(locks, messages, times);
+        List<SentMessage> sent =
+                messages.isEmpty() ? List.of() : inParts(messages, part -> fifo.send(locks, part, times));
         if (!settles.isEmpty()) {
             distribute(fifo.settle(settlements(settles, times)), settles);
         }
         return sent;
-    }
-
-    private List<SentMessage> sendFifo(MessageGroupLocks locks, List<RoutedMessage> messages, Times times) {
-        return messages.isEmpty() ? List.of() : inParts(messages, part -> fifo.send(locks, part, times));
     }
 
     /** Sends at least once, because a send without messages still checks its queues. */
