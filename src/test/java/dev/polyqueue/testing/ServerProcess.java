@@ -124,12 +124,16 @@ public final class ServerProcess implements AutoCloseable {
         if (jar != null) {
             return List.of("-jar", jar);
         }
+        return List.of(
+                "-cp",
+                libraries() + File.pathSeparator + Path.of("target", "classes"),
+                PolyqueueApplication.class.getName());
+    }
+
+    /** The server's class path, without the libraries of the tests. */
+    private static String libraries() {
         try {
-            String libraries = Files.readString(Path.of("target", "server.classpath")); // without those of the tests
-            return List.of(
-                    "-cp",
-                    Path.of("target", "classes") + File.pathSeparator + libraries,
-                    PolyqueueApplication.class.getName());
+            return Files.readString(Path.of("target", "server.classpath"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -137,7 +141,13 @@ public final class ServerProcess implements AutoCloseable {
 
     private static ServerProcess launch(
             List<String> program, Path dataDirectory, int port, Map<String, String> environment) {
-        return run(command(program), dataDirectory, port, environment);
+        List<String> options = program.contains("-jar") ? List.of() : ClassArchive.options(classList(port));
+        return run(
+                command(Stream.concat(options.stream(), program.stream()).toList()), dataDirectory, port, environment);
+    }
+
+    private static Path classList(int port) {
+        return Path.of("target", "server-classes-" + ProcessHandle.current().pid() + "-" + port + ".lst");
     }
 
     /** Starts a command that becomes a server on an existing database, without waiting until it is ready. */
@@ -180,6 +190,7 @@ public final class ServerProcess implements AutoCloseable {
                 .pollInterval(Duration.ofMillis(50))
                 .failFast("the server has ended, see " + output, () -> !process.isAlive())
                 .until(() -> ready(healthPort));
+        ClassArchive.create(classList(port), command(List.of()), libraries());
         return this;
     }
 
