@@ -103,7 +103,7 @@ public final class Benchmark implements Callable<Integer> {
             verdict = "No message was lost, doubled or out of order.";
         } finally {
             if (!results.contenders().isEmpty()) {
-                contenders.removeAll(VARIANTS);
+                contenders.removeIf(contender -> contender instanceof Polyqueue polyqueue && polyqueue.isVariant());
                 write(results, contenders, verdict);
             }
         }

@@ -64,6 +64,11 @@ record Case(String name, String title, Unit unit, Kind kind, Setup setup) {
             backlog("waiting", "Ten million waiting", SQS, () -> Backlog.waiting(10 * MILLION)));
 
     private static final List<Case> ON_REQUEST = List.of(
+            rate(
+                    "fifo-queues",
+                    "1,000 FIFO queues",
+                    Kind.SQS,
+                    on -> new Cycle(Queues.create(on, new SqsApi(true), 1000), 1, 100, Backlog.none())),
             backlog("delayed", "A million delayed", SQS, () -> Backlog.delayed(MILLION)),
             backlog("in-flight", "100,000 in flight", SQS, () -> Backlog.inFlight(100_000)));
 

@@ -107,6 +107,11 @@ final class Deployment {
                 Procfs.machineSeconds());
     }
 
+    /** The processor time that the JIT compilers of the servers have taken so far. */
+    double compilerSeconds() {
+        return servers.stream().mapToDouble(Procfs::compilerSeconds).sum();
+    }
+
     Memory memory() {
         return new Memory(
                 servers.stream().mapToDouble(Procfs::mebibytes).sum(),

@@ -5,6 +5,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.ArgGroup;
@@ -43,10 +44,11 @@ final class Polyqueue implements Contender {
             description = "Such as --with=-Xmx1g or --with=--polyqueue.console=off")
     private List<String> options = new ArrayList<>();
 
+    @Option(names = "--only", split = ",", paramLabel = "CASE", description = "Only these cases, and not in the chart")
+    private Set<String> onlyCases = new HashSet<>();
+
     @ArgGroup(exclusive = false)
     private Running running;
-
-    private Set<String> onlyCases = Set.of();
 
     static final class Running {
 
@@ -79,6 +81,11 @@ final class Polyqueue implements Contender {
     @Override
     public boolean runs(Case candidate) {
         return onlyCases.isEmpty() || onlyCases.contains(candidate.name());
+    }
+
+    /** Whether it runs only some of the cases. */
+    boolean isVariant() {
+        return !onlyCases.isEmpty();
     }
 
     @Override

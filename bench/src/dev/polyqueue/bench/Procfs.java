@@ -1,10 +1,12 @@
 package dev.polyqueue.bench;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** What Linux tells about processes. Java does not know their shared memory, or the time of children that have ended. */
 final class Procfs {
@@ -15,13 +17,30 @@ final class Procfs {
 
     /** The processor time of a process, with that of its children that have ended, such as autovacuum workers. */
     static double seconds(ProcessHandle process) {
-        String stat = read(process.pid() + "/stat");
+        return seconds(read(process.pid() + "/stat"), 4);
+    }
+
+    /** The processor time of the threads of a JVM that compile. */
+    static double compilerSeconds(ProcessHandle process) {
+        String[] threads = new File("/proc/" + process.pid() + "/task").list();
+        return Stream.ofNullable(threads)
+                .flatMap(Arrays::stream)
+                .map(thread -> read(process.pid() + "/task/" + thread + "/stat"))
+                .filter(stat -> stat.contains(" CompilerThre"))
+                .mapToDouble(stat -> seconds(stat, 2))
+                .sum();
+    }
+
+    /** @param fields how many of utime, stime, cutime and cstime to add up */
+    private static double seconds(String stat, int fields) {
         if (stat.isEmpty()) {
             return 0;
         }
         String[] afterName = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
-        // utime, stime, cutime, cstime
-        return Arrays.stream(afterName, 11, 15).mapToLong(Long::parseLong).sum() / TICKS_PER_SECOND;
+        return Arrays.stream(afterName, 11, 11 + fields)
+                        .mapToLong(Long::parseLong)
+                        .sum()
+                / TICKS_PER_SECOND;
     }
 
     /** The time that all processors were busy, or taken by the hypervisor. */

@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 /** The results as Markdown, and each repetition as CSV. */
 final class Report {
 
+    private static final double MAX_OTHERS_PERCENT = 20;
+
     private final Results results;
     private final List<String> contenders;
     private final String base;
@@ -24,6 +26,7 @@ final class Report {
     static String markdown(Results results, String conditions) {
         Report report = new Report(results);
         report.text.append("# Benchmark results\n\n").append(conditions).append('\n');
+        report.warnIfDisturbed();
         report.medians();
         report.details();
         report.memory();
@@ -54,6 +57,19 @@ final class Report {
                     }
                 }));
         return csv.toString();
+    }
+
+    /** A server that waits for its database suffers more from a busy host than one in memory, so even the ratios are off. */
+    private void warnIfDisturbed() {
+        double others = results.byCase().values().stream()
+                .flatMap(byContender -> byContender.values().stream())
+                .mapToDouble(series -> series.median(Measurement::othersPercent))
+                .average()
+                .orElse(0);
+        if (others > MAX_OTHERS_PERCENT) {
+            text.append("**Other programs or the hypervisor took %.0f %% of the machine. Repeat the run.**\n"
+                    .formatted(others));
+        }
     }
 
     private void medians() {

@@ -9,7 +9,13 @@ import java.util.Map;
 /** Warms the contenders up and measures them, one at a time and in turn, so that all meet the same disturbances. */
 record Schedule(Map<Contender, Deployment> contenders, Timing timing, Results results) {
 
-    private static final Duration WARM_UP_SLICE = Duration.ofMillis(1500);
+    private static final Duration WARM_UP_ROUND = Duration.ofSeconds(9);
+
+    private static final Duration PAUSE = Duration.ofMillis(400);
+    private static final int MAX_PAUSES = 12;
+
+    /** A compiler that takes less than this share of a core has done most of its work. */
+    private static final double QUIET = 0.1;
 
     private record Entry(Case measured, Contender contender, Deployment deployment, Workload workload) {}
 
@@ -22,21 +28,23 @@ record Schedule(Map<Contender, Deployment> contenders, Timing timing, Results re
         List<Case> otherApis = ofKind(cases, Case.Kind.POLYQUEUE);
         if (!sqs.isEmpty()) {
             List<Entry> entries = prepare(sqs);
-            warmUp(entries, timing.warmUp());
+            warmUp(entries);
             measure(entries);
             rest();
             finish(entries);
         }
         if (!otherApis.isEmpty()) {
             List<Entry> entries = prepare(otherApis);
-            warmUp(entries, timing.warmUp());
+            warmUp(entries);
             measure(entries);
             finish(entries);
         }
         boolean warm = !sqs.isEmpty() || !otherApis.isEmpty();
         for (Case alone : ofKind(cases, Case.Kind.BACKLOG)) {
             List<Entry> entries = prepare(List.of(alone));
-            warmUp(entries, warm ? Duration.ZERO : timing.warmUp());
+            if (!warm) {
+                warmUp(entries);
+            }
             warm = true;
             measure(entries);
             finish(entries);
@@ -62,21 +70,31 @@ record Schedule(Map<Contender, Deployment> contenders, Timing timing, Results re
         return entries;
     }
 
-    /** Gives each contender the machine for that long, for its cases in turn. */
-    private void warmUp(List<Entry> entries, Duration duration) {
-        for (Contender contender : contenders.keySet()) {
+    /** Gives each contender the machine, for its cases in turn, until its compiler is quiet. */
+    private void warmUp(List<Entry> entries) {
+        contenders.forEach((contender, deployment) -> {
             List<Entry> own = entries.stream()
                     .filter(entry -> entry.contender == contender)
                     .toList();
-            if (own.isEmpty() || duration.isZero()) {
-                continue;
+            if (own.isEmpty()) {
+                return;
             }
             Benchmark.log("Warming up " + contender.name());
-            Instant end = Instant.now().plus(duration);
-            for (int i = 0; Instant.now().isBefore(end); i++) {
-                run(own.get(i % own.size()), WARM_UP_SLICE);
-            }
-        }
+            Instant start = Instant.now();
+            double compiling;
+            do {
+                compiling = warmUpRound(own, deployment);
+            } while (Instant.now().isBefore(start.plus(compiling < QUIET ? timing.warmUp() : timing.maxWarmUp())));
+            Benchmark.log("Its compiler now takes %.0f %% of a core".formatted(100 * compiling));
+        });
+    }
+
+    /** Returns the share of a core that the compiler has taken. */
+    private static double warmUpRound(List<Entry> entries, Deployment deployment) {
+        long start = System.nanoTime();
+        double before = deployment.compilerSeconds();
+        entries.forEach(entry -> run(entry, WARM_UP_ROUND.dividedBy(entries.size())));
+        return (deployment.compilerSeconds() - before) / ((System.nanoTime() - start) / 1e9);
     }
 
     private void rest() throws InterruptedException {
@@ -89,9 +107,10 @@ record Schedule(Map<Contender, Deployment> contenders, Timing timing, Results re
         });
     }
 
-    private void measure(List<Entry> entries) {
+    private void measure(List<Entry> entries) throws InterruptedException {
         for (int repetition = 0; repetition < timing.repetitions(); repetition++) {
             for (Entry entry : entries) {
+                awaitQuiet();
                 Measurement measurement = run(entry, timing.duration());
                 results.add(entry.measured, entry.contender.name(), measurement);
                 if (entry.measured.kind() == Case.Kind.SQS) {
@@ -105,6 +124,17 @@ record Schedule(Map<Contender, Deployment> contenders, Timing timing, Results re
                                 measurement.serverMicros(),
                                 measurement.databaseMicros(),
                                 measurement.othersPercent()));
+            }
+        }
+    }
+
+    /** Lets the last contender finish its work in the background, such as deleting a queue, which would count against the next. */
+    private static void awaitQuiet() throws InterruptedException {
+        for (int i = 0; i < MAX_PAUSES; i++) {
+            double before = Procfs.machineSeconds();
+            Thread.sleep(PAUSE.toMillis());
+            if (Procfs.machineSeconds() - before < PAUSE.toMillis() / 1e3 / 2) { // half a core
+                return;
             }
         }
     }

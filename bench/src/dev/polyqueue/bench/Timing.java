@@ -6,8 +6,17 @@ import picocli.CommandLine.Option;
 /** How long each part of the benchmark takes. */
 final class Timing {
 
-    @Option(names = "--warm-up", paramLabel = "SECONDS", description = "For each server (${DEFAULT-VALUE})")
+    @Option(
+            names = "--warm-up",
+            paramLabel = "SECONDS",
+            description = "For each contender, at least (${DEFAULT-VALUE})")
     private int warmUp = 60;
+
+    @Option(
+            names = "--max-warm-up",
+            paramLabel = "SECONDS",
+            description = "If its JIT compiler is still at work (${DEFAULT-VALUE})")
+    private int maxWarmUp = 300;
 
     @Option(
             names = "--repetitions",
@@ -28,6 +37,10 @@ final class Timing {
         return Duration.ofSeconds(warmUp);
     }
 
+    Duration maxWarmUp() {
+        return Duration.ofSeconds(Math.max(warmUp, maxWarmUp));
+    }
+
     int repetitions() {
         return repetitions;
     }
@@ -41,7 +54,8 @@ final class Timing {
     }
 
     String describe() {
-        return "Each server was warmed up for %d s. %d repetitions of %d s. Memory after load was read after %d s of rest."
-                .formatted(warmUp, repetitions, seconds, rest);
+        return ("Each contender was warmed up until its compiler was quiet, for %d to %d s. %d repetitions of %d s. "
+                        + "Memory after load was read after %d s of rest.")
+                .formatted(warmUp, maxWarmUp().toSeconds(), repetitions, seconds, rest);
     }
 }

@@ -13,6 +13,7 @@ final class WakeUp implements Workload {
 
     private static final int CONSUMERS = 4;
     private static final int WAIT_SECONDS = 20;
+    private static final Duration LOST_AFTER = Duration.ofSeconds(2 * WAIT_SECONDS);
     private static final Duration PAUSE = Duration.ofMillis(20);
 
     private final Queues queues;
@@ -76,11 +77,16 @@ final class WakeUp implements Workload {
     private void poll(Client.Connection consumer) {
         String consumerGroup = queue.consumerGroups().get(0);
         consumer.send(api.receive(queue, consumerGroup, 1, WAIT_SECONDS), response -> {
-            millis.add((System.nanoTime() - sentAt) / 1e6);
+            long nanos = System.nanoTime() - sentAt;
             List<Api.Received> messages = api.received(response);
             if (messages.isEmpty()) {
-                throw new IllegalStateException("A long poll was not woken");
+                if (nanos > LOST_AFTER.toNanos()) {
+                    throw new IllegalStateException("A message is lost");
+                }
+                poll(consumer); // a wake-up that was missed counts with its whole delay
+                return;
             }
+            millis.add(nanos / 1e6);
             ledger.received(consumerGroup, messages.get(0).message());
             consumer.send(api.delete(queue, consumerGroup, messages), deletion -> {
                 deletion.requireSuccess();
