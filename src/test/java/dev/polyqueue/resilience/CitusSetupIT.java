@@ -146,6 +146,7 @@ class CitusSetupIT {
                 Connection waiting = asAServer(database);
                 Connection holder = database.connect()) {
             String change = "UPDATE active_consumer_group SET queue_version = 0 WHERE queue_id = 0";
+            Sql.run(holder, "INSERT INTO active_consumer_group VALUES (0, 0, 0)");
             holder.setAutoCommit(false);
             Sql.run(holder, change);
             CompletableFuture<Integer> changed =
