@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Class data sharing for the libraries of {@link ServerProcess}, which spares each start a third of its time. Servers list the classes
+ * Class data sharing for the libraries of {@link ServerProcess}, so that it starts sooner. Servers list the classes
  * that they load, until one is ready. The archive is then made from its list, and later servers use it.
  */
 final class ClassArchive {
