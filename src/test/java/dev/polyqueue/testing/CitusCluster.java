@@ -94,7 +94,10 @@ public final class CitusCluster {
     public void add(TestDatabase database, Node worker) {
         create(database.name(), worker);
         on(worker, database.name()).jdbc().execute("CREATE EXTENSION citus");
-        database.jdbc().queryForList("SELECT citus_add_node(?, ?)", worker.host(), worker.port());
+        // Citus copies the roles, which all databases share. Two at once fail with "tuple concurrently updated"
+        synchronized (this) {
+            database.jdbc().queryForList("SELECT citus_add_node(?, ?)", worker.host(), worker.port());
+        }
     }
 
     /** A database as one of the nodes serves it. */
