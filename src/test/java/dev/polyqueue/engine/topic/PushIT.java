@@ -480,8 +480,8 @@ class PushIT {
 
         engine.topics.unsubscribe(one.key(), "s");
         engine.topics.delete(two.key());
-        engine.clock.advance(Duration.ofSeconds(1));
 
+        // The clock stays frozen: a retry that is due during the deletion may still be attempted.
         await().until(() -> engine.stored(one).isEmpty() && engine.stored(two).isEmpty());
         assertThat(engine.storedMessages(one) + engine.storedMessages(two)).isZero();
         assertThat(PUSH_SENDER.tries("gone")).hasSize(2);
