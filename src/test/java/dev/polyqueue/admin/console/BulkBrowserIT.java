@@ -100,7 +100,7 @@ class BulkBrowserIT {
         }
         client.send(queue, "new order");
         open("many");
-        pages.see(By.cssSelector("input[type=search]")).sendKeys("OLD");
+        pages.search("OLD");
         pages.seeNoText("new order");
         pages.browser.await().until(ExpectedConditions.numberOfElementsToBe(ROW, 50));
         pages.see(By.cssSelector("thead .choice input")).click();

@@ -136,8 +136,7 @@ class ConsoleBrowserIT {
         pages.field("Path of another field").sendKeys("raw.coupon", Keys.ENTER);
         pages.see(By.xpath("//td[.='Bern']/following-sibling::td[.='SNOW']"));
         pages.picture("columns");
-        pages.see(By.cssSelector("main input[type=search]")).sendKeys("bern");
-        browser.await().until(ExpectedConditions.urlContains("bern"));
+        pages.search("bern");
         browser.driver().navigate().refresh();
 
         assertThat(pages.see(By.cssSelector("a.row mark")).getText()).isEqualTo("Bern");

@@ -6,6 +6,7 @@ import dev.polyqueue.testing.Browser;
 import dev.polyqueue.testing.TestServer;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
@@ -36,10 +37,25 @@ final class ConsolePages implements AutoCloseable {
         browser.await().until(ExpectedConditions.textToBePresentInElementLocated(By.tagName("body"), text));
     }
 
+    /** Not for the rows of a list, which may still be loading and have random IDs: use {@link #seeTexts}. */
     void seeNoText(String text) {
         browser.await()
                 .until(ExpectedConditions.not(
                         ExpectedConditions.textToBePresentInElementLocated(By.tagName("body"), text)));
+    }
+
+    /** Reads the texts of all elements at once, since the page may change between two requests to the browser. */
+    List<String> texts(String selector) {
+        String script = "return [...document.querySelectorAll(arguments[0])].map(each => each.textContent)";
+        List<?> texts = (List<?>) Objects.requireNonNull(browser.driver().executeScript(script, selector));
+        return texts.stream().map(String::valueOf).toList();
+    }
+
+    /** Waits until the elements of a CSS selector have exactly these texts, in this order. */
+    void seeTexts(String selector, String... expected) {
+        browser.await()
+                .withMessage(() -> selector + " has " + texts(selector))
+                .until(driver -> texts(selector).equals(List.of(expected)));
     }
 
     private static By button(String text) {
@@ -79,6 +95,12 @@ final class ConsolePages implements AutoCloseable {
             field.sendKeys(Keys.chord(Keys.CONTROL, "a"), Keys.DELETE);
             field.sendKeys(text);
         }
+    }
+
+    /** Types a word into the search field, and waits until the page searches for all of it. */
+    void search(String word) {
+        see(By.cssSelector("main input[type=search]")).sendKeys(word);
+        browser.await().until(ExpectedConditions.urlContains("value=" + word));
     }
 
     WebElement field(String label) {

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -45,20 +44,6 @@ class FlowBrowserIT {
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Reads them all at once, since the page may change between two requests to the browser. */
-    private static List<String> texts(String selector) {
-        String script = "return [...document.querySelectorAll(arguments[0])].map(each => each.textContent)";
-        List<?> texts = (List<?>) Objects.requireNonNull(pages.browser.driver().executeScript(script, selector));
-        return texts.stream().map(String::valueOf).toList();
-    }
-
-    private static void seeTexts(String selector, String... expected) {
-        pages.browser
-                .await()
-                .withMessage(() -> selector + " has " + texts(selector))
-                .until(driver -> texts(selector).equals(List.of(expected)));
-    }
-
     private static WebElement focused() {
         return pages.browser.driver().switchTo().activeElement();
     }
@@ -73,15 +58,15 @@ class FlowBrowserIT {
         client.request("POST", "/_polyqueue/reset?account=" + client.account, Map.of());
 
         pages.open("tail?account=%s&after=%d".formatted(client.account, after));
-        seeTexts(".event .what", "Sent", "Received", "Deleted");
-        seeTexts(".request.failed .what", "GetQueueUrl");
-        assertThat(texts(".event .body")).containsOnly("{\"order\":4711}");
+        pages.seeTexts(".event .what", "Sent", "Received", "Deleted");
+        pages.seeTexts(".request.failed .what", "GetQueueUrl");
+        assertThat(pages.texts(".event .body")).containsOnly("{\"order\":4711}");
 
         pages.see(By.linkText("Received")).click();
-        seeTexts(".life .happening", "Sent", "Received", "Deleted");
+        pages.seeTexts(".life .happening", "Sent", "Received", "Deleted");
         pages.picture("tail");
         focused().sendKeys(Keys.ESCAPE);
-        seeTexts(".life");
+        pages.seeTexts(".life");
         assertThat(focused().getText()).isEqualTo("Received");
 
         pages.press("Pause");
@@ -99,12 +84,12 @@ class FlowBrowserIT {
                                             .count()
                                     >= 2;
                         });
-        assertThat(texts(".event .body")).doesNotContain("during the pause");
+        assertThat(pages.texts(".event .body")).doesNotContain("during the pause");
         pages.press("Resume");
         pages.seeText("during the pause");
 
         pages.fill("Show", "Problems");
-        seeTexts(".entries td.what", "GetQueueUrl");
+        pages.seeTexts(".entries td.what", "GetQueueUrl");
     }
 
     @Test
@@ -122,12 +107,12 @@ class FlowBrowserIT {
         }
 
         pages.open("tail?show=events&account=%s&after=%d".formatted(client.account, after));
-        seeTexts(".event .body", bodies(0, 1000));
+        pages.seeTexts(".event .body", bodies(0, 1000));
         pages.press("Follow the latest");
-        seeTexts(".event .body", bodies(50, 1050));
+        pages.seeTexts(".event .body", bodies(50, 1050));
         pages.browser.show(pages.see(By.cssSelector(".log .more")));
         pages.press("Show earlier");
-        seeTexts(".event .body", bodies(0, 1000));
+        pages.seeTexts(".event .body", bodies(0, 1000));
         client.request("DELETE", "/_polyqueue/accounts/" + client.account, Map.of());
     }
 
@@ -141,20 +126,20 @@ class FlowBrowserIT {
         client.send(client.createQueue("invoices"), base64("{\"invoice\":9,\"order\":4711}"), "another");
 
         pages.open("SQS/" + client.account + "/us-east-1/orders");
-        seeTexts(".passed .body", "{\"order\":4711}", "{\"order\":1}");
+        pages.seeTexts(".passed .body", "{\"order\":4711}", "{\"order\":1}");
         pages.seeNoText("No messages");
         pages.picture("passed-through");
         pages.fill("Text to search for", "4711");
-        seeTexts(".passed .body", "{\"order\":4711}");
+        pages.seeTexts(".passed .body", "{\"order\":4711}");
 
         pages.open("search?columns=invoice&account=" + client.account);
         pages.fill("Text to search for", "4711");
-        seeTexts(".results td:is(.what, .where, .field)", "Visible", "invoices", "9", "Deleted", "orders", "");
-        assertThat(texts(".results mark")).containsExactly("4711", "4711");
+        pages.seeTexts(".results td:is(.what, .where, .field)", "Visible", "invoices", "9", "Deleted", "orders", "");
+        assertThat(pages.texts(".results mark")).containsExactly("4711", "4711");
         pages.seeText("2 of 2 queues searched");
         pages.picture("search");
         pages.see(By.linkText("Deleted")).click();
-        seeTexts(".life .happening", "Sent", "Received", "Deleted");
+        pages.seeTexts(".life .happening", "Sent", "Received", "Deleted");
     }
 
     @Test
@@ -187,18 +172,18 @@ class FlowBrowserIT {
                 .await()
                 .until(driver -> driver.findElement(By.cssSelector("option[value='" + client.account + "']")));
         new Select(pages.field("Selected account")).selectByValue(client.account);
-        seeTexts("a.row", "z-dead", "payments.fifo", "mails", "orders");
+        pages.seeTexts("a.row", "z-dead", "payments.fifo", "mails", "orders");
         pages.seeText("1 blocked message group");
         pages.picture("worst-first");
         pages.press("Name");
-        seeTexts("a.row", "mails", "orders", "payments.fifo", "z-dead");
+        pages.seeTexts("a.row", "mails", "orders", "payments.fifo", "z-dead");
 
         pages.see(By.linkText("Topics")).click();
-        seeTexts("a.row", "news");
+        pages.seeTexts("a.row", "news");
 
         pages.see(By.linkText("Diagram")).click();
-        seeTexts(".node .name", "news", "mails", "orders", "z-dead", "payments.fifo");
-        seeTexts(".node.alarming .counts", "1 dead letters,");
+        pages.seeTexts(".node .name", "news", "mails", "orders", "z-dead", "payments.fifo");
+        pages.seeTexts(".node.alarming .counts", "1 dead letters,");
         pages.picture("diagram");
         pages.see(By.cssSelector(".node[title=orders]")).sendKeys(Keys.ARROW_RIGHT);
         focused().sendKeys(Keys.ENTER);

@@ -16,7 +16,7 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 /** Finds and frees blocked message groups with the console in a browser. */
 class MessageGroupsBrowserIT {
 
-    private static final By ROWS = By.cssSelector(".message-groups tbody tr");
+    private static final String GROUPS = ".message-groups a.row";
 
     private static ConsolePages pages;
 
@@ -47,7 +47,7 @@ class MessageGroupsBrowserIT {
         send("Bob", "b1");
         pages.open("SQS/" + client.account + "/us-east-1/payments.fifo");
         pages.see(By.linkText("Message groups")).click();
-        pages.see(ROWS);
+        pages.seeTexts(GROUPS, "Ada", "Bob");
     }
 
     private void send(String group, String... bodies) {
@@ -68,7 +68,7 @@ class MessageGroupsBrowserIT {
         pages.seeText("1 of 2 message groups is blocked");
         pages.picture("message-groups");
         pages.field("Only blocked").click();
-        pages.seeNoText("Bob");
+        pages.seeTexts(GROUPS, "Ada");
 
         pages.press("Release");
         pages.seeText("Release message group Ada?");
@@ -81,8 +81,8 @@ class MessageGroupsBrowserIT {
 
     @Test
     void theMessageThatBlocksAGroupIsSkipped() {
-        pages.see(By.cssSelector("input[type=search]")).sendKeys("ad");
-        pages.seeNoText("Bob");
+        pages.search("ad");
+        pages.seeTexts(GROUPS, "Ada");
         pages.press("Skip");
         pages.seeText("Skip the next message of Ada?");
         pages.press("Skip");
@@ -95,7 +95,6 @@ class MessageGroupsBrowserIT {
     void theMessagesOfAGroupAreAClickAway() {
         pages.see(By.linkText("Ada")).click();
 
-        pages.seeText("a3");
-        pages.seeNoText("b1");
+        pages.seeTexts(".messages a.row", "a1", "a2", "a3");
     }
 }

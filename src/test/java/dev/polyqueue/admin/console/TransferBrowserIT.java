@@ -61,8 +61,8 @@ class TransferBrowserIT {
     void theMessagesOfASearchCanBeDownloaded() {
         client.send(client.createQueue("searched"), "apple", "pear", "pineapple");
         open("searched");
-        pages.see(By.cssSelector("input[type=search]")).sendKeys("APPLE");
-        pages.seeNoText("pear");
+        pages.search("APPLE");
+        pages.seeTexts("a.row", "pineapple", "apple");
 
         pages.see(By.cssSelector("thead .choice input")).click();
         String link = pages.see(By.linkText("Export")).getAttribute("href");
