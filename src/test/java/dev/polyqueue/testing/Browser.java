@@ -43,6 +43,10 @@ public final class Browser implements AutoCloseable {
               .flatMap(({ id, nodes }) => nodes.map(({ html, failureSummary }) => `${id}: ${html} ${failureSummary}`)));
             """;
 
+    /** After a change of the colour scheme, a fading element has colours that belong to neither scheme. */
+    private static final String FINISH_TRANSITIONS =
+            "document.getAnimations().filter(each => each instanceof CSSTransition).forEach(each => each.finish())";
+
     private final ChromeDriver driver;
 
     private Browser(ChromeDriver driver) {
@@ -136,6 +140,7 @@ public final class Browser implements AutoCloseable {
                 throw new UncheckedIOException(e);
             }
         }
+        driver.executeScript(FINISH_TRANSITIONS);
         assertThat(driver.executeScript(SERIOUS_FINDINGS))
                 .as("what axe-core finds on %s", driver.getCurrentUrl())
                 .isEqualTo(List.of());
@@ -146,6 +151,7 @@ public final class Browser implements AutoCloseable {
         if (!Boolean.getBoolean("screenshots")) {
             return;
         }
+        driver.executeScript(FINISH_TRANSITIONS);
         try {
             Files.write(Path.of("target", name + ".png"), driver.getScreenshotAs(OutputType.BYTES));
         } catch (IOException e) {
