@@ -104,11 +104,13 @@ public final class Dispatcher implements AutoCloseable {
      */
     Optional<InFlightPush> admit(Push push, long now) {
         InFlightPush attempt = new InFlightPush(push, push.leaseUntil(now + LEASE_MILLIS));
-        if (throttle.available(push.topic(), push.subscription(), now) == 0
-                || inFlight.reserve(attempt.address(), 1) == 0) {
+        if (inFlight.reserve(attempt.address(), 1) == 0) {
             return Optional.empty();
         }
-        throttle.count(push, now);
+        if (!throttle.tryAcquire(push, clocks.now(push.topic().account()))) {
+            inFlight.release(attempt.address(), 1);
+            return Optional.empty();
+        }
         inFlight.begin(attempt);
         return Optional.of(attempt);
     }
@@ -216,9 +218,12 @@ public final class Dispatcher implements AutoCloseable {
     private void start(Leased leased, DuePushes request) {
         Push push = new Push(request.topic, request.subscription, leased.publication(), leased.failures());
         InFlightPush attempt = new InFlightPush(push, leased.lease());
-        if (inFlight.begin(attempt)) {
+        if (!throttle.tryAcquire(push, clocks.now(push.topic().account()))) {
+            // Others have used up the second while this push was being leased.
+            var unused = store.postpone(leased.lease(), leased.failures(), leased.dueAt())
+                    .thenRun(this::wake);
+        } else if (inFlight.begin(attempt)) {
             request.left--;
-            throttle.count(push, clocks.now(push.topic().account()));
             start(attempt);
         }
     }

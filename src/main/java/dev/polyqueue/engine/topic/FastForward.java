@@ -136,18 +136,16 @@ final class FastForward {
         }
         Subscription subscription =
                 topic.get().subscription(lease.subscriptionId()).orElseThrow();
-        long now = clocks.now(account);
-        if (throttle.available(topic.get(), subscription, now) == 0) {
-            defer(push, throttle.nextSecond(subscription, now));
-            return true;
-        }
         InFlightPush attempt =
                 new InFlightPush(new Push(topic.get(), subscription, push.publication(), push.failures()), lease);
         if (attempt.isExternal() && inFlight.reserve(attempt.address(), 1) == 0) {
             return false;
         }
-        if (inFlight.begin(attempt)) {
-            throttle.count(attempt.push(), now);
+        long now = clocks.now(account);
+        if (!throttle.tryAcquire(attempt.push(), now)) {
+            inFlight.release(attempt.address(), 1); // only external endpoints are throttled
+            defer(push, throttle.nextSecond(subscription, now));
+        } else if (inFlight.begin(attempt)) {
             try {
                 started.add(attempts.attempt(attempt.push()).thenCompose(result -> end(attempt, result)));
             } catch (RuntimeException cannotFindQueue) {

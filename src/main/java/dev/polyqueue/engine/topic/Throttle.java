@@ -7,8 +7,7 @@ import java.util.function.BiFunction;
 
 /**
  * Counts the pushes that this node begins to a subscription in a second of its account's clock, to keep them within
- * {@link PushSender#maxPerSecond}. Threads that ask at the same moment may exceed it; the excess counts against the next
- * second. Times are epoch milliseconds.
+ * {@link PushSender#maxPerSecond}. Times are epoch milliseconds.
  */
 final class Throttle {
 
@@ -31,13 +30,13 @@ final class Throttle {
         this.limits = limits;
     }
 
-    /** How many pushes may begin now. */
+    /** How many pushes may begin now, unless other threads {@link #tryAcquire} them first. */
     int available(Topic topic, Subscription subscription, long now) {
         OptionalInt limit = limit(topic, subscription);
         if (limit.isEmpty()) {
             return Integer.MAX_VALUE;
         }
-        Window window = current(latest(subscription), limit.getAsInt(), now);
+        Window window = current(subscription, now);
         return (int) Math.max(0, limit.getAsInt() - window.pushes);
     }
 
@@ -46,13 +45,19 @@ final class Throttle {
         return now + SECOND - Math.floorMod(now - latest(subscription).start, SECOND);
     }
 
-    /** Counts a push that begins. */
-    void count(Push push, long now) {
-        limit(push.topic(), push.subscription())
-                .ifPresent(limit -> bySubscription.compute(push.subscription().id(), (id, latest) -> {
-                    Window window = current(latest == null ? Window.NONE : latest, limit, now);
-                    return new Window(window.start, window.pushes + 1);
-                }));
+    /** Counts a push that begins. False if its second is used up; the push must then wait. */
+    boolean tryAcquire(Push push, long now) {
+        OptionalInt limit = limit(push.topic(), push.subscription());
+        return limit.isEmpty() || tryAcquire(push.subscription(), limit.getAsInt(), now);
+    }
+
+    private synchronized boolean tryAcquire(Subscription subscription, int limit, long now) {
+        Window window = current(subscription, now);
+        if (window.pushes >= limit) {
+            return false;
+        }
+        bySubscription.put(subscription.id(), new Window(window.start, window.pushes + 1));
+        return true;
     }
 
     private OptionalInt limit(Topic topic, Subscription subscription) {
@@ -63,11 +68,9 @@ final class Throttle {
         return bySubscription.getOrDefault(subscription.id(), Window.NONE);
     }
 
-    private static Window current(Window latest, int limit, long now) {
-        long seconds = (now - latest.start) / SECOND; // also 0 for a thread that read the clock just before the start
-        if (seconds == 0) {
-            return latest;
-        }
-        return new Window(now, seconds == 1 ? Math.max(0, latest.pushes - limit) : 0);
+    private Window current(Subscription subscription, long now) {
+        Window latest = latest(subscription);
+        // A thread may have read the clock just before the start. Much earlier, the clock was set back.
+        return Math.abs(now - latest.start) < SECOND ? latest : new Window(now, 0);
     }
 }

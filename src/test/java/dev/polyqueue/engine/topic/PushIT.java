@@ -488,6 +488,27 @@ class PushIT {
     }
 
     @Test
+    void publishersAndTheDispatcherTogetherKeepToTheRateOfASubscription() {
+        PUSH_SENDER.answer(TestPushSender.THROTTLED, true);
+        List<Push> tries = PUSH_SENDER.tries(TestPushSender.THROTTLED);
+        Topic topic = engine.createFor(TestPushSender.THROTTLED, RetrySchedule.BACKOFF);
+        engine.clock.freeze();
+        engine.publish(topic, "at once", null);
+        engine.publish(topic, "waits", null);
+
+        for (int second = 2; second <= 100; second++) {
+            engine.clock.advance(Duration.ofSeconds(1)); // wakes the dispatcher, which races with the publisher
+            engine.publish(topic, "races", null);
+
+            int allowed = second;
+            await().pollInterval(Duration.ofMillis(10)).until(() -> tries.size() >= allowed);
+            assertThat(tries).hasSize(allowed);
+        }
+
+        engine.topics.delete(topic.key());
+    }
+
+    @Test
     void aPushThatOutlastsItsLeaseIsSentOnlyOnce() {
         CompletableFuture<Boolean> answer = new CompletableFuture<>();
         PUSH_SENDER.answer("long", push -> answer);

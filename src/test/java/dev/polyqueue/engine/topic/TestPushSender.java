@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -18,6 +19,9 @@ final class TestPushSender implements PushSender {
 
     /** The address of subscriptions that get a body of their own. */
     static final String ENVELOPED = "enveloped";
+
+    /** The address of subscriptions that get one push a second. */
+    static final String THROTTLED = "throttled";
 
     private final Map<String, Function<Push, CompletableFuture<Boolean>>> endpoints = new ConcurrentHashMap<>();
     private final Map<String, List<Push>> tries = new ConcurrentHashMap<>();
@@ -67,6 +71,11 @@ final class TestPushSender implements PushSender {
                 .get(address)
                 .apply(push)
                 .thenApply(taken -> taken ? AttemptResult.ACCEPTED : AttemptResult.failed(null));
+    }
+
+    @Override
+    public OptionalInt maxPerSecond(Topic topic, Subscription subscription) {
+        return subscription.endpoint().address().equals(THROTTLED) ? OptionalInt.of(1) : OptionalInt.empty();
     }
 
     @Override

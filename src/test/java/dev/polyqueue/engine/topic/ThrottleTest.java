@@ -28,11 +28,12 @@ class ThrottleTest {
     }
 
     @Test
-    void anExcessCountsAgainstTheNextSecond() {
-        push(START, 3);
+    void aPushOverTheLimitIsRefusedAndDoesNotCount() {
+        push(START, 2);
 
-        assertThat(available(START + 1_000)).isEqualTo(1);
-        assertThat(available(START + 2_000)).isEqualTo(2);
+        assertThat(tryAcquire(START)).isFalse();
+        assertThat(tryAcquire(START - 1)).isFalse();
+        assertThat(available(START + 1_000)).isEqualTo(2);
     }
 
     @Test
@@ -44,8 +45,12 @@ class ThrottleTest {
 
     private void push(long now, int times) {
         for (int i = 0; i < times; i++) {
-            throttle.count(new Push(null, subscription, null, 0), now);
+            assertThat(tryAcquire(now)).isTrue();
         }
+    }
+
+    private boolean tryAcquire(long now) {
+        return throttle.tryAcquire(new Push(null, subscription, null, 0), now);
     }
 
     private int available(long now) {
