@@ -32,7 +32,7 @@ jobs:
       - uses: actions/setup-python@v5
         with:
           python-version: ${{ matrix.python }}
-      - run: pip install pytest boto3
+      - run: pip install pytest pytest-xdist boto3 'moto[server]'
       - run: .ci/run
       - run: scripts/run-command.sh
       - uses: actions/upload-artifact@v4

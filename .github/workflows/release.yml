@@ -35,7 +35,7 @@ jobs:
       - uses: actions/setup-python@v5
         with:
           python-version: '3.14'
-      - run: pip install pytest boto3
+      - run: pip install pytest pytest-xdist boto3 'moto[server]'
       - name: The version, which the tag, the packages and the changelog agree on
         id: version
         run: |

@@ -5,10 +5,13 @@
  * When it returns, the server is running and the AWS_* variables point at the account, so load the application after it. After
  * each test, it fails the test if a fault has hit nothing, or adds the latest events and requests to a failure, and resets the
  * account. After the file, it deletes the account and restores the variables. It raises the runner's timeout to a minute.
+ *
+ * From the import of this package until the call, and after the file, AWS SDKs have dummy keys, and SQS, SNS and STS an endpoint
+ * that nobody answers.
  */
 export function usePolyqueue(options?: AccountOptions): Polyqueue;
 
-/** Creates an account without hooks or variables, for concurrent tests and other runners. Close it when you are done. */
+/** Creates an account for concurrent tests and other runners, and sets no hooks or variables. Close it when you are done. */
 export function createAccount(options?: AccountOptions): Polyqueue;
 
 /** A check has failed. The message says what happened instead, and links to the console. */
@@ -45,7 +48,7 @@ export interface Polyqueue {
   readonly secretAccessKey: string;
   /** For OCI. */
   readonly tenancyId: string;
-  /** The variables that point AWS SDKs at this account and hide the user's own credentials. */
+  /** The variables that point SQS, SNS and STS at this account and hide the user's own credentials. */
   readonly environment: Record<string, string>;
   /** The same as options: new SQSClient(polyqueue.aws) */
   readonly aws: { endpoint: string; region: string; credentials: { accessKeyId: string; secretAccessKey: string } };

@@ -2,12 +2,18 @@
 // index.d.ts documents what is exported.
 
 const { CheckFailed, Polyqueue, unfinishedCalls } = require('./lib/client');
-const { pointAt } = require('./lib/environment');
+const { isolate, pointAt } = require('./lib/environment');
 const { shared, mainProcess } = require('./lib/main-context');
-const { detectRunner } = require('./lib/runners');
+const { beforeJestTests, detectRunner } = require('./lib/runners');
 
 /** Long enough for several checks and their explanations. */
 const TEST_TIMEOUT_MILLIS = 60_000;
+
+// Jest runs no hook of a file that fails to load or whose tests are all skipped, so the last file may be open still
+if (shared.fileEnv !== process.env) shared.endFile?.();
+// Static imports run before usePolyqueue can, and an application may start to poll when it is imported
+const releaseProcess = shared.endFile ? () => {} : isolate();
+beforeJestTests(releaseProcess); // for a file that does not call usePolyqueue
 
 function createAccount(options) {
   return new Polyqueue(options);
@@ -15,9 +21,9 @@ function createAccount(options) {
 
 function usePolyqueue(options) {
   const runner = detectRunner();
-  // Jest runs no hook of a file that fails to load or whose tests are all skipped, so the last file may be open still
   shared.endFile?.();
   const polyqueue = new Polyqueue(options);
+  releaseProcess();
   const restoreEnvironment = pointAt(polyqueue);
 
   function endFile() {
@@ -31,6 +37,7 @@ function usePolyqueue(options) {
     }
   }
   shared.endFile = endFile;
+  shared.fileEnv = process.env;
   mainProcess.prependListener('exit', endFile); // before the server is stopped
 
   let running = 0; // subtests and concurrent tests overlap, and only the last one to end may reset the account

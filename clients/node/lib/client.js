@@ -3,9 +3,9 @@
 // behave alike.
 
 const { readFileSync } = require('node:fs');
-const { devNull } = require('node:os');
 const { URL, URLSearchParams } = require('node:url');
 const { run, runSync, serverUrl } = require('./bridge');
+const { awsVariables } = require('./variables');
 
 const RESPONSE_MILLIS = 120_000;
 const LONGEST_WAIT_MILLIS = 600_000; // the server's limit
@@ -51,16 +51,7 @@ class Polyqueue {
   }
 
   get environment() {
-    return {
-      AWS_ENDPOINT_URL: this.endpoint,
-      AWS_ACCESS_KEY_ID: this.accessKeyId,
-      AWS_SECRET_ACCESS_KEY: this.secretAccessKey,
-      AWS_REGION: this.region,
-      AWS_DEFAULT_REGION: this.region,
-      AWS_CONFIG_FILE: devNull,
-      AWS_SHARED_CREDENTIALS_FILE: devNull,
-      AWS_EC2_METADATA_DISABLED: 'true',
-    };
+    return { ...awsVariables(this), AWS_REGION: this.region, AWS_DEFAULT_REGION: this.region };
   }
 
   get aws() {

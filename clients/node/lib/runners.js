@@ -65,16 +65,25 @@ function forNodeTest() {
   };
 }
 
+/** Only Jest's state tells a hook whether the test has failed. It is undefined under other runners. */
+function jestState() {
+  const symbol = Object.getOwnPropertySymbols(globalThis).find(({ description }) => description === 'JEST_STATE_SYMBOL');
+  return symbol && globalThis[symbol];
+}
+
+/** Registers a beforeAll hook if Jest is loading a test file. */
+function beforeJestTests(hook) {
+  if (jestState()?.hasStarted === false) require('@jest/globals').beforeAll(hook);
+}
+
 function detectRunner() {
   // Vitest cannot be loaded with require. This is its API, which it also offers as import.meta.vitest
   if (globalThis.__vitest_index__) return forVitest(globalThis.__vitest_index__);
-  // Only Jest's state tells a hook whether the test has failed
-  const state = Object.getOwnPropertySymbols(globalThis).find((symbol) => symbol.description === 'JEST_STATE_SYMBOL');
-  if (state) return forJest(globalThis[state]);
+  if (jestState()) return forJest(jestState());
   if (typeof globalThis.afterEach === 'function') {
     throw new Error('usePolyqueue works in the test files of Jest, Vitest and node:test. Use createAccount with other runners');
   }
   return forNodeTest();
 }
 
-module.exports = { detectRunner };
+module.exports = { beforeJestTests, detectRunner };

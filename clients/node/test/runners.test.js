@@ -60,16 +60,20 @@ describe('usePolyqueue', { concurrency: 2 }, () => {
     const file = `
       import { jest } from '@jest/globals';
       import { usePolyqueue } from 'polyqueue-test';
-      const inherited = process.env.AWS_ACCESS_KEY_ID;
       jest.useFakeTimers();
       const polyqueue = ${USE};
       test('it', async () => {
         expect(inherited).toBe('mine');
         expect(await polyqueue.events()).toStrictEqual([]);
       });`;
-    const project = createProject(t, { 'a.test.mjs': file, 'b.test.mjs': file });
+    const project = createProject(t, {
+      'first.js': 'globalThis.inherited = process.env.AWS_ACCESS_KEY_ID;',
+      'a.test.mjs': file,
+      'b.test.mjs': file,
+    });
 
-    const { status, output } = await project.node(['--experimental-vm-modules', JEST, '--runInBand'], { AWS_ACCESS_KEY_ID: 'mine' });
+    const args = ['--experimental-vm-modules', JEST, '--runInBand', '--setupFiles=./first.js'];
+    const { status, output } = await project.node(args, { AWS_ACCESS_KEY_ID: 'mine' });
 
     assert.equal(status, 0, output);
   });

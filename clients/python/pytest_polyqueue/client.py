@@ -19,6 +19,7 @@ Json = dict[str, Any]
 
 RESPONSE_SECONDS = 120
 LONGEST_WAIT_SECONDS = 600  # the server's limit
+ENDPOINT_VARIABLES = ("AWS_ENDPOINT_URL_SQS", "AWS_ENDPOINT_URL_SNS", "AWS_ENDPOINT_URL_STS")
 
 
 class CheckFailed(AssertionError):
@@ -93,9 +94,9 @@ class Polyqueue:
 
     @property
     def environment(self) -> dict[str, str]:
-        """The variables that point AWS SDKs at this account and hide the user's own credentials."""
+        """The variables that point SQS, SNS and STS at this account and hide the user's own credentials."""
         return {
-            "AWS_ENDPOINT_URL": self.endpoint,
+            **dict.fromkeys(ENDPOINT_VARIABLES, self.endpoint),
             "AWS_ACCESS_KEY_ID": self.access_key_id,
             "AWS_SECRET_ACCESS_KEY": self.secret_access_key,
             "AWS_REGION": self.region,

@@ -1,4 +1,4 @@
-"""Points AWS SDKs at an account, in this process and its children."""
+"""Points AWS SDKs at an account, and keeps them away from AWS while there is none, in this process and its children."""
 
 import contextlib
 import gc
@@ -6,38 +6,86 @@ import os
 import re
 import sys
 import urllib.parse
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator, Mapping
+from pathlib import Path
+from typing import Any
 
 import pytest
 
-from .client import Polyqueue
+from .client import ENDPOINT_VARIABLES, Polyqueue
 
-# What would select other credentials or another endpoint
+# The variables that would select other credentials, or make SDKs ignore our endpoints
 OVERRIDING = re.compile(
-    r"AWS_(ENDPOINT_URL_.*|IGNORE_CONFIGURED_ENDPOINT_URLS|USE_(FIPS|DUALSTACK)_ENDPOINT|(DEFAULT_)?PROFILE"
+    r"AWS_(IGNORE_CONFIGURED_ENDPOINT_URLS|USE_(FIPS|DUALSTACK)_ENDPOINT|(DEFAULT_)?PROFILE"
     r"|(SESSION|SECURITY)_TOKEN|CREDENTIAL_EXPIRATION|ACCOUNT_ID|ROLE_.*|WEB_IDENTITY_TOKEN_FILE|CONTAINER_.*)"
 )
+DUMMY_KEYS = {
+    "AWS_ACCESS_KEY_ID": "polyqueue-dummy",
+    "AWS_SECRET_ACCESS_KEY": "polyqueue-dummy",
+    "AWS_CONFIG_FILE": str(Path(__file__).with_name("aws-config.ini")),
+    "AWS_SHARED_CREDENTIALS_FILE": os.devnull,
+    "AWS_EC2_METADATA_DISABLED": "true",
+}
+# Nobody listens on port 1. The path is for the reader of the SDK's error, which quotes the URL
+DEAD_ENDPOINT = "http://127.0.0.1:1/pytest-polyqueue-has-no-account-yet"
+AWS_ENDPOINT = re.compile(r".*\.(amazonaws\.com(\.cn)?|api\.aws)/?")
 
 
 @contextlib.contextmanager
 def pointing_at(account: Polyqueue) -> Iterator[None]:
     """Sets the variables of an account, and restores the earlier ones at the end."""
-    with pytest.MonkeyPatch.context() as patch:
-        for name in filter(OVERRIDING.fullmatch, list(os.environ)):
-            patch.delenv(name)
-        for name, value in account.environment.items():
-            patch.setenv(name, value)
-        host = urllib.parse.urlsplit(account.endpoint).hostname
-        if host in ("127.0.0.1", "localhost") and any(name.lower() == "http_proxy" for name in os.environ):
-            exceptions = os.environ.get("no_proxy") or os.environ.get("NO_PROXY")
-            for name in ("no_proxy", "NO_PROXY"):
-                patch.setenv(name, exceptions if exceptions == "*" else ",".join(filter(None, (exceptions, host))))
+    with _credentials(account.environment | _proxy_exception(account.endpoint)):
+        yield
+
+
+def dummy_keys() -> contextlib.AbstractContextManager[None]:
+    """Replaces the developer's credentials by keys that AWS refuses."""
+    return _credentials(DUMMY_KEYS)
+
+
+def dead_endpoints() -> contextlib.AbstractContextManager[None]:
+    """Makes calls of SQS, SNS and STS fail."""
+    endpoints = dict.fromkeys(ENDPOINT_VARIABLES, DEAD_ENDPOINT)
+    return _variables(endpoints | _proxy_exception(DEAD_ENDPOINT))
+
+
+@contextlib.contextmanager
+def _credentials(variables: Mapping[str, str]) -> Iterator[None]:
+    with _variables({**dict.fromkeys(filter(OVERRIDING.fullmatch, os.environ)), **variables}):
         # boto3.client() uses a default session, which keeps the first credentials that it has read
         earlier = _replace_default_session(None)
         try:
             yield
         finally:
             _replace_default_session(earlier)
+
+
+@contextlib.contextmanager
+def _variables(values: Mapping[str, str | None]) -> Iterator[None]:
+    """Sets variables, or unsets those that are None. Restores those that nobody else has changed meanwhile."""
+    earlier = {name: os.environ.get(name) for name in values}
+    _assign(values)
+    try:
+        yield
+    finally:
+        _assign({name: value for name, value in earlier.items() if os.environ.get(name) == values[name]})
+
+
+def _assign(values: Mapping[str, str | None]) -> None:
+    for name, value in values.items():
+        if value is None:
+            os.environ.pop(name, None)
+        else:
+            os.environ[name] = value
+
+
+def _proxy_exception(endpoint: str) -> dict[str, str]:
+    host = urllib.parse.urlsplit(endpoint).hostname
+    exceptions = os.environ.get("no_proxy") or os.environ.get("NO_PROXY")
+    has_proxy = any(name.lower() == "http_proxy" for name in os.environ)
+    if host not in ("127.0.0.1", "localhost") or not has_proxy or exceptions == "*":
+        return {}
+    return dict.fromkeys(("no_proxy", "NO_PROXY"), ",".join(filter(None, (exceptions, host))))
 
 
 def _replace_default_session(session: object) -> object:
@@ -48,8 +96,17 @@ def _replace_default_session(session: object) -> object:
     return earlier
 
 
-def clients_of_real_aws() -> set[object]:
-    """The SQS and SNS clients of botocore whose requests would go to AWS."""
+@contextlib.contextmanager
+def keeping_keys_under_moto() -> Iterator[None]:
+    """Stops ``mock_aws`` from setting its own access key, which would lead to the default account."""
+    with pytest.MonkeyPatch.context() as patch:
+        if moto := sys.modules.get("moto.core.config"):
+            patch.setitem(moto.default_user_config["core"], "mock_credentials", False)
+        yield
+
+
+def clients_without_account() -> set[Any]:
+    """The SQS and SNS clients of botocore whose requests would go to AWS or to the dead endpoint."""
     botocore = sys.modules.get("botocore.client")
     if botocore is None:
         return set()
@@ -57,6 +114,24 @@ def clients_of_real_aws() -> set[object]:
         candidate
         for candidate in gc.get_objects()
         if issubclass(type(candidate), botocore.BaseClient)
+        and hasattr(candidate, "meta")  # another thread may still be creating it
         and candidate.meta.service_model.service_name in ("sqs", "sns")
-        and re.search(r"\.(amazonaws\.com(\.cn)?|api\.aws)$", candidate.meta.endpoint_url)
+        and (candidate.meta.endpoint_url == DEAD_ENDPOINT or AWS_ENDPOINT.fullmatch(candidate.meta.endpoint_url))
     }
+
+
+@contextlib.contextmanager
+def refusing_calls(clients: Iterable[Any]) -> Iterator[None]:
+    """Makes every call of these botocore clients fail before it is sent."""
+
+    def refuse(**_: object) -> None:
+        raise RuntimeError(
+            "This client of SQS or SNS was created outside the tests that use Polyqueue, and could call AWS with your"
+            " keys. Create it later, or add polyqueue_account = session to pytest's settings"
+        )
+
+    with contextlib.ExitStack() as stack:
+        for client in clients:
+            client.meta.events.register_first("before-call.*.*", refuse)
+            stack.callback(client.meta.events.unregister, "before-call.*.*", refuse)
+        yield

@@ -2,16 +2,47 @@
 
 import contextlib
 import os
-from collections.abc import Generator, Iterator
+import sys
+import weakref
+from collections.abc import Callable, Generator, Iterator
 from pathlib import Path
+from typing import Any
 
 import pytest
 
 from .client import CheckFailed, Polyqueue
-from .environment import clients_of_real_aws, pointing_at
+from .environment import (
+    clients_without_account,
+    dead_endpoints,
+    dummy_keys,
+    keeping_keys_under_moto,
+    pointing_at,
+    refusing_calls,
+)
 from .server import Server
 
 ACCOUNT_MODES = ("test", "session", "default")
+# The options of pytest with which no test runs, so that no server is needed
+LISTING_OPTIONS = (
+    *("collectonly", "help", "version", "markers", "cacheshow"),
+    *("showfixtures", "show_fixtures_per_test", "setupplan"),
+)
+
+
+class Switch:
+    """A context that one hook enters and another one leaves."""
+
+    def __init__(self, context: Callable[[], contextlib.AbstractContextManager[None]]) -> None:
+        self._context = context
+        self._entered = contextlib.ExitStack()
+        self.is_on = False
+
+    def turn(self, on: bool) -> None:
+        if not on:
+            self._entered.close()
+        elif not self.is_on:
+            self._entered.enter_context(self._context())
+        self.is_on = on
 
 
 class Run:
@@ -24,10 +55,28 @@ class Run:
         self._url = os.environ.get("POLYQUEUE_URL")
         self._start_failure: RuntimeError | None = None
         self._session_account: Polyqueue | None = None
-        self.real_client_created: str | None = None  # when a client was created that would call AWS
+        self._dummy_keys = Switch(dummy_keys)
+        self._dead_endpoints = Switch(dead_endpoints)
+        self._cleanup.callback(self._dummy_keys.turn, False)
+        self._cleanup.callback(self._dead_endpoints.turn, False)
+        self.foreign_clients: weakref.WeakSet[Any] = weakref.WeakSet()  # they may have the developer's keys
+        self.early_client_created: str | None = None  # when a client was created that has no account
+        self.test_uses_polyqueue = False  # the test that is running
+        self.fixture_names: set[str] = set()  # the fixtures of the tests that use Polyqueue
+        self.live_fixtures: set[object] = set()  # those that are set up and outlast a test
         self.mode = config.getini("polyqueue_account") or ("session" if config.getini("polyqueue_queues") else "test")
         if self.mode not in ACCOUNT_MODES:
             raise pytest.UsageError(f"polyqueue_account is {self.mode!r}, not one of {', '.join(ACCOUNT_MODES)}")
+
+    def isolate(self, *, keys: bool = True, endpoints: bool = True) -> None:
+        """Chooses whether code without an account gets dummy keys and dead endpoints, or the developer's own."""
+        if self._session_account:  # its variables stay until the run ends
+            return
+        if keys and not self._dummy_keys.is_on:
+            self._dummy_keys.turn(True)
+            self.foreign_clients.update(clients_without_account())
+        self._dummy_keys.turn(keys)
+        self._dead_endpoints.turn(endpoints)
 
     def url(self) -> str:
         if self._start_failure:  # rather than let every test wait for the same failure
@@ -56,9 +105,14 @@ class Run:
     def session_account(self) -> Polyqueue:
         if not self._session_account:
             account = self._cleanup.enter_context(self.create_account(default=self.mode == "default"))
-            self._cleanup.enter_context(pointing_at(account))
+            self.isolate(endpoints=False)
             self._session_account = account
+            self.point_at_session_account()
         return self._session_account
+
+    def point_at_session_account(self) -> None:
+        if self._session_account:
+            self._cleanup.enter_context(pointing_at(self._session_account))
 
 
 RUN = pytest.StashKey[Run]()
@@ -75,9 +129,16 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addini("polyqueue_reset_timeout", "How long a reset waits for messages in flight, such as 3s")
 
 
+@pytest.hookimpl(tryfirst=True)
 def pytest_load_initial_conftests(early_config: pytest.Config) -> None:
-    """Runs before conftest.py, which may import the application."""
+    """Runs before conftest.py and plugins such as pytest-django, which may import the application."""
     _set_up(early_config, early_config.known_args_namespace)
+
+
+@pytest.hookimpl(specname="pytest_load_initial_conftests")
+def pytest_load_initial_conftests_later(early_config: pytest.Config) -> None:
+    """Runs before conftest.py too, but after plugins such as pytest-env, which may have set other keys."""
+    early_config.stash[RUN].point_at_session_account()
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -88,31 +149,73 @@ def pytest_configure(config: pytest.Config) -> None:
 
 def _set_up(config: pytest.Config, options: object) -> None:
     run = config.stash[RUN] = Run(config)
-    if run.mode != "test" and not getattr(options, "version", False):
+    run.isolate()  # only the collection will tell whether a test uses Polyqueue
+    if run.mode != "test" and not any(getattr(options, name, None) for name in LISTING_OPTIONS):
         try:
             run.session_account()
         except (OSError, RuntimeError, ValueError) as error:
             raise pytest.UsageError(str(error)) from error
 
 
-def pytest_collection_finish(session: pytest.Session) -> None:
-    run = session.config.stash[RUN]
-    if run.mode == "test" and any(map(_uses_polyqueue, session.items)) and clients_of_real_aws():
-        run.real_client_created = "while the tests were imported"
+@pytest.hookimpl(optionalhook=True)
+def pytest_xdist_setupnodes(config: pytest.Config) -> None:
+    """Lets the workers inherit the developer's variables, for tests without Polyqueue. Each worker isolates itself."""
+    config.stash[RUN].isolate(keys=False, endpoints=False)
 
 
 @pytest.hookimpl(wrapper=True)
-def pytest_fixture_setup(request: pytest.FixtureRequest) -> Generator[None, object, object]:
+def pytest_sessionstart(session: pytest.Session) -> Generator[None, None, None]:
+    yield  # pytest-xdist starts its workers
+    session.config.stash[RUN].isolate()
+
+
+def pytest_collection_finish(session: pytest.Session) -> None:
+    run = session.config.stash[RUN]
+    tests = list(filter(_uses_polyqueue, session.items))
+    run.fixture_names = {name for test in tests for name in getattr(test, "fixturenames", ())}
+    if run.mode == "test" and tests and clients_without_account():
+        run.early_client_created = "while the tests were imported"
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_protocol(item: pytest.Item) -> Generator[None, object, object]:
+    """Isolates a test that uses Polyqueue, with all its fixtures. Other tests get their own variables back."""
+    run = item.config.stash[RUN]
+    run.test_uses_polyqueue = _uses_polyqueue(item)
+    if not run.test_uses_polyqueue:
+        # A live fixture may be an application, which can create a client at any time
+        run.isolate(keys=bool(run.live_fixtures), endpoints=False)
+        with contextlib.nullcontext() if run.mode == "test" else keeping_keys_under_moto():
+            return (yield)
+    run.isolate()
+    with keeping_keys_under_moto(), refusing_calls(run.foreign_clients):
+        return (yield)
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_fixture_setup(
+    fixturedef: "pytest.FixtureDef[object]", request: pytest.FixtureRequest
+) -> Generator[None, object, object]:
     """Watches the fixtures of a class, module or session, which are set up before the account of a test."""
     run = request.config.stash[RUN]
-    is_for_polyqueue = not {"polyqueue", "polyqueue_session"}.isdisjoint(request.fixturenames)
-    if run.mode != "test" or request.scope == "function" or not is_for_polyqueue:
+    is_shared = request.scope != "function" and request.fixturename in run.fixture_names
+    if run.mode != "test" or not is_shared or _is_installed(fixturedef.func):
         return (yield)
-    earlier = clients_of_real_aws()
+    run.isolate()  # also if the first test to need the fixture does not use Polyqueue
+    run.live_fixtures.add(fixturedef)
+    request.addfinalizer(lambda: run.live_fixtures.discard(fixturedef))
+    earlier = clients_without_account()
     result = yield
-    if clients_of_real_aws() - earlier:
-        run.real_client_created = f"by the fixture {request.fixturename}"
+    if clients_without_account() - earlier:
+        run.early_client_created = f"by the fixture {request.fixturename}"
+    run.isolate(endpoints=run.test_uses_polyqueue)
     return result
+
+
+def _is_installed(fixture: Callable[..., object]) -> bool:
+    """Whether a fixture belongs to pytest or a library, as ``tmp_path_factory`` does, and so starts no application."""
+    file = getattr(sys.modules.get(fixture.__module__), "__file__", None) or ""
+    return not {"site-packages", "dist-packages"}.isdisjoint(Path(file).parts)
 
 
 def _uses_polyqueue(item: pytest.Item) -> bool:
@@ -122,11 +225,11 @@ def _uses_polyqueue(item: pytest.Item) -> bool:
 
 def _safe_run(config: pytest.Config) -> Run:
     run = config.stash[RUN]
-    if run.real_client_created:
+    if run.early_client_created:
         pytest.fail(
-            f"A client of SQS or SNS was created {run.real_client_created}, and would call AWS. Add"
-            " polyqueue_queues = queues.yaml or polyqueue_account = session to pytest's settings, so that Polyqueue is"
-            " set up before that",
+            f"A client of SQS or SNS was created {run.early_client_created}, and would call AWS if the plugin let it."
+            " Add polyqueue_queues = queues.yaml or polyqueue_account = session to pytest's settings, so that Polyqueue"
+            " is set up before that",
             pytrace=False,
         )
     return run

@@ -72,7 +72,7 @@ def test_without_settings_each_test_has_an_account_unless_a_fixture_shares_one(p
             sqs.get_queue_url(QueueName="orders")
 
         def test_restored():
-            assert os.environ["AWS_SESSION_TOKEN"] == "mine" and "AWS_ENDPOINT_URL" not in os.environ
+            assert os.environ["AWS_SESSION_TOKEN"] == "mine" and "AWS_ENDPOINT_URL_SQS" not in os.environ
 
         @pytest.fixture(scope="module")
         def application(polyqueue_session):

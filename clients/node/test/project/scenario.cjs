@@ -30,7 +30,8 @@ module.exports = (polyqueue, { test, afterEach, afterAll }) => {
   test('a child process has the variables', () => {
     const variables = execFileSync('env', { encoding: 'utf8' });
     assert.match(variables, new RegExp(`AWS_ACCESS_KEY_ID=${polyqueue.account}`));
-    assert.doesNotMatch(variables, /AWS_PROFILE|AWS_ENDPOINT_URL_SQS/);
+    assert.doesNotMatch(variables, /AWS_PROFILE/);
+    assert.ok(variables.includes(`AWS_ENDPOINT_URL_SQS=${polyqueue.endpoint}\n`));
   });
 
   test('a hook of the file runs before the reset', async () => {

@@ -104,7 +104,7 @@ class OtherLanguagesIT {
 
     @Test
     void thePluginForPytestWorks() throws Exception {
-        assumeInstalled("python", HAS_PYTEST + " && python3 -c 'import boto3'");
+        assumeInstalled("python", HAS_PYTEST + " && python3 -c 'import boto3, moto, xdist'");
         output("python", "python3 -m pytest -q -p pytest_polyqueue -p no:cacheprovider");
     }
 
