@@ -15,7 +15,7 @@ def running_worker():
 
 
 def send_order(id, amount):
-    worker.orders.send_message(MessageBody=json.dumps({"id": id, "amount": amount}))
+    worker.queue("orders").send_message(MessageBody=json.dumps({"id": id, "amount": amount}))
 
 
 def test_an_order_is_invoiced(polyqueue):

@@ -1,28 +1,32 @@
 """Sends one invoice for each order."""
 
+import functools
 import json
 import logging
 
 import boto3
 
 sqs = boto3.resource("sqs")
-orders = sqs.get_queue_by_name(QueueName="orders")
-invoices = sqs.get_queue_by_name(QueueName="invoices")
 
 invoiced = set()  # a real application keeps these in its database
+
+
+@functools.cache
+def queue(name):
+    return sqs.get_queue_by_name(QueueName=name)
 
 
 def invoice(order):
     if order["amount"] < 0:
         raise ValueError(f"Order {order['id']} has a negative amount")
     if order["id"] not in invoiced:
-        invoices.send_message(MessageBody=json.dumps({"orderId": order["id"], "amount": order["amount"]}))
+        queue("invoices").send_message(MessageBody=json.dumps({"orderId": order["id"], "amount": order["amount"]}))
         invoiced.add(order["id"])
 
 
 def main():
     while True:
-        for message in orders.receive_messages(MaxNumberOfMessages=10, WaitTimeSeconds=20):
+        for message in queue("orders").receive_messages(MaxNumberOfMessages=10, WaitTimeSeconds=20):
             try:
                 invoice(json.loads(message.body))
                 message.delete()
