@@ -1,5 +1,7 @@
 #!/usr/bin/env bash
 # Runs the tests of the examples, each as a separate project in a temporary directory, with what scripts/install.sh has installed.
+# AWS's variables hold a developer's keys and point at a local listener, which must get no request. The tests in
+# scripts/examples/checks/<example> are added to the example's own.
 # They share one server: that of POLYQUEUE_URL, or one that this script starts. The Python example needs pytest and boto3.
 #   scripts/examples.sh [--repeat N] [--bugs] [--own-server] [name...]
 #   --repeat N    runs each example N times, and stops at the first failure
@@ -36,8 +38,10 @@ quick_start=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC)
 scratch=$(mktemp -d)
 log=$scratch/log
 server=
+aws=
 
 clean_up() {
+  [[ -z $aws ]] || kill "$aws" 2>/dev/null || true
   if [[ $server ]]; then
     exec 3>&-
     wait "$server" || true
@@ -62,6 +66,23 @@ start_server() {
     sleep 0.2
   done
   export POLYQUEUE_URL
+}
+
+start_aws_stand_in() {
+  java "${quick_start[@]}" scripts/examples/AwsStandIn.java "$scratch/aws.url" "$scratch/aws.requests" 3>&- &
+  aws=$!
+  local deadline=$((SECONDS + 120))
+  until [[ -s $scratch/aws.url ]]; do
+    ((SECONDS < deadline)) && kill -0 "$aws" 2>/dev/null || fail 'The listener in the place of AWS has not started.'
+    sleep 0.2
+  done
+  unset "${!AWS_@}"
+  AWS_ENDPOINT_URL=$(< "$scratch/aws.url")
+  export AWS_ENDPOINT_URL AWS_REGION=eu-west-1 AWS_ACCESS_KEY_ID=AKIADEVELOPER AWS_SECRET_ACCESS_KEY=developer
+}
+
+expect_no_aws_request() {
+  [[ ! -s $scratch/aws.requests ]] || fail "$(< "$log")"$'\n'"$example has called AWS:"$'\n'"$(< "$scratch/aws.requests")"
 }
 
 # These two run in the copy of an example
@@ -98,9 +119,11 @@ expect_no_process() {
 }
 
 run_repeatedly() {
-  local run start=$SECONDS
+  local run passed start=$SECONDS
   for ((run = 1; run <= repeat; run++)); do
-    in_copy run_tests || fail "$(< "$log")"$'\n'"$example has failed in run $run of $repeat."
+    in_copy run_tests && passed=true || passed=false
+    expect_no_aws_request
+    $passed || fail "$(< "$log")"$'\n'"$example has failed in run $run of $repeat."
     expect_no_process
   done
   echo "ok  $example: $repeat of $repeat in $((SECONDS - start)) s"
@@ -125,11 +148,13 @@ if $own_server; then
 elif [[ -z ${POLYQUEUE_URL-} ]]; then
   start_server
 fi
+start_aws_stand_in
 
 for example in "${examples[@]}"; do
   copy=$scratch/$example
   mkdir "$copy"
   tar -C "examples/$example" --exclude=target --exclude=node_modules --exclude=.venv -cf - . | tar -C "$copy" -xf -
+  [[ ! -d scripts/examples/checks/$example ]] || cp -R "scripts/examples/checks/$example/." "$copy"
   git init -q "$copy" # or else git would apply patches relative to a repository around it
   in_copy install_packages || fail "$(< "$log")"$'\n'"The packages of $example cannot be installed."
   if $bugs; then run_with_bugs; else run_repeatedly; fi

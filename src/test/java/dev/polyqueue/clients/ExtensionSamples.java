@@ -10,10 +10,13 @@ import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import com.amazonaws.auth.DefaultAWSCredentialsProviderChain;
 import dev.polyqueue.junit.Polyqueue;
 import dev.polyqueue.junit.PolyqueueTest;
 import dev.polyqueue.junit.PolyqueueTest.Account;
+import io.awspring.cloud.autoconfigure.AwsSyncClientCustomizer;
 import io.awspring.cloud.autoconfigure.core.AwsAutoConfiguration;
+import io.awspring.cloud.autoconfigure.core.AwsClientBuilderConfigurer;
 import io.awspring.cloud.autoconfigure.core.AwsConnectionDetails;
 import io.awspring.cloud.autoconfigure.core.CredentialsProviderAutoConfiguration;
 import io.awspring.cloud.autoconfigure.core.RegionProviderAutoConfiguration;
@@ -21,6 +24,7 @@ import io.awspring.cloud.autoconfigure.sns.SnsClientCustomizer;
 import io.awspring.cloud.autoconfigure.sqs.SqsAutoConfiguration;
 import io.awspring.cloud.sqs.annotation.SqsListener;
 import io.awspring.cloud.sqs.operations.SqsTemplate;
+import io.quarkus.test.junit.QuarkusIntegrationTest;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,6 +40,11 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.Extension;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
@@ -74,9 +83,13 @@ final class ExtensionSamples {
 
     private ExtensionSamples() {}
 
-    /** Prints a line for each test, and for each class that fails. */
+    /** Prints a line for each test, and for each class that fails. With the argument Version1, runs only that. */
     public static void main(String[] args) {
         ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).setLevel(Level.WARN);
+        if (List.of(args).contains(Version1.class.getSimpleName())) {
+            run(Version1.class);
+            return;
+        }
         run(
                 OwnAccounts.class,
                 Parallel.class,
@@ -85,9 +98,16 @@ final class ExtensionSamples {
                 DefaultAccounts.class,
                 Failing.class,
                 WithoutQueueFile.class,
-                OtherEmulator.class);
+                SeparateProcess.class,
+                Version1.class,
+                StartedByAnExtension.class,
+                OtherEmulator.class,
+                OtherServices.class);
         System.out.println("access key afterwards: " + System.getProperty("aws.accessKeyId"));
         run(FirstInContext.class, SecondInContext.class);
+        run(InitializedEarly.class);
+        run(WithCachedContext.class);
+        run(Unrelated.class);
         for (Polyqueue account : finished) {
             try {
                 System.out.println("left: " + account.queueUrl("orders"));
@@ -235,6 +255,91 @@ final class ExtensionSamples {
         }
     }
 
+    static class Starter implements BeforeAllCallback {
+
+        static SqsClient sqs;
+
+        @Override
+        public void beforeAll(ExtensionContext context) {
+            sqs = withDefaults().build();
+        }
+    }
+
+    @ExtendWith(Starter.class)
+    @PolyqueueTest(queues = QUEUES, account = Account.PER_CLASS)
+    static class StartedByAnExtension {
+
+        @Test
+        void hasTheAccount(Polyqueue polyqueue) {
+            finished.add(polyqueue);
+            assertThat(Starter.sqs.serviceClientConfiguration().endpointOverride())
+                    .contains(polyqueue.endpoint());
+            sendTheOnlyOrder(Starter.sqs, polyqueue);
+        }
+    }
+
+    /** JUnit reads the extension's field, which initializes the class, before it reports the start of the class. */
+    @PolyqueueTest
+    static class InitializedEarly {
+
+        @RegisterExtension
+        static final Extension EXTENSION = new Extension() {};
+
+        static final String ENDPOINT = System.getProperty("aws.endpointUrlSqs");
+        static final String ACCESS_KEY = System.getProperty("aws.accessKeyId");
+
+        @Test
+        void wasRedirected() {
+            assertThat(ENDPOINT).endsWith(".invalid");
+            assertThat(ACCESS_KEY).isEqualTo("polyqueue");
+        }
+    }
+
+    @PolyqueueTest
+    @SpringJUnitConfig(OwnCredentials.class)
+    static class WithCachedContext {
+
+        @Test
+        void hasTheProperties(Polyqueue polyqueue) {
+            assertThat(System.getProperty("aws.accessKeyId")).isEqualTo(polyqueue.accessKeyId());
+        }
+    }
+
+    static class Unrelated {
+
+        @RegisterExtension
+        static final Extension EXTENSION = new Extension() {};
+
+        static {
+            System.setProperty("aws.region", "eu-north-1");
+        }
+
+        @Test
+        void hasItsOwnProperties() {
+            assertThat(System.getProperty("aws.accessKeyId")).isEqualTo("original");
+            assertThat(System.getProperty("aws.endpointUrlSqs")).isNull();
+            assertThat(System.getProperty("aws.region")).isEqualTo("eu-north-1");
+        }
+    }
+
+    @PolyqueueTest
+    static class Version1 {
+
+        @Test
+        void getsDummyKeys(Polyqueue polyqueue) {
+            assertThat(new DefaultAWSCredentialsProviderChain().getCredentials().getAWSAccessKeyId())
+                    .isEqualTo(polyqueue.accessKeyId());
+        }
+    }
+
+    @QuarkusIntegrationTest
+    @PolyqueueTest
+    static class SeparateProcess {
+
+        @Test
+        void test() {}
+    }
+
     @PolyqueueTest(queues = QUEUES, account = Account.DEFAULT)
     static class DefaultAccounts {
 
@@ -350,6 +455,37 @@ final class ExtensionSamples {
         }
     }
 
+    @PolyqueueTest
+    @SpringJUnitConfig({OwnCredentials.class, SpringCloudAws.class})
+    @DirtiesContext
+    static class OtherServices {
+
+        /** Builds a client as Spring Cloud AWS does for S3, with an endpoint that is not among Spring's properties. */
+        @Test
+        void keepTheirEndpointsAndGetDummyKeys(Polyqueue polyqueue, ApplicationContext context) {
+            URI other = URI.create("http://localhost:1");
+            StsClient client = context.getBean(AwsClientBuilderConfigurer.class)
+                    .configureSyncClient(
+                            StsClient.builder()
+                                    .endpointOverride(other)
+                                    .httpClientBuilder(UrlConnectionHttpClient.builder()),
+                            null,
+                            context.getBean(AwsConnectionDetails.class),
+                            null,
+                            context.getBeanProvider(AwsSyncClientCustomizer.class)
+                                    .orderedStream())
+                    .build();
+
+            assertThat(client.serviceClientConfiguration().endpointOverride()).contains(other);
+            assertThat(client.serviceClientConfiguration()
+                            .credentialsProvider()
+                            .resolveIdentity()
+                            .join()
+                            .accessKeyId())
+                    .isEqualTo(polyqueue.accessKeyId());
+        }
+    }
+
     @PolyqueueTest(queues = QUEUES)
     @SpringJUnitConfig({OwnCredentials.class, SpringCloudAws.class})
     @TestPropertySource(
@@ -368,7 +504,8 @@ final class ExtensionSamples {
                 @Autowired SqsTemplate sqs,
                 @Value("${shop.orders}") String orders) {
             assertThat(finished.add(polyqueue)).isTrue();
-            assertThat(context.getBeansOfType(AwsConnectionDetails.class)).isEmpty();
+            assertThat(context.getBean(AwsConnectionDetails.class).getEndpoint())
+                    .isNull();
             assertThat(orders).isEqualTo(polyqueue.queueUrl("orders"));
 
             sendTheOnlyOrder(withDefaults().build(), polyqueue);

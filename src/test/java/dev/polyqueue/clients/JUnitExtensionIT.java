@@ -39,27 +39,34 @@ class JUnitExtensionIT {
     @BeforeAll
     @Timeout(value = 11, unit = MINUTES) // a first start without a class archive, beside the fault test
     static void runSamples() throws IOException, InterruptedException {
+        output = run(LOG, Map.of("AWS_IGNORE_CONFIGURED_ENDPOINT_URLS", "true"), "all");
+    }
+
+    private static String run(Path log, Map<String, String> awsVariables, String samples)
+            throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
                         "-XX:+UseSerialGC",
                         "-Daws.accessKeyId=original",
-                        ExtensionSamples.class.getName())
+                        ExtensionSamples.class.getName(),
+                        samples)
                 .redirectErrorStream(true)
-                .redirectOutput(LOG.toFile());
+                .redirectOutput(log.toFile());
         Map<String, String> variables = builder.environment();
-        variables.keySet().removeIf(name -> name.startsWith("POLYQUEUE_"));
+        variables.keySet().removeIf(name -> name.startsWith("POLYQUEUE_") || name.startsWith("AWS_"));
+        variables.putAll(awsVariables);
         variables.put("CLASSPATH", embeddedServer() + File.pathSeparator + System.getProperty("java.class.path"));
         variables.put("XDG_CACHE_HOME", directory.toString());
         variables.put("LOCALAPPDATA", directory.toString());
         variables.put("POLYQUEUE_PORT", "which the server must not inherit");
         Process process = builder.start();
         try {
-            assertThat(process.waitFor(10, MINUTES)).as("see %s", LOG).isTrue();
+            assertThat(process.waitFor(10, MINUTES)).as("see %s", log).isTrue();
         } finally {
             process.destroyForcibly();
         }
-        output = Files.readString(LOG);
+        return Files.readString(log);
     }
 
     /** Like the artifact with the classifier {@code embedded}, but the jar in it only refers to the server's classes. */
@@ -129,6 +136,35 @@ class JUnitExtensionIT {
     }
 
     @Test
+    void otherServicesKeepTheirEndpointsAndGetDummyKeys() {
+        assertPassed("OtherServices", 1);
+    }
+
+    @Test
+    void clientsAreRedirectedBeforeAnyExtensionOrInitializerRuns() {
+        assertPassed("StartedByAnExtension", 1);
+        assertPassed("InitializedEarly", 1);
+    }
+
+    @Test
+    void otherClassesHaveTheirOwnPropertiesWhileASpringContextIsCached() {
+        assertPassed("WithCachedContext", 1);
+        assertPassed("Unrelated", 1);
+    }
+
+    @Test
+    void anApplicationThatCannotBeRedirectedIsRefused() {
+        assertThat(failure("SeparateProcess")).contains("it would call AWS");
+    }
+
+    @Test
+    void version1OfTheSdkGetsDummyKeysOrIsRefused() throws IOException, InterruptedException {
+        assertPassed("Version1", 1);
+        assertThat(run(directory.resolve("version1.log"), Map.of("AWS_ACCESS_KEY_ID", "AKIADEVELOPER"), "Version1"))
+                .contains("failed: Version1", "Run the tests without that variable");
+    }
+
+    @Test
     void failuresAreExplainedOnce() {
         assertThat(failure("Failing.faultWithoutHit")).contains("CheckFailure", "PurgeQueue");
         assertThat(failure("Failing.exception"))
@@ -141,7 +177,7 @@ class JUnitExtensionIT {
     @Test
     void accountsAreDeletedWithTheirOwners() {
         assertThat(lines("left: ")).isEmpty();
-        assertThat(lines("deleted: ")).hasSize(10);
+        assertThat(lines("deleted: ")).hasSize(11);
     }
 
     @Test

@@ -25,7 +25,7 @@ final class AccountLocks implements ResourceLocksProvider {
         Collections.reverse(classes);
         PolyqueueTest annotation = AccountScope.annotation(classes).orElseThrow();
         Set<Lock> locks = new HashSet<>();
-        if (annotation.systemProperties()) {
+        if (Framework.of(classes).usesSystemProperties(annotation)) {
             locks.add(new Lock(Resources.SYSTEM_PROPERTIES));
         }
         if (TestSettings.usesDefaultAccounts(annotation)) {
@@ -35,6 +35,7 @@ final class AccountLocks implements ResourceLocksProvider {
             // Classes can share a context only if their annotations are equal
             case SPRING_CONTEXT -> locks.add(new Lock(PREFIX + "spring." + annotation.hashCode()));
             case CLASS -> locks.add(new Lock(PREFIX + testClass.getName()));
+            case QUARKUS_APPLICATION -> {} // always has the lock of the system properties
             case TEST -> {}
         }
         return locks;

@@ -1,12 +1,12 @@
 package dev.polyqueue.junit;
 
 import dev.polyqueue.junit.PolyqueueTest.Account;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 
@@ -14,30 +14,50 @@ import org.junit.platform.commons.support.HierarchyTraversalMode;
 enum AccountScope {
     TEST,
     CLASS,
-    SPRING_CONTEXT;
-
-    private static final String SPRING_EXTENSION = "org.springframework.test.context.junit.jupiter.SpringExtension";
+    SPRING_CONTEXT,
+    QUARKUS_APPLICATION;
 
     /** @param classes the test class, then those that enclose it if it is {@code @Nested} */
     static AccountScope of(PolyqueueTest annotation, List<Class<?>> classes) {
-        if (classes.stream().anyMatch(AccountScope::usesSpring)) {
-            return SPRING_CONTEXT;
-        }
-        return annotation.account() != Account.AUTO || startsOnce(classes.get(0)) ? CLASS : TEST;
+        return switch (Framework.of(classes)) {
+            case SPRING -> SPRING_CONTEXT;
+            case QUARKUS -> QUARKUS_APPLICATION;
+            case MICRONAUT -> CLASS;
+            case NONE -> annotation.account() != Account.AUTO || startsOnce(classes.get(0)) ? CLASS : TEST;
+        };
     }
 
     /** The annotation of the innermost class that has one. */
     static Optional<PolyqueueTest> annotation(List<Class<?>> classes) {
-        return classes.stream()
-                .flatMap(each -> AnnotationSupport.findAnnotation(each, PolyqueueTest.class).stream())
-                .findFirst();
+        return classes.stream().flatMap(each -> annotation(each).stream()).findFirst();
     }
 
-    /** By name, because Spring may be missing. */
-    private static boolean usesSpring(Class<?> testClass) {
-        return AnnotationSupport.findRepeatableAnnotations(testClass, ExtendWith.class).stream()
-                .flatMap(extendWith -> Stream.of(extendWith.value()))
-                .anyMatch(extension -> extension.getName().equals(SPRING_EXTENSION));
+    /** Also finds the annotation of a class that Quarkus has loaded, together with its own copy of this library. */
+    static Optional<PolyqueueTest> annotation(Class<?> testClass) {
+        try {
+            Class<? extends Annotation> type = Class.forName(
+                            PolyqueueTest.class.getName(), false, testClass.getClassLoader())
+                    .asSubclass(Annotation.class);
+            return AnnotationSupport.findAnnotation(testClass, type).map(AccountScope::inThisClassLoader);
+        } catch (ClassNotFoundException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static PolyqueueTest inThisClassLoader(Annotation annotation) {
+        if (annotation instanceof PolyqueueTest same) {
+            return same;
+        }
+        return (PolyqueueTest) Proxy.newProxyInstance(
+                PolyqueueTest.class.getClassLoader(),
+                new Class<?>[] {PolyqueueTest.class},
+                (proxy, method, arguments) -> {
+                    Object value = annotation
+                            .annotationType()
+                            .getMethod(method.getName(), method.getParameterTypes())
+                            .invoke(annotation, arguments);
+                    return value instanceof Enum<?> account ? Account.valueOf(account.name()) : value;
+                });
     }
 
     private static boolean startsOnce(Class<?> testClass) {

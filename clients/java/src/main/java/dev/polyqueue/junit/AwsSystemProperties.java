@@ -3,60 +3,71 @@ package dev.polyqueue.junit;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Points clients of the AWS SDK that are built with defaults at an account. Cached Spring contexts keep their accounts
- * while other tests run, so the properties are those of the account that was selected last and still exists.
+ * Points clients of SQS, SNS and STS that are built with defaults at an account. Other services keep their endpoints
+ * and get only the dummy keys.
+ *
+ * <p>Applications keep their accounts while other tests run, so the properties are those of the account that was
+ * selected last and still exists. While only unrelated tests run, the user's own values are back in place.
  */
 final class AwsSystemProperties {
 
     private static final List<String> ENDPOINTS =
             List.of("aws.endpointUrlSqs", "aws.endpointUrlSns", "aws.endpointUrlSts");
-    private static final String REGION = "aws.region";
-    private static final String ACCESS_KEY = "aws.accessKeyId";
-    private static final String SECRET = "aws.secretAccessKey";
-    private static final String TOKEN = "aws.sessionToken";
-    private static final List<String> NAMES = Stream.concat(
-                    ENDPOINTS.stream(), Stream.of(REGION, ACCESS_KEY, SECRET, TOKEN))
-            .toList();
 
     /** No such host can exist, and the SDK's error quotes the advice in its name. */
     private static final String NO_ACCOUNT = "http://add-a-polyqueue-parameter-to-beforeall.invalid";
 
-    private record Selection(Object owner, Map<String, String> values) {}
+    private static final String NO_KEY = "polyqueue";
+
+    /** @param values null clears a property */
+    private record Selection(Object owner, Map<String, @Nullable String> values) {}
+
+    private record Replacement(
+            @Nullable String original, @Nullable String value) {}
 
     private static final Deque<Selection> selected = new ArrayDeque<>();
-    private static final Map<String, @Nullable String> original = new HashMap<>();
+    private static final Map<String, Replacement> replaced = new HashMap<>();
+    private static final Set<Object> redirectedTests = new HashSet<>();
+    private static final Set<Object> unrelatedTests = new HashSet<>();
 
     private AwsSystemProperties() {}
 
-    static void select(Polyqueue account) {
-        select(
-                account,
-                account.endpoint().toString(),
-                Map.of(
-                        REGION, account.region(),
-                        ACCESS_KEY, account.accessKeyId(),
-                        SECRET, account.secretAccessKey()));
+    /** @param frameworkProperties more properties to set with those of the SDK */
+    static void select(Polyqueue account, Map<String, String> frameworkProperties) {
+        Map<String, @Nullable String> values =
+                values(account.endpoint().toString(), account.accessKeyId(), account.secretAccessKey());
+        values.put("aws.region", account.region());
+        values.putAll(frameworkProperties);
+        select(new Selection(account, values));
     }
 
-    /** Keeps clients of SQS, SNS and STS away from AWS while there is no account, until the owner is released. */
+    /** Keeps clients away from the user's AWS account while there is no test account, until the owner is released. */
     static void selectNone(Object owner) {
-        select(owner, NO_ACCOUNT, Map.of());
+        select(new Selection(owner, values(NO_ACCOUNT, NO_KEY, NO_KEY)));
     }
 
-    private static synchronized void select(Object owner, String endpoint, Map<String, String> others) {
-        Map<String, String> values = new HashMap<>(others);
+    private static Map<String, @Nullable String> values(String endpoint, String accessKey, String secret) {
+        Map<String, @Nullable String> values = new HashMap<>();
         ENDPOINTS.forEach(name -> values.put(name, endpoint));
-        if (selected.isEmpty()) {
-            NAMES.forEach(name -> original.put(name, System.getProperty(name)));
-        }
-        selected.removeIf(selection -> selection.owner.equals(owner));
-        selected.push(new Selection(owner, values));
+        values.put("aws.ignoreConfiguredEndpointUrls", "false");
+        values.put("aws.accessKeyId", accessKey);
+        values.put("aws.secretAccessKey", secret);
+        values.put("aws.secretKey", secret); // for version 1 of the SDK
+        values.put("aws.sessionToken", null);
+        return values;
+    }
+
+    private static synchronized void select(Selection selection) {
+        selected.removeIf(each -> each.owner.equals(selection.owner));
+        selected.push(selection);
         update();
     }
 
@@ -66,22 +77,45 @@ final class AwsSystemProperties {
         }
     }
 
-    private static void update() {
-        Map<String, @Nullable String> values = new HashMap<>(original);
-        Selection latest = selected.peek();
-        if (latest != null) {
-            if (latest.values.containsKey(ACCESS_KEY)) {
-                values.remove(TOKEN);
-            }
-            values.putAll(latest.values);
+    /** @param redirected whether the test or class needs the selection, or else the user's own values */
+    static synchronized void testStarted(Object test, boolean redirected) {
+        (redirected ? redirectedTests : unrelatedTests).add(test);
+        update();
+    }
+
+    static synchronized void testFinished(Object test) {
+        if (redirectedTests.remove(test) || unrelatedTests.remove(test)) {
+            update();
         }
-        for (String name : NAMES) {
-            String value = values.get(name);
-            if (value == null) {
-                System.clearProperty(name);
-            } else {
-                System.setProperty(name, value);
+    }
+
+    private static void update() {
+        boolean suspended = redirectedTests.isEmpty() && !unrelatedTests.isEmpty();
+        Map<String, @Nullable String> values = suspended || selected.isEmpty() ? Map.of() : selected.element().values;
+        values.forEach((name, value) -> {
+            replaced.put(name, new Replacement(original(name), value));
+            set(name, value);
+        });
+        for (String name : Set.copyOf(replaced.keySet())) {
+            if (!values.containsKey(name)) {
+                set(name, original(name));
+                replaced.remove(name);
             }
+        }
+    }
+
+    /** The user's value, which a static initializer may have set after the property was replaced. */
+    private static @Nullable String original(String name) {
+        String current = System.getProperty(name);
+        Replacement replacement = replaced.get(name);
+        return replacement != null && Objects.equals(current, replacement.value) ? replacement.original : current;
+    }
+
+    private static void set(String name, @Nullable String value) {
+        if (value == null) {
+            System.clearProperty(name);
+        } else {
+            System.setProperty(name, value);
         }
     }
 }

@@ -1,34 +1,50 @@
 package dev.polyqueue.junit;
 
 import java.net.URI;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
 
-/** The account of a test, a test class or a Spring context, from its creation to its deletion. */
+/** The account of a test, a test class or an application, from its creation to its deletion. */
 @SuppressWarnings("deprecation") // before 5.13, JUnit closes only a CloseableResource
 final class ManagedAccount implements AutoCloseable, Store.CloseableResource {
 
     private final Polyqueue polyqueue;
-    private final boolean systemProperties;
+    private final boolean borrowed;
+
+    /** Null if this object sets no system properties at all. */
+    private final @Nullable Map<String, String> frameworkProperties;
+
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    private ManagedAccount(Polyqueue polyqueue, boolean systemProperties) {
+    private ManagedAccount(Polyqueue polyqueue, boolean borrowed, @Nullable Map<String, String> frameworkProperties) {
         this.polyqueue = polyqueue;
-        this.systemProperties = systemProperties;
+        this.borrowed = borrowed;
+        this.frameworkProperties = frameworkProperties;
     }
 
-    static ManagedAccount open(PolyqueueTest annotation, Class<?> testClass) {
+    static ManagedAccount open(PolyqueueTest annotation, Class<?> testClass, Framework framework) {
         String queues = TestSettings.queueFile(annotation, testClass);
         String resetTimeout = TestSettings.resetTimeout(annotation);
         URI server = TestRun.server();
+        Polyqueue polyqueue = TestSettings.usesDefaultAccounts(annotation)
+                ? Polyqueue.defaultAccounts(server, queues, resetTimeout)
+                : Polyqueue.createAccount(server, queues, resetTimeout);
         ManagedAccount account = new ManagedAccount(
-                TestSettings.usesDefaultAccounts(annotation)
-                        ? Polyqueue.defaultAccounts(server, queues, resetTimeout)
-                        : Polyqueue.createAccount(server, queues, resetTimeout),
-                annotation.systemProperties());
+                polyqueue,
+                false,
+                framework.usesSystemProperties(annotation)
+                        ? framework.systemProperties(polyqueue, testClass.getClassLoader())
+                        : null);
         TestRun.closeAtExit(account);
         account.select();
         return account;
+    }
+
+    /** An account that {@link PolyqueueTestListener} has selected and will delete. */
+    static ManagedAccount borrow(Polyqueue polyqueue) {
+        return new ManagedAccount(polyqueue, true, null);
     }
 
     Polyqueue polyqueue() {
@@ -37,8 +53,8 @@ final class ManagedAccount implements AutoCloseable, Store.CloseableResource {
 
     /** Makes this the account of clients that are built with defaults. */
     void select() {
-        if (systemProperties) {
-            AwsSystemProperties.select(polyqueue);
+        if (frameworkProperties != null) {
+            AwsSystemProperties.select(polyqueue, frameworkProperties);
         }
     }
 
@@ -48,13 +64,18 @@ final class ManagedAccount implements AutoCloseable, Store.CloseableResource {
 
     @Override
     public void close() {
-        if (closed.compareAndSet(false, true)) {
-            AwsSystemProperties.release(polyqueue);
-            try {
-                polyqueue.deleteAccount();
-            } finally {
-                TestRun.forget(this);
-            }
+        if (!closed.compareAndSet(false, true)) {
+            return;
+        }
+        if (borrowed) {
+            polyqueue.deleteOciConfig();
+            return;
+        }
+        AwsSystemProperties.release(polyqueue);
+        try {
+            polyqueue.deleteAccount();
+        } finally {
+            TestRun.forget(this);
         }
     }
 }

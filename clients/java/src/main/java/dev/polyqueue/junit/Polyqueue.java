@@ -36,7 +36,7 @@ public final class Polyqueue {
     private final String resetTimeout;
     private @Nullable OciConfig ociConfig;
 
-    private Polyqueue(URI server, JsonObject details, String resetTimeout) {
+    Polyqueue(URI server, JsonObject details, String resetTimeout) {
         this.tools = new TestTools(server, details.getString("account"));
         this.details = details;
         this.resetTimeout = resetTimeout;
@@ -76,6 +76,16 @@ public final class Polyqueue {
 
     private static Map<String, String> declaring(String queues) {
         return queues.isEmpty() ? Map.of() : Map.of("queues", queues);
+    }
+
+    /** Adds the queues of another queue file. */
+    void declare(String queues) {
+        tools.send("PUT", "accounts/" + account(), Map.of(), declaring(queues));
+    }
+
+    /** The account as the server has described it. */
+    JsonObject details() {
+        return details;
     }
 
     /** The endpoint for clients of all three APIs, without a slash at the end. */
@@ -363,16 +373,18 @@ public final class Polyqueue {
      * for the accounts that it creates.
      */
     public void deleteAccount() {
-        synchronized (this) {
-            if (ociConfig != null) {
-                ociConfig.delete();
-                ociConfig = null;
-            }
-        }
+        deleteOciConfig();
         if (account().equals(DEFAULT_ACCOUNTS)) {
             reset(Duration.ZERO);
         } else {
             tools.send("DELETE", "accounts/" + account(), Map.of(), Map.of());
+        }
+    }
+
+    synchronized void deleteOciConfig() {
+        if (ociConfig != null) {
+            ociConfig.delete();
+            ociConfig = null;
         }
     }
 

@@ -36,7 +36,8 @@ final class PolyqueueContextCustomizerFactory implements ContextCustomizerFactor
             ApplicationContext parent = configuration.getParentApplicationContext();
             Polyqueue account = parent != null && parent.containsBean(SpringAccount.BEAN)
                     ? SpringAccount.of(parent).polyqueue()
-                    : SpringAccount.register(context, ManagedAccount.open(annotation, configuration.getTestClass()));
+                    : SpringAccount.register(
+                            context, ManagedAccount.open(annotation, configuration.getTestClass(), Framework.SPRING));
             context.getEnvironment().getPropertySources().addFirst(new AccountPropertySource(account));
             ClassLoader loader = context.getClassLoader();
             boolean hasSqs = ClassUtils.isPresent(SQS_SDK, loader);

@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
-import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
@@ -25,7 +25,10 @@ import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.opentest4j.TestAbortedException;
 
-/** Implements {@link PolyqueueTest}. JUnit deletes the account of a test or class by closing its store. */
+/**
+ * Implements {@link PolyqueueTest}, together with {@link PolyqueueTestListener}. JUnit deletes the accounts that are
+ * created here by closing their stores.
+ */
 final class PolyqueueExtension
         implements BeforeAllCallback,
                 TestInstancePreConstructCallback,
@@ -33,7 +36,6 @@ final class PolyqueueExtension
                 BeforeTestExecutionCallback,
                 AfterTestExecutionCallback,
                 AfterEachCallback,
-                AfterAllCallback,
                 LifecycleMethodExecutionExceptionHandler,
                 InvocationInterceptor,
                 ParameterResolver {
@@ -56,16 +58,9 @@ final class PolyqueueExtension
     @Override
     public void beforeAll(ExtensionContext context) {
         AccountScope scope = scope(context);
-        if (scope == AccountScope.CLASS) {
+        if (scope == AccountScope.CLASS || scope == AccountScope.QUARKUS_APPLICATION) {
             find(context);
-        } else if (scope == AccountScope.TEST && annotation(context).systemProperties()) {
-            AwsSystemProperties.selectNone(context.getUniqueId()); // or a client built in @BeforeAll would call AWS
         }
-    }
-
-    @Override
-    public void afterAll(ExtensionContext context) {
-        AwsSystemProperties.release(context.getUniqueId());
     }
 
     @Override
@@ -167,22 +162,47 @@ final class PolyqueueExtension
 
     /** The account for a test or class, which is created if necessary. */
     private static Use find(ExtensionContext context) {
-        if (scope(context) == AccountScope.SPRING_CONTEXT) {
+        AccountScope scope = scope(context);
+        if (scope == AccountScope.SPRING_CONTEXT) {
             return new Use(SpringAccount.of(context), true);
+        }
+        if (scope == AccountScope.QUARKUS_APPLICATION) {
+            return new Use(quarkusAccount(context), true);
         }
         ExtensionContext classOwner = classOwner(context);
         ExtensionContext owner = classOwner == null ? context : classOwner;
         ManagedAccount account = store(owner).get(owner.getUniqueId(), ManagedAccount.class);
         if (account == null) {
-            account = ManagedAccount.open(annotation(owner), owner.getRequiredTestClass());
+            account = AccountHandover.take(owner.getUniqueId(), annotation(owner))
+                    .map(ManagedAccount::borrow)
+                    .orElseGet(() -> ManagedAccount.open(
+                            annotation(owner), owner.getRequiredTestClass(), Framework.of(classes(owner))));
             store(owner).put(owner.getUniqueId(), account);
         }
         return new Use(account, classOwner != null);
     }
 
+    /** Kept in the root store, because the application may use the account's OCI configuration after the class. */
+    private static ManagedAccount quarkusAccount(ExtensionContext context) {
+        List<ExtensionContext> classContexts = classContexts(context);
+        String classId = classContexts.get(classContexts.size() - 1).getUniqueId();
+        Object key = List.of(classId, annotation(context));
+        Store store = store(context.getRoot());
+        ManagedAccount account = store.get(key, ManagedAccount.class);
+        if (account == null) {
+            account = ManagedAccount.borrow(AccountHandover.take(classId, annotation(context))
+                    .orElseThrow(
+                            () -> new ExtensionConfigurationException("With Quarkus, JUnit must register the listener "
+                                    + PolyqueueTestListener.class.getName())));
+            store.put(key, account);
+        }
+        return account;
+    }
+
     private static AccountScope scope(ExtensionContext context) {
-        if (AccountScope.of(annotation(context), classes(context)) == AccountScope.SPRING_CONTEXT) {
-            return AccountScope.SPRING_CONTEXT;
+        AccountScope scope = AccountScope.of(annotation(context), classes(context));
+        if (scope == AccountScope.SPRING_CONTEXT || scope == AccountScope.QUARKUS_APPLICATION) {
+            return scope;
         }
         return classOwner(context) == null ? AccountScope.TEST : AccountScope.CLASS;
     }

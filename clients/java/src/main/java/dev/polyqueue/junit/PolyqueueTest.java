@@ -38,7 +38,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
 @Inherited
-@ExtendWith(PolyqueueExtension.class)
+@ExtendWith({RealKeysCondition.class, PolyqueueExtension.class})
 @ResourceLock(providers = AccountLocks.class)
 public @interface PolyqueueTest {
 
@@ -50,9 +50,9 @@ public @interface PolyqueueTest {
 
     /**
      * Whether to set {@code aws.endpointUrlSqs}, {@code aws.endpointUrlSns}, {@code aws.endpointUrlSts},
-     * {@code aws.region}, {@code aws.accessKeyId} and {@code aws.secretAccessKey} while the account exists, for
-     * clients such as {@code SqsClient.create()}. A JVM has only one set of system properties, so turn this off for
-     * tests that are to run in parallel.
+     * {@code aws.region}, {@code aws.accessKeyId} and {@code aws.secretAccessKey} while the class runs, for clients
+     * such as {@code SqsClient.create()}. A JVM has only one set of system properties, so turn this off for tests that
+     * are to run in parallel. With Quarkus and Micronaut, they are always set.
      */
     boolean systemProperties() default true;
 
@@ -65,14 +65,15 @@ public @interface PolyqueueTest {
     /** Tests that share an account run one after another, and it is {@linkplain Polyqueue#reset reset} after each. */
     enum Account {
         /**
-         * With Spring, one account for the application context, which is deleted when the context closes. Without
-         * Spring, {@link #PER_CLASS} if a {@code @BeforeAll} method has a parameter of type {@link Polyqueue} or if
-         * there is one test instance for the class. Otherwise, one account for each test.
+         * With Spring and Quarkus, one account for the application, which classes may share. {@link #PER_CLASS} with
+         * Micronaut, if a {@code @BeforeAll} method has a parameter of type {@link Polyqueue}, or if there is one test
+         * instance for the class. Otherwise, one account for each test.
          */
         AUTO,
 
         /**
-         * One account for the class, for an application that is started once. With Spring, the same as {@link #AUTO}.
+         * One account for the class, for an application that is started once. It exists before any extension runs.
+         * With Spring and Quarkus, the same as {@link #AUTO}.
          */
         PER_CLASS,
 

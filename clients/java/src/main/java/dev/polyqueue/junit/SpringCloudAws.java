@@ -1,29 +1,28 @@
 package dev.polyqueue.junit;
 
+import io.awspring.cloud.autoconfigure.AwsAsyncClientCustomizer;
+import io.awspring.cloud.autoconfigure.AwsSyncClientCustomizer;
 import io.awspring.cloud.autoconfigure.core.AwsConnectionDetails;
 import io.awspring.cloud.autoconfigure.sns.SnsClientCustomizer;
 import io.awspring.cloud.autoconfigure.sqs.SqsAsyncClientCustomizer;
 import java.net.URI;
-import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.core.env.Environment;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.awscore.client.builder.AwsAsyncClientBuilder;
 import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
+import software.amazon.awssdk.awscore.client.builder.AwsSyncClientBuilder;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sns.SnsClientBuilder;
 import software.amazon.awssdk.services.sqs.SqsAsyncClientBuilder;
 
 /**
- * Points Spring Cloud AWS at an account. Connection details apply to all AWS services, which keeps a test away from the
- * real ones, but Polyqueue has only SQS and SNS. So they are left out if the application has another emulator, and
- * customizers make sure that these two are Polyqueue's in any case, even with a credentials provider of the
- * application's own.
+ * Points Spring Cloud AWS's clients of SQS and SNS at an account, whatever the application's properties say. Other
+ * services keep their endpoints and get the account's dummy keys, unless the application has connection details of its
+ * own, as for another emulator.
  */
 final class SpringCloudAws {
-
-    private static final List<String> OTHER_ENDPOINTS = List.of(
-            "endpoint", "cloudwatch.endpoint", "dynamodb.endpoint", "kinesis.endpoint", "s3.endpoint", "ses.endpoint");
 
     private SpringCloudAws() {}
 
@@ -40,15 +39,10 @@ final class SpringCloudAws {
                     if (hasSns) {
                         beans.registerSingleton(SnsCustomizer.class.getName(), new SnsCustomizer(account));
                     }
-                    if (beans.getBeanNamesForType(AwsConnectionDetails.class, true, false).length == 0
-                            && !hasOtherEndpoint(context.getEnvironment())) {
-                        beans.registerSingleton(Details.class.getName(), new Details(account));
+                    if (beans.getBeanNamesForType(AwsConnectionDetails.class, true, false).length == 0) {
+                        beans.registerSingleton(DummyKeys.class.getName(), new DummyKeys(account));
                     }
                 });
-    }
-
-    private static boolean hasOtherEndpoint(Environment environment) {
-        return OTHER_ENDPOINTS.stream().anyMatch(name -> environment.containsProperty("spring.cloud.aws." + name));
     }
 
     /** Not ordered, so it comes after the application's customizers. */
@@ -71,15 +65,31 @@ final class SpringCloudAws {
     private static void pointAt(Polyqueue account, AwsClientBuilder<?, ?> builder) {
         builder.endpointOverride(account.endpoint());
         builder.region(Region.of(account.region()));
+        useKeys(account, builder);
+    }
+
+    private static void useKeys(Polyqueue account, AwsClientBuilder<?, ?> builder) {
         builder.credentialsProvider(StaticCredentialsProvider.create(
                 AwsBasicCredentials.create(account.accessKeyId(), account.secretAccessKey())));
     }
 
-    private record Details(Polyqueue account) implements AwsConnectionDetails {
+    /** Also a customizer of all clients, because a credentials provider of the application's wins over the details. */
+    private record DummyKeys(Polyqueue account)
+            implements AwsConnectionDetails, AwsSyncClientCustomizer, AwsAsyncClientCustomizer {
 
         @Override
-        public URI getEndpoint() {
-            return account.endpoint();
+        public void customize(AwsSyncClientBuilder<?, ?> builder) {
+            useKeys(account, (AwsClientBuilder<?, ?>) builder);
+        }
+
+        @Override
+        public void customize(AwsAsyncClientBuilder<?, ?> builder) {
+            useKeys(account, (AwsClientBuilder<?, ?>) builder);
+        }
+
+        @Override
+        public @Nullable URI getEndpoint() {
+            return null;
         }
 
         @Override

@@ -1,0 +1,190 @@
+package dev.polyqueue.junit;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.UniqueId;
+import org.junit.platform.engine.support.descriptor.ClassSource;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.TestPlan;
+
+/**
+ * Redirects AWS clients as soon as JUnit has discovered a {@link PolyqueueTest}, and creates the account of a class
+ * before any of its extensions can start an application. An extension cannot do that, because extensions run in the
+ * order of their annotations, and a class without the annotation may start an application that others share.
+ *
+ * <p>JUnit finds this class in {@code META-INF/services}. It is not meant to be used directly.
+ */
+public final class PolyqueueTestListener implements TestExecutionListener {
+
+    private static final String JUPITER = "[engine:junit-jupiter]";
+
+    /** @param classes the test class, then those that enclose it if it is {@code @Nested} */
+    private record TestClass(UniqueId id, List<Class<?>> classes) {
+
+        Class<?> type() {
+            return classes.get(0);
+        }
+
+        Optional<PolyqueueTest> annotation() {
+            return AccountScope.annotation(classes);
+        }
+
+        Framework framework() {
+            return Framework.of(classes);
+        }
+    }
+
+    /** The accounts of classes by their IDs, and those of Quarkus applications by their class loaders. */
+    private final Map<Object, ManagedAccount> accounts = new ConcurrentHashMap<>();
+
+    /** The annotated classes of each Quarkus application. Classes share one if they have the same class loader. */
+    private volatile Map<ClassLoader, List<TestClass>> quarkusApplications = Map.of();
+
+    private volatile Map<UniqueId, TestClass> redirected = Map.of();
+
+    /** For JUnit. */
+    public PolyqueueTestListener() {}
+
+    @Override
+    public void testPlanExecutionStarted(TestPlan plan) {
+        List<TestClass> all = new ArrayList<>();
+        plan.getRoots().forEach(root -> collectClasses(plan, root, List.of(), all));
+        quarkusApplications = all.stream()
+                .filter(each -> each.annotation().isPresent() && each.framework() == Framework.QUARKUS)
+                .collect(Collectors.groupingBy(each -> each.type().getClassLoader()));
+        redirected = all.stream().filter(this::isRedirected).collect(Collectors.toMap(TestClass::id, each -> each));
+        if (!redirected.isEmpty()) {
+            AwsSystemProperties.selectNone(this); // static initializers may run before their class has started
+        }
+    }
+
+    private static void collectClasses(
+            TestPlan plan, TestIdentifier node, List<Class<?>> enclosing, List<TestClass> found) {
+        List<Class<?>> classes = new ArrayList<>(enclosing);
+        if (node.getUniqueId().contains(JUPITER) && node.getSource().orElse(null) instanceof ClassSource source) {
+            classes.add(0, source.getJavaClass());
+            found.add(new TestClass(node.getUniqueIdObject(), classes));
+        }
+        plan.getChildren(node).forEach(child -> collectClasses(plan, child, classes, found));
+    }
+
+    private boolean isRedirected(TestClass testClass) {
+        return usesQuarkusAccount(testClass)
+                || testClass
+                        .annotation()
+                        .filter(annotation -> testClass.framework().usesSystemProperties(annotation))
+                        .isPresent();
+    }
+
+    private boolean usesQuarkusAccount(TestClass testClass) {
+        return quarkusApplications.containsKey(testClass.type().getClassLoader())
+                && testClass.framework() == Framework.QUARKUS;
+    }
+
+    @Override
+    public void executionStarted(TestIdentifier node) {
+        UniqueId id = node.getUniqueIdObject();
+        TestClass testClass = redirected.get(id);
+        if (testClass != null) {
+            AwsSystemProperties.testStarted(id, true);
+            prepareAccount(testClass);
+        } else if (redirected.keySet().stream().noneMatch(each -> each.hasPrefix(id) || id.hasPrefix(each))) {
+            AwsSystemProperties.testStarted(id, false);
+        }
+    }
+
+    private void prepareAccount(TestClass testClass) {
+        if (usesQuarkusAccount(testClass)) {
+            offerAccount(testClass, testClass.type().getClassLoader(), () -> openQuarkusAccount(testClass));
+            return;
+        }
+        AccountScope.annotation(testClass.type()).ifPresent(annotation -> {
+            AccountScope scope = AccountScope.of(annotation, testClass.classes);
+            if (scope == AccountScope.CLASS) {
+                offerAccount(
+                        testClass,
+                        testClass.id,
+                        () -> ManagedAccount.open(annotation, testClass.type(), testClass.framework()));
+            } else if (scope == AccountScope.TEST) {
+                AwsSystemProperties.selectNone(testClass.id); // hides the account of an earlier application
+            }
+        });
+    }
+
+    private void offerAccount(TestClass testClass, Object owner, Supplier<ManagedAccount> opener) {
+        // Quarkus has set its own class loader, in which Testcontainers would find the wrong copies of its services
+        Thread thread = Thread.currentThread();
+        ClassLoader contextLoader = thread.getContextClassLoader();
+        thread.setContextClassLoader(getClass().getClassLoader());
+        try {
+            ManagedAccount account = accounts.computeIfAbsent(owner, absent -> opener.get());
+            account.select();
+            AccountHandover.offer(testClass.id.toString(), account.polyqueue());
+        } catch (RuntimeException e) {
+            AwsSystemProperties.selectNone(testClass.id);
+            AccountHandover.offerFailure(testClass.id.toString(), e);
+            throw e; // for the log, since the application may fail to start before the extension can say why
+        } finally {
+            thread.setContextClassLoader(contextLoader);
+        }
+    }
+
+    /** One account with the queues of all classes. It is the default account if any of them asks for that. */
+    private ManagedAccount openQuarkusAccount(TestClass first) {
+        List<PolyqueueTest> annotations = quarkusApplications.get(first.type().getClassLoader()).stream()
+                .map(each -> each.annotation().orElseThrow())
+                .sorted(Comparator.comparing(annotation -> !TestSettings.usesDefaultAccounts(annotation)))
+                .toList();
+        List<String> queueFiles = annotations.stream()
+                .map(annotation -> TestSettings.queueFile(annotation, first.type()))
+                .distinct()
+                .toList();
+        ManagedAccount account = ManagedAccount.open(annotations.get(0), first.type(), Framework.QUARKUS);
+        queueFiles.stream().skip(1).filter(queues -> !queues.isEmpty()).forEach(account.polyqueue()::declare);
+        return account;
+    }
+
+    @Override
+    public void executionFinished(TestIdentifier node, TestExecutionResult result) {
+        UniqueId id = node.getUniqueIdObject();
+        TestClass testClass = redirected.get(id);
+        try {
+            if (testClass != null) {
+                cleanUp(testClass);
+            }
+        } finally {
+            AwsSystemProperties.testFinished(id);
+        }
+    }
+
+    private void cleanUp(TestClass testClass) {
+        AccountHandover.withdraw(testClass.id.toString());
+        AwsSystemProperties.release(testClass.id);
+        Optional.ofNullable(accounts.remove(testClass.id)).ifPresent(ManagedAccount::close);
+        if (testClass.annotation().isEmpty()) { // no extension has reset the account of its Quarkus application
+            Optional.ofNullable(accounts.get(testClass.type().getClassLoader()))
+                    .ifPresent(account -> account.polyqueue().reset());
+        }
+    }
+
+    /** Quarkus has stopped its applications by now. */
+    @Override
+    public void testPlanExecutionFinished(TestPlan plan) {
+        try {
+            accounts.values().forEach(ManagedAccount::close);
+        } finally {
+            accounts.clear();
+            quarkusApplications = Map.of();
+            redirected = Map.of();
+            AwsSystemProperties.release(this);
+        }
+    }
+}

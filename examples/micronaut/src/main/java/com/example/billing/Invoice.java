@@ -1,0 +1,3 @@
+package com.example.billing;
+
+public record Invoice(String orderId, int amount) {}

@@ -1,0 +1,3 @@
+sqs:
+  queues:
+    - name: refunds
