@@ -33,7 +33,7 @@ tags:
 - name: Tags
   description: Label queues and topics
 paths:
-  /#Action=CreateQueue:
+  /?Action=CreateQueue:
     post:
       tags:
       - Queues
@@ -154,7 +154,7 @@ paths:
           $ref: "#/components/responses/ServerError"
         "409":
           $ref: "#/components/responses/Exists"
-  /#Action=SetQueueAttributes:
+  /?Action=SetQueueAttributes:
     post:
       tags:
       - Queues
@@ -252,7 +252,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "500":
           $ref: "#/components/responses/ServerError"
-  /#Action=GetQueueAttributes:
+  /?Action=GetQueueAttributes:
     post:
       tags:
       - Queues
@@ -296,7 +296,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "500":
           $ref: "#/components/responses/ServerError"
-  /#Action=ListQueue:
+  /?Action=ListQueue:
     post:
       tags:
       - Queues
@@ -372,7 +372,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "500":
           $ref: "#/components/responses/ServerError"
-  /#Action=DeleteQueue:
+  /?Action=DeleteQueue:
     post:
       tags:
       - Queues
@@ -416,7 +416,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "500":
           $ref: "#/components/responses/ServerError"
-  /#Action=CreateTopic:
+  /?Action=CreateTopic:
     post:
       tags:
       - Topics
@@ -497,7 +497,7 @@ paths:
           $ref: "#/components/responses/ServerError"
         "409":
           $ref: "#/components/responses/Exists"
-  /#Action=SetTopicAttributes:
+  /?Action=SetTopicAttributes:
     post:
       tags:
       - Topics
@@ -556,7 +556,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "500":
           $ref: "#/components/responses/ServerError"
-  /#Action=GetTopicAttributes:
+  /?Action=GetTopicAttributes:
     post:
       tags:
       - Topics
@@ -599,7 +599,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "500":
           $ref: "#/components/responses/ServerError"
-  /#Action=ListTopic:
+  /?Action=ListTopic:
     post:
       tags:
       - Topics
@@ -677,7 +677,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "500":
           $ref: "#/components/responses/ServerError"
-  /#Action=DeleteTopic:
+  /?Action=DeleteTopic:
     post:
       tags:
       - Topics
@@ -721,7 +721,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "500":
           $ref: "#/components/responses/ServerError"
-  /#Action=Subscribe:
+  /?Action=Subscribe:
     post:
       tags:
       - Subscriptions
@@ -833,7 +833,7 @@ paths:
           $ref: "#/components/responses/ServerError"
         "409":
           $ref: "#/components/responses/Exists"
-  /#Action=SetSubscriptionAttributes:
+  /?Action=SetSubscriptionAttributes:
     post:
       tags:
       - Subscriptions
@@ -900,7 +900,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "500":
           $ref: "#/components/responses/ServerError"
-  /#Action=GetSubscriptionAttributes:
+  /?Action=GetSubscriptionAttributes:
     post:
       tags:
       - Subscriptions
@@ -949,7 +949,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "500":
           $ref: "#/components/responses/ServerError"
-  /#Action=ListSubscriptionByTopic:
+  /?Action=ListSubscriptionByTopic:
     post:
       tags:
       - Subscriptions
@@ -1036,7 +1036,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "500":
           $ref: "#/components/responses/ServerError"
-  /#Action=Unsubscribe:
+  /?Action=Unsubscribe:
     post:
       tags:
       - Subscriptions
@@ -1086,7 +1086,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "500":
           $ref: "#/components/responses/ServerError"
-  /#Action=TagResources:
+  /?Action=TagResources:
     post:
       tags:
       - Tags
@@ -1154,7 +1154,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "500":
           $ref: "#/components/responses/ServerError"
-  /#Action=UntagResources:
+  /?Action=UntagResources:
     post:
       tags:
       - Tags

@@ -1,5 +1,5 @@
-# The SNS dialect of Polyqueue. All actions are a POST to the root and differ only in a parameter, so each path item has its own
-# URL fragment, which browsers do not send. The examples can be tried in this order.
+# Polyqueue's SNS API. All actions are a POST to the root and differ only in a parameter. OpenAPI needs a path for each, so
+# the paths include that parameter. The examples can be tried in this order.
 openapi: 3.1.0
 info:
   title: Polyqueue as Amazon SNS
@@ -25,16 +25,18 @@ security:
   - signature: []
 tags:
   - name: Topics
-    description: Create, find, configure and delete topics
+    description: Create, find and configure topics
   - name: Subscriptions
     description: Define who gets the published messages
   - name: Messages
     description: Publish messages, and verify their signatures
   - name: Access and tags
     description: Policies are enforced if requests must be signed
+  - name: Cleaning up
+    description: Delete subscriptions and topics
 
 paths:
-  '/#Action=CreateTopic':
+  '/?Action=CreateTopic':
     post:
       operationId: CreateTopic
       tags: [Topics]
@@ -100,7 +102,7 @@ paths:
         '500': {$ref: '#/components/responses/ServerError'}
         '503': {$ref: '#/components/responses/ServerError'}
 
-  '/#Action=ListTopics':
+  '/?Action=ListTopics':
     post:
       operationId: ListTopics
       tags: [Topics]
@@ -139,7 +141,7 @@ paths:
         '500': {$ref: '#/components/responses/ServerError'}
         '503': {$ref: '#/components/responses/ServerError'}
 
-  '/#Action=SetTopicAttributes':
+  '/?Action=SetTopicAttributes':
     post:
       operationId: SetTopicAttributes
       tags: [Topics]
@@ -180,7 +182,7 @@ paths:
         '500': {$ref: '#/components/responses/ServerError'}
         '503': {$ref: '#/components/responses/ServerError'}
 
-  '/#Action=GetTopicAttributes':
+  '/?Action=GetTopicAttributes':
     post:
       operationId: GetTopicAttributes
       tags: [Topics]
@@ -217,7 +219,7 @@ paths:
         '500': {$ref: '#/components/responses/ServerError'}
         '503': {$ref: '#/components/responses/ServerError'}
 
-  '/#Action=Subscribe':
+  '/?Action=Subscribe':
     post:
       operationId: Subscribe
       tags: [Subscriptions]
@@ -290,7 +292,7 @@ paths:
         '500': {$ref: '#/components/responses/ServerError'}
         '503': {$ref: '#/components/responses/ServerError'}
 
-  '/#Action=ConfirmSubscription':
+  '/?Action=ConfirmSubscription':
     post:
       operationId: ConfirmSubscription
       tags: [Subscriptions]
@@ -338,7 +340,7 @@ paths:
         '500': {$ref: '#/components/responses/ServerError'}
         '503': {$ref: '#/components/responses/ServerError'}
 
-  '/#Action=SetSubscriptionAttributes':
+  '/?Action=SetSubscriptionAttributes':
     post:
       operationId: SetSubscriptionAttributes
       tags: [Subscriptions]
@@ -383,7 +385,7 @@ paths:
         '500': {$ref: '#/components/responses/ServerError'}
         '503': {$ref: '#/components/responses/ServerError'}
 
-  '/#Action=GetSubscriptionAttributes':
+  '/?Action=GetSubscriptionAttributes':
     post:
       operationId: GetSubscriptionAttributes
       tags: [Subscriptions]
@@ -424,7 +426,7 @@ paths:
         '500': {$ref: '#/components/responses/ServerError'}
         '503': {$ref: '#/components/responses/ServerError'}
 
-  '/#Action=ListSubscriptions':
+  '/?Action=ListSubscriptions':
     post:
       operationId: ListSubscriptions
       tags: [Subscriptions]
@@ -463,7 +465,7 @@ paths:
         '500': {$ref: '#/components/responses/ServerError'}
         '503': {$ref: '#/components/responses/ServerError'}
 
-  '/#Action=ListSubscriptionsByTopic':
+  '/?Action=ListSubscriptionsByTopic':
     post:
       operationId: ListSubscriptionsByTopic
       tags: [Subscriptions]
@@ -504,7 +506,7 @@ paths:
         '500': {$ref: '#/components/responses/ServerError'}
         '503': {$ref: '#/components/responses/ServerError'}
 
-  '/#Action=Publish':
+  '/?Action=Publish':
     post:
       operationId: Publish
       tags: [Messages]
@@ -584,7 +586,7 @@ paths:
         '500': {$ref: '#/components/responses/ServerError'}
         '503': {$ref: '#/components/responses/ServerError'}
 
-  '/#Action=PublishBatch':
+  '/?Action=PublishBatch':
     post:
       operationId: PublishBatch
       tags: [Messages]
@@ -689,7 +691,7 @@ paths:
             application/x-pem-file:
               schema: {type: string, pattern: '^-----BEGIN CERTIFICATE-----'}
 
-  '/#Action=TagResource':
+  '/?Action=TagResource':
     post:
       operationId: TagResource
       tags: [Access and tags]
@@ -735,7 +737,7 @@ paths:
         '500': {$ref: '#/components/responses/ServerError'}
         '503': {$ref: '#/components/responses/ServerError'}
 
-  '/#Action=ListTagsForResource':
+  '/?Action=ListTagsForResource':
     post:
       operationId: ListTagsForResource
       tags: [Access and tags]
@@ -772,7 +774,7 @@ paths:
         '500': {$ref: '#/components/responses/ServerError'}
         '503': {$ref: '#/components/responses/ServerError'}
 
-  '/#Action=UntagResource':
+  '/?Action=UntagResource':
     post:
       operationId: UntagResource
       tags: [Access and tags]
@@ -811,7 +813,7 @@ paths:
         '500': {$ref: '#/components/responses/ServerError'}
         '503': {$ref: '#/components/responses/ServerError'}
 
-  '/#Action=AddPermission':
+  '/?Action=AddPermission':
     post:
       operationId: AddPermission
       tags: [Access and tags]
@@ -859,7 +861,7 @@ paths:
         '500': {$ref: '#/components/responses/ServerError'}
         '503': {$ref: '#/components/responses/ServerError'}
 
-  '/#Action=RemovePermission':
+  '/?Action=RemovePermission':
     post:
       operationId: RemovePermission
       tags: [Access and tags]
@@ -895,7 +897,7 @@ paths:
         '500': {$ref: '#/components/responses/ServerError'}
         '503': {$ref: '#/components/responses/ServerError'}
 
-  '/#Action=PutDataProtectionPolicy':
+  '/?Action=PutDataProtectionPolicy':
     post:
       operationId: PutDataProtectionPolicy
       tags: [Access and tags]
@@ -934,7 +936,7 @@ paths:
         '500': {$ref: '#/components/responses/ServerError'}
         '503': {$ref: '#/components/responses/ServerError'}
 
-  '/#Action=GetDataProtectionPolicy':
+  '/?Action=GetDataProtectionPolicy':
     post:
       operationId: GetDataProtectionPolicy
       tags: [Access and tags]
@@ -970,7 +972,7 @@ paths:
         '500': {$ref: '#/components/responses/ServerError'}
         '503': {$ref: '#/components/responses/ServerError'}
 
-  '/#Action=GetCallerIdentity':
+  '/?Action=GetCallerIdentity':
     post:
       operationId: GetCallerIdentity
       tags: [Access and tags]
@@ -1009,10 +1011,10 @@ paths:
             text/xml:
               schema: {type: string}
 
-  '/#Action=Unsubscribe':
+  '/?Action=Unsubscribe':
     post:
       operationId: Unsubscribe
-      tags: [Subscriptions]
+      tags: [Cleaning up]
       summary: Delete a subscription
       description: >-
         Succeeds if it is gone. The `UnsubscribeURL` of a message is this request, without a signature. That is refused
@@ -1046,10 +1048,10 @@ paths:
         '500': {$ref: '#/components/responses/ServerError'}
         '503': {$ref: '#/components/responses/ServerError'}
 
-  '/#Action=DeleteTopic':
+  '/?Action=DeleteTopic':
     post:
       operationId: DeleteTopic
-      tags: [Topics]
+      tags: [Cleaning up]
       summary: Delete a topic with its subscriptions
       description: >-
         Succeeds if it is gone.

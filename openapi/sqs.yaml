@@ -6,8 +6,8 @@ info:
   version: "2012-11-05"
   summary: All 23 actions of Amazon SQS in its JSON protocol.
   description: |
-    You can run the examples as they are, in this order, after replacing two values: `receipt-handle-of-a-message` with a
-    `ReceiptHandle` from *ReceiveMessage*, and `handle-of-a-move-task` with the `TaskHandle` from *StartMessageMoveTask*.
+    You can run the examples from top to bottom. Replace `receipt-handle-of-a-message` and `receipt-handle-of-another-message` with
+    a `ReceiptHandle` from *ReceiveMessage*, and `handle-of-a-move-task` with the `TaskHandle` from *StartMessageMoveTask*.
 
     * **Credentials** are only checked if the server has any keys. Then every request must be signed. An access key ID of 12 digits is the caller's account; all other callers use the
       server's default account, `000000000000`. The signature's scope determines the region.
@@ -27,13 +27,17 @@ security:
   - signature: []
 tags:
   - name: Queues
-    description: Create, find, configure and delete queues
+    description: Create, find and configure queues
+  - name: Access and tags
+    description: Policies are enforced if requests must be signed
   - name: Messages
     description: Send, receive and settle messages
   - name: Dead letters
-    description: Find the sources of a dead-letter queue, and move its messages back
-  - name: Access and tags
-    description: Policies are enforced if requests must be signed
+    description: >-
+      Find the sources of a dead-letter queue, and move its messages back. First run the examples for dead letters of
+      *CreateQueue*, *SetQueueAttributes* and *SendMessageBatch*
+  - name: Cleaning up
+    description: Delete messages and queues
 
 paths:
   '/#X-Amz-Target=AmazonSQS.CreateQueue':
@@ -274,12 +278,14 @@ paths:
                 QueueUrl: {$ref: '#/components/schemas/QueueUrl'}
                 Attributes: {$ref: '#/components/schemas/SettableAttributes'}
             examples:
+              visibility-timeout:
+                summary: Hide received messages for 45 seconds
+                value: {QueueUrl: http://localhost:9324/000000000000/orders, Attributes: {VisibilityTimeout: '45'}}
               dead-letters:
-                summary: Move messages to another queue after five receives
+                summary: Move messages to the queue for dead letters after five receives
                 value:
                   QueueUrl: http://localhost:9324/000000000000/orders
                   Attributes:
-                    VisibilityTimeout: '45'
                     RedrivePolicy: '{"deadLetterTargetArn":"arn:aws:sqs:us-east-1:000000000000:orders-dead","maxReceiveCount":5}'
               policy:
                 summary: Access policy for an SNS topic
@@ -851,6 +857,21 @@ paths:
                 value:
                   QueueUrl: http://localhost:9324/000000000000/orders
                   Entries: [{Id: good, MessageBody: Three}, {Id: bad, MessageBody: Four, MessageDeduplicationId: order-4711}]
+              dead-letters:
+                summary: Ten dead letters, for a move task
+                value:
+                  QueueUrl: http://localhost:9324/000000000000/orders-dead
+                  Entries:
+                    - {Id: dead-1, MessageBody: Order 1}
+                    - {Id: dead-2, MessageBody: Order 2}
+                    - {Id: dead-3, MessageBody: Order 3}
+                    - {Id: dead-4, MessageBody: Order 4}
+                    - {Id: dead-5, MessageBody: Order 5}
+                    - {Id: dead-6, MessageBody: Order 6}
+                    - {Id: dead-7, MessageBody: Order 7}
+                    - {Id: dead-8, MessageBody: Order 8}
+                    - {Id: dead-9, MessageBody: Order 9}
+                    - {Id: dead-10, MessageBody: Order 10}
               refused-ids:
                 summary: 'Refused: duplicate ID'
                 value:
@@ -989,8 +1010,8 @@ paths:
                   MessageSystemAttributeNames: [All]
                   ReceiveRequestAttemptId: attempt-1
               empty:
-                summary: From an empty queue
-                value: {QueueUrl: http://localhost:9324/000000000000/orders-dead, WaitTimeSeconds: 0}
+                summary: From a queue whose messages are all in flight
+                value: {QueueUrl: http://localhost:9324/000000000000/orders, WaitTimeSeconds: 0}
               refused-number:
                 summary: 'Refused: more than ten'
                 value: {QueueUrl: http://localhost:9324/000000000000/orders, MaxNumberOfMessages: 11}
@@ -1422,8 +1443,8 @@ paths:
       summary: Move messages out of a dead-letter queue
       description: >-
         Runs in the background, and continues after a restart. Moved messages get new IDs. Messages that have nowhere to go
-        stay, and the task fails after it has moved all others. The task of the example ends at once if `orders-dead` is empty,
-        and can be cancelled only while it runs: send a few messages there first.
+        stay, and the task fails after it has moved all others. The task of the example runs, and can be cancelled,
+        for as many seconds as `orders-dead` has messages.
       parameters:
         - name: X-Amz-Target
           in: header
@@ -1671,7 +1692,7 @@ paths:
   '/#X-Amz-Target=AmazonSQS.PurgeQueue':
     post:
       operationId: PurgeQueue
-      tags: [Queues]
+      tags: [Cleaning up]
       summary: Delete all messages of a queue
       description: Includes messages that are in flight or delayed.
       parameters:
@@ -1737,7 +1758,7 @@ paths:
   '/#X-Amz-Target=AmazonSQS.DeleteQueue':
     post:
       operationId: DeleteQueue
-      tags: [Queues]
+      tags: [Cleaning up]
       summary: Delete a queue and its messages
       parameters:
         - name: X-Amz-Target

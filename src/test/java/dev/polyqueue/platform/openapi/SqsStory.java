@@ -2,32 +2,11 @@ package dev.polyqueue.platform.openapi;
 
 import tools.jackson.databind.JsonNode;
 
-/** Provides receipt handles, and enough messages to keep a move task running until it is cancelled. */
+/** Provides receipt handles and the handle of a move task. */
 final class SqsStory extends Story {
 
-    private static final int ENOUGH_TO_MOVE = 12;
-
-    private final Caller caller;
-
-    SqsStory(Caller caller) {
-        this.caller = caller;
-    }
-
     @Override
-    void prepare(Operation operation) {
-        if (operation.id().equals("StartMessageMoveTask")) {
-            Operation send = operation.document().operations().stream()
-                    .filter(other -> other.id().equals("SendMessageBatch"))
-                    .findFirst()
-                    .orElseThrow();
-            for (int i = 0; i < ENOUGH_TO_MOVE; i++) {
-                caller.send(
-                        send,
-                        send.examples().get(0),
-                        text -> text.replace("000000000000/orders", "000000000000/orders-dead"));
-            }
-        }
-    }
+    void prepare(Operation operation) {}
 
     @Override
     void learnFrom(Operation operation, Operation.Example example, Answer answer) {

@@ -10,7 +10,7 @@ abstract class Story {
 
     static Story of(ApiDocument document, Caller caller) {
         return switch (document) {
-            case SQS -> new SqsStory(caller);
+            case SQS -> new SqsStory();
             case SNS -> new SnsStory(caller);
             case OCI_QUEUE -> new OciStory(caller);
             case MNS, MNS_MANAGEMENT -> new MnsStory();

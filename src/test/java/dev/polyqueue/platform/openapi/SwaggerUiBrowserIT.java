@@ -1,14 +1,13 @@
 package dev.polyqueue.platform.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testing.Browser;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
@@ -18,15 +17,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.support.ui.ExpectedConditions;
 import org.openqa.selenium.support.ui.Select;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Uses Swagger UI in a browser as a person would: selects a document, creates a queue and sends a message with "Try it out".
@@ -55,37 +56,47 @@ class SwaggerUiBrowserIT {
         }
     }
 
-    /** The steps for each document: how to send a message, or another operation if it cannot send any. */
-    static Stream<Arguments> sending() {
-        return Stream.of(
-                arguments(
-                        ApiDocument.SQS,
-                        List.of(new Step("Queues", "CreateQueue", 200), new Step("Messages", "SendMessage", 200))),
-                arguments(
-                        ApiDocument.OCI_QUEUE,
-                        List.of(
-                                new Step("Queues", "CreateQueue", 202),
-                                new Step("Queues", "ListQueues", 200, "queueId", QUEUE_OCID),
-                                new Step("Messages", "PutMessages", 200))),
-                arguments(
-                        ApiDocument.MNS,
-                        List.of(
-                                new Step("Queues", "CreateQueue", 201),
-                                new Step("Queues", "SetQueueAttributes", 204),
-                                new Step("Messages", "SendMessage", 201),
-                                new Step("Messages", "BatchSendMessage", 201),
-                                new Step("Messages", "BatchReceiveMessage", 200, "ReceiptHandle", HANDLE),
-                                new Step("Messages", "DeleteMessage", 204))),
-                arguments(
-                        ApiDocument.MNS_MANAGEMENT,
-                        List.of(new Step("Queues", "CreateQueue", 200), new Step("Queues", "SetQueueAttributes", 200))),
-                arguments(
-                        ApiDocument.CONSOLE,
-                        List.of(new Step("Queues", "addQueue", 201), new Step("Queues", "listQueues", 200))),
-                arguments(
-                        ApiDocument.TEST_TOOLS,
-                        List.of(new Step("Clock", "advanceClock", 200), new Step("Accounts", "keepSnapshot", 201))),
-                arguments(ApiDocument.SERVER, List.of(new Step("LocalStack", "localStackHealth", 200))));
+    /** The documents that the server offers. */
+    static Stream<ApiDocument> documents() throws IOException {
+        try (InputStream settings =
+                URI.create(server.url() + "/v3/api-docs/swagger-config").toURL().openStream()) {
+            return JsonMapper.shared().readTree(settings).get("urls").findValuesAsString("name").stream()
+                    .map(title -> Stream.of(ApiDocument.values())
+                            .filter(document -> document.title().equals(title))
+                            .findFirst()
+                            .orElseThrow());
+        }
+    }
+
+    /** How to send a message, or another operation if the document cannot send any. */
+    private static List<Step> steps(ApiDocument document) {
+        return switch (document) {
+            case SQS ->
+                List.of(
+                        new Step("Queues", "CreateQueue", 200),
+                        new Step("Queues", "SetQueueAttributes", 200),
+                        new Step("Messages", "SendMessage", 200));
+            case SNS -> List.of(new Step("Topics", "CreateTopic", 200), new Step("Messages", "Publish", 200));
+            case OCI_QUEUE ->
+                List.of(
+                        new Step("Queues", "CreateQueue", 202),
+                        new Step("Queues", "ListQueues", 200, "queueId", QUEUE_OCID),
+                        new Step("Messages", "PutMessages", 200));
+            case MNS ->
+                List.of(
+                        new Step("Queues", "CreateQueue", 201),
+                        new Step("Queues", "SetQueueAttributes", 204),
+                        new Step("Messages", "SendMessage", 201),
+                        new Step("Messages", "BatchSendMessage", 201),
+                        new Step("Messages", "BatchReceiveMessage", 200, "ReceiptHandle", HANDLE),
+                        new Step("Messages", "DeleteMessage", 204));
+            case MNS_MANAGEMENT ->
+                List.of(new Step("Queues", "CreateQueue", 200), new Step("Queues", "SetQueueAttributes", 200));
+            case CONSOLE -> List.of(new Step("Queues", "addQueue", 201), new Step("Queues", "listQueues", 200));
+            case TEST_TOOLS ->
+                List.of(new Step("Clock", "advanceClock", 200), new Step("Accounts", "keepSnapshot", 201));
+            case SERVER -> List.of(new Step("LocalStack", "localStackHealth", 200));
+        };
     }
 
     @BeforeAll
@@ -94,6 +105,10 @@ class SwaggerUiBrowserIT {
         server = TestServer.start(); // not shared: other tests may use the same queue names
         // However slow the browser is, a message must not become visible again before it is deleted.
         server.bean(Clocks.class).freeze(server.bean(MnsSettings.class).account());
+    }
+
+    @BeforeEach
+    void openThePage() {
         browser.driver().get(server.url() + OpenApiConfiguration.PAGE);
     }
 
@@ -108,18 +123,15 @@ class SwaggerUiBrowserIT {
     }
 
     @ParameterizedTest
-    @MethodSource("sending")
-    void messagesCanBeSentWithSwaggerUi(ApiDocument document, List<Step> steps) throws IOException {
-        assumeTrue(
-                Boolean.getBoolean("longRuns") || document == ApiDocument.SQS || document == ApiDocument.TEST_TOOLS,
-                "runs only with -DlongRuns");
+    @MethodSource("documents")
+    void messagesCanBeSentWithSwaggerUi(ApiDocument document) throws IOException {
         String url = server.url()
                 + (Document.supplement(document).exists() ? "/v3/api-docs/" + document.id() : document.path());
         // The first request generates the document, for which a busy machine needs longer than the browser waits.
         URI.create(url).toURL().openStream().close();
         pick(document);
         Map<String, String> known = new HashMap<>();
-        for (Step step : steps) {
+        for (Step step : steps(document)) {
             WebElement operation = open(step);
             fill(operation, known);
             click(operation, "button.execute");
@@ -137,6 +149,22 @@ class SwaggerUiBrowserIT {
                 .isNotEmpty()
                 .contains(url)
                 .allMatch(request -> request.startsWith(server.url() + "/"), "is to the server");
+    }
+
+    /** {@code ExamplesIT} runs the examples in the order of the document. */
+    @ParameterizedTest
+    @EnumSource(names = {"SQS", "SNS"})
+    void operationsAreShownInTheOrderInWhichTheirExamplesWork(ApiDocument document) {
+        pick(document);
+
+        Object shown = browser.driver()
+                .executeScript(
+                        "return [...document.querySelectorAll('.opblock')].map(block => block.id.split('-').pop())");
+
+        assertThat(shown)
+                .isEqualTo(Document.of(document).operations().stream()
+                        .map(Operation::id)
+                        .toList());
     }
 
     private static void pick(ApiDocument document) {

@@ -20,7 +20,7 @@ class ManagementOpenApiConfiguration {
         return ApiDocument.MNS_MANAGEMENT
                 .generatedFrom(ActionSchemas.class.getPackageName())
                 .addRouterOperationCustomizer((route, handler) -> {
-                    route.setPath("/#Action=" + StringUtils.getFilename(route.getPath()));
+                    route.setPath("/?Action=" + StringUtils.getFilename(route.getPath()));
                     route.setMethods(new RequestMethod[] {RequestMethod.POST});
                     return route;
                 })
