@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.testing.LongRun;
 import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.SmallDisk;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import java.io.IOException;
@@ -27,8 +28,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
-import org.junit.jupiter.api.io.CleanupMode;
-import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.SqsException;
@@ -44,8 +43,7 @@ class UnwritableDatabaseIT {
     private static final TestDatabase DATABASE = TestPostgres.newDatabase();
     private static final TestDatabase ANOTHER = TestPostgres.newDatabase();
 
-    @TempDir(cleanup = CleanupMode.NEVER)
-    private static Path disk;
+    private static SmallDisk disk;
 
     private static boolean hasOwnDisk;
     private static ServerProcess server;
@@ -59,8 +57,8 @@ class UnwritableDatabaseIT {
     /** Gives the database a small disk of its own, which requires root rights. */
     @BeforeAll
     static void start() throws Exception {
-        hasOwnDisk = Files.isDirectory(dataDirectory())
-                && run("mount", "-t", "tmpfs", "-o", "size=64m", "tmpfs", disk.toString()) == 0;
+        disk = Files.isDirectory(dataDirectory()) ? SmallDisk.mount(64).orElse(null) : null;
+        hasOwnDisk = disk != null;
         if (hasOwnDisk) {
             moveDatabaseToDisk();
         }
@@ -75,7 +73,7 @@ class UnwritableDatabaseIT {
         if (hasOwnDisk) {
             execute(ANOTHER, "DROP DATABASE " + DATABASE.name() + " WITH (FORCE)");
             execute(ANOTHER, "DROP TABLESPACE " + DATABASE.name());
-            run("umount", disk.toString());
+            disk.close();
         }
     }
 
@@ -89,7 +87,7 @@ class UnwritableDatabaseIT {
     /** Without root rights, a trigger reports a full disk instead of a real one. */
     @Test
     void sendsFailOnAFullDiskUntilThereIsSpaceAgain() throws Exception {
-        Path filler = disk.resolve("filler");
+        Path filler = hasOwnDisk ? disk.path().resolve("filler") : null;
         if (hasOwnDisk) {
             run("dd", "if=/dev/zero", "of=" + filler, "bs=64k"); // ends with an error when the disk is full
         } else {
@@ -193,9 +191,8 @@ class UnwritableDatabaseIT {
     }
 
     private static void moveDatabaseToDisk() throws Exception {
-        Path space = Files.createDirectory(disk.resolve("space"));
+        Path space = Files.createDirectory(disk.path().resolve("space"));
         Files.setOwner(space, Files.getOwner(dataDirectory()));
-        run("chmod", "a+x", disk.toString());
         execute(ANOTHER, "CREATE TABLESPACE " + DATABASE.name() + " LOCATION '" + space + "'");
         execute(ANOTHER, "ALTER DATABASE " + DATABASE.name() + " SET TABLESPACE " + DATABASE.name());
     }

@@ -4,6 +4,7 @@ import static dev.polyqueue.engine.database.SqlArrays.ints;
 import static dev.polyqueue.engine.database.SqlArrays.longs;
 import static dev.polyqueue.engine.database.SqlArrays.texts;
 
+import dev.polyqueue.engine.database.DiskSpace;
 import dev.polyqueue.engine.database.Part;
 import dev.polyqueue.engine.database.Shard;
 import dev.polyqueue.engine.database.Shards;
@@ -301,6 +302,11 @@ class AccountRepository {
     /** A snapshot and when it was taken, by the clock of the account. */
     private record Taken(Snapshot snapshot, long at) {}
 
+    /** An upper bound for the size of a copy, which needs no scan. */
+    private static final String SIZE_OF_ALL_MESSAGES = """
+            SELECT pg_total_relation_size('delivery') + pg_total_relation_size('fifo_delivery')
+            """;
+
     /** A consumer group and the group that gets copies of its messages. Those in a snapshot are with the queue that they come from. */
     private record Copy(long sourceQueueId, int source, long targetQueueId, int target) {
 
@@ -313,6 +319,7 @@ class AccountRepository {
     private final Shards shards;
     private final ActiveConsumerGroupRepository active;
     private final FifoTopicRepository fifoTopics;
+    private final DiskSpace disk;
     private final Clocks clocks;
 
     AccountRepository(
@@ -320,7 +327,9 @@ class AccountRepository {
             Shards shards,
             ActiveConsumerGroupRepository active,
             FifoTopicRepository fifoTopics,
+            DiskSpace disk,
             Clocks clocks) {
+        this.disk = disk;
         this.jdbc = jdbc;
         this.shards = shards;
         this.active = active;
@@ -434,6 +443,7 @@ class AccountRepository {
 
     /** Copies messages to other groups, which are empty; returns how many. */
     private long copy(List<Shard<Copy>> copies, long shift, long expiryShift) {
+        disk.require(jdbc.sql(SIZE_OF_ALL_MESSAGES).query(Long.class).single());
         List<Copy> all = copies.stream().flatMap(shard -> shard.rows().stream()).toList();
         shards.split(all, Copy::targetQueueId)
                 .forEach(target -> target.sql(jdbc, BEGIN_WRITING).query(row -> {}));

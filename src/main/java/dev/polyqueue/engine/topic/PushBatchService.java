@@ -1,6 +1,7 @@
 package dev.polyqueue.engine.topic;
 
 import dev.polyqueue.engine.database.Batch;
+import dev.polyqueue.engine.database.DiskSpace;
 import dev.polyqueue.engine.database.LockTimeout;
 import dev.polyqueue.engine.message.JointWrite;
 import dev.polyqueue.engine.topic.PushChange.Add;
@@ -21,11 +22,13 @@ class PushBatchService implements JointWrite.Writer<PushChange> {
 
     private final PushRepository repository;
     private final FifoTopicService fifoTopics;
+    private final DiskSpace disk;
     private final LockTimeout lockTimeout;
 
-    PushBatchService(PushRepository repository, FifoTopicService fifoTopics, LockTimeout lockTimeout) {
+    PushBatchService(PushRepository repository, FifoTopicService fifoTopics, DiskSpace disk, LockTimeout lockTimeout) {
         this.repository = repository;
         this.fifoTopics = fifoTopics;
+        this.disk = disk;
         this.lockTimeout = lockTimeout;
     }
 
@@ -47,6 +50,7 @@ class PushBatchService implements JointWrite.Writer<PushChange> {
                 .filter(add -> !add.pushes().isEmpty() && !add.isRefused())
                 .toList();
         if (!adds.isEmpty()) {
+            disk.require(adds.stream().mapToLong(Add::bytes).sum());
             repository.insert(adds);
         }
         List<Lease> ends = only(End.class, changes).stream().map(End::lease).toList();

@@ -3,6 +3,7 @@ package dev.polyqueue.platform.database;
 import dev.polyqueue.engine.database.AnyNode;
 import dev.polyqueue.engine.database.Batch;
 import dev.polyqueue.engine.database.DatabaseTimeouts;
+import dev.polyqueue.engine.database.DiskSpace;
 import dev.polyqueue.engine.database.Distribution;
 import dev.polyqueue.engine.database.Outage;
 import dev.polyqueue.engine.database.TransactionExecutor;
@@ -66,6 +67,13 @@ class DatabaseConfiguration {
                 },
                 new DatabaseStatus(outage -> workers.getObject().tryWorkers(), null, System::nanoTime),
                 System::nanoTime);
+    }
+
+    @Bean
+    DiskSpace diskSpace(DatabaseStart start, DatabaseStatus status) {
+        return start.disk()
+                .<DiskSpace>map(disk -> new BundledDiskSpace(disk, start, status))
+                .orElse(DiskSpace.UNKNOWN);
     }
 
     /** Spring Boot does this for the pool that it has configured. */

@@ -1,6 +1,7 @@
 package dev.polyqueue.platform.database;
 
 import dev.polyqueue.engine.database.DatabaseTimeouts;
+import dev.polyqueue.engine.database.DiskSpace;
 import dev.polyqueue.engine.database.Distribution;
 import dev.polyqueue.platform.database.CitusRepository.Answer;
 import java.util.List;
@@ -39,18 +40,28 @@ class DatabaseMaintenance {
 
     private static final String OWN_NAME = "current_setting('application_name')";
 
-    /** The message belongs to no queue. It is large enough to need new space on the disk. */
+    /** Large enough to need new space on the disk. */
+    private static final int TRIAL_BYTES = 65_536;
+
+    /** The message belongs to no queue. */
     private static final String STORE = """
             INSERT INTO delivery (queue_id, consumer_group_id, id, visible_at, sent_at, body)
-            VALUES (:queueId, 0, :id, -1, 0, decode(repeat('00', 65536), 'hex'))
+            VALUES (:queueId, 0, :id, -1, 0, decode(repeat('00', :bytes), 'hex'))
             """;
 
     private final JdbcClient jdbc;
     private final CitusRepository citus;
     private final Distribution distribution;
     private final DatabaseTimeouts timeouts;
+    private final DiskSpace disk;
 
-    DatabaseMaintenance(JdbcClient jdbc, CitusRepository citus, Distribution distribution, DatabaseTimeouts timeouts) {
+    DatabaseMaintenance(
+            JdbcClient jdbc,
+            CitusRepository citus,
+            Distribution distribution,
+            DatabaseTimeouts timeouts,
+            DiskSpace disk) {
+        this.disk = disk;
         this.jdbc = jdbc;
         this.citus = citus;
         this.distribution = distribution;
@@ -99,6 +110,7 @@ class DatabaseMaintenance {
         if (distribution.citus()) {
             citus.writeOnCoordinator();
         } else {
+            disk.require(TRIAL_BYTES);
             store(0);
         }
         TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();
@@ -120,6 +132,7 @@ class DatabaseMaintenance {
     private void store(long queueId) {
         jdbc.sql(STORE)
                 .param("queueId", queueId)
+                .param("bytes", TRIAL_BYTES)
                 .param("id", ThreadLocalRandom.current().nextLong())
                 .update();
     }

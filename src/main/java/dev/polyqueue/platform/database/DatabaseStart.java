@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.database;
 
+import dev.polyqueue.platform.postgres.Disk;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -97,6 +98,12 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
     /** The database on the nodes that may take the writer's transactions, if there are such. */
     Optional<Database> nodes() {
         return nodes.isEmpty() ? Optional.empty() : Optional.of(database().at(nodes));
+    }
+
+    /** The disk of the bundled database; empty for an external one. */
+    Optional<Disk> disk() {
+        database();
+        return source.disk();
     }
 
     /** The major version of PostgreSQL. */

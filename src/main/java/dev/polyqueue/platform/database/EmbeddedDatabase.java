@@ -1,7 +1,9 @@
 package dev.polyqueue.platform.database;
 
+import dev.polyqueue.platform.postgres.Disk;
 import dev.polyqueue.platform.postgres.EmbeddedPostgres;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +26,11 @@ final class EmbeddedDatabase implements DatabaseSource {
         postgres = started;
         log.info("Started the bundled PostgreSQL (process {}, data in {})", started.pid(), started.data());
         return new Database(started.url(), started.username(), started.password());
+    }
+
+    @Override
+    public Optional<Disk> disk() {
+        return Optional.ofNullable(postgres).map(EmbeddedPostgres::disk);
     }
 
     @Override

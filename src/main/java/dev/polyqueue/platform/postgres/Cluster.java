@@ -87,6 +87,7 @@ record Cluster(Path home) {
                 // The password is random and long, so further hash iterations would only slow down connecting.
                 "--set=scram_iterations=1",
                 "--pwfile=" + password,
+                "--wal-segsize=2", // MB. With the usual 16, the log alone would fill a small disk
                 "--encoding=UTF8",
                 "--locale=C",
                 "--locale-provider=builtin",

@@ -76,6 +76,11 @@ public final class EmbeddedPostgres implements AutoCloseable {
         return cluster.data();
     }
 
+    /** Measures the disk that holds the data. */
+    public Disk disk() {
+        return Disk.of(cluster.data());
+    }
+
     /** The server's process id, which changes when the server crashes and is restarted. */
     public long pid() {
         return server.serverPid();

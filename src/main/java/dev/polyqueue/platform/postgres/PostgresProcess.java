@@ -35,7 +35,10 @@ final class PostgresProcess {
             rotateLog(cluster.log());
             programs.mode().changeOwner(Files.exists(cluster.log()) ? cluster.log() : Files.createFile(cluster.log()));
             Process process = programs.start(
-                    "postgres", ServerOptions.of(cluster.data(), port), ignoreStalePid(cluster), cluster.log());
+                    "postgres",
+                    ServerOptions.of(Disk.of(cluster.data()), port),
+                    ignoreStalePid(cluster),
+                    cluster.log());
             return new PostgresProcess(process, programs, cluster);
         } catch (IOException e) {
             throw PostgresFailure.of("Cannot start PostgreSQL", e);

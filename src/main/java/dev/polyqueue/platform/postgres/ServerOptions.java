@@ -2,7 +2,6 @@ package dev.polyqueue.platform.postgres;
 
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,9 +12,9 @@ final class ServerOptions {
 
     private ServerOptions() {}
 
-    static List<String> of(Path data, int port) {
-        List<String> options = new ArrayList<>(List.of("-D", data.toString()));
-        for (String setting : settings(port)) {
+    static List<String> of(Disk disk, int port) {
+        List<String> options = new ArrayList<>(List.of("-D", disk.data().toString()));
+        for (String setting : settings(disk, port)) {
             options.addAll(List.of("-c", setting));
         }
         if (System.getProperty("os.name").equals("Linux")) {
@@ -25,7 +24,7 @@ final class ServerOptions {
         return options;
     }
 
-    private static List<String> settings(int port) {
+    private static List<String> settings(Disk disk, int port) {
         return List.of(
                 // reachable from this machine only
                 "listen_addresses=127.0.0.1",
@@ -39,8 +38,8 @@ final class ServerOptions {
                 "full_page_writes=on",
                 // rare checkpoints and recycled WAL segments keep full-page images rare
                 "wal_buffers=16MB",
-                "min_wal_size=512MB",
-                "max_wal_size=4GB",
+                "min_wal_size=" + (disk.minWalSize() >> 20) + "MB",
+                "max_wal_size=" + (disk.maxWalSize() >> 20) + "MB",
                 "checkpoint_timeout=15min",
                 "wal_compression=off",
                 "log_checkpoints=off",

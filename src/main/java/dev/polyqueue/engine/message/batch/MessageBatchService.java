@@ -2,6 +2,7 @@ package dev.polyqueue.engine.message.batch;
 
 import dev.polyqueue.engine.database.Batch;
 import dev.polyqueue.engine.database.CommitOrder;
+import dev.polyqueue.engine.database.DiskSpace;
 import dev.polyqueue.engine.database.LockTimeout;
 import dev.polyqueue.engine.message.ClaimBudget;
 import dev.polyqueue.engine.message.ClaimRequest;
@@ -49,6 +50,7 @@ class MessageBatchService {
     private final DeadLetterMover deadLetters;
     private final Clocks clocks;
     private final MemoryBudget memory;
+    private final DiskSpace disk;
     private final LockTimeout lockTimeout;
     private final CommitOrder commitOrder;
 
@@ -58,6 +60,7 @@ class MessageBatchService {
             DeadLetterMover deadLetters,
             Clocks clocks,
             MemoryBudget memory,
+            DiskSpace disk,
             LockTimeout lockTimeout,
             CommitOrder commitOrder) {
         this.standard = standard;
@@ -65,6 +68,7 @@ class MessageBatchService {
         this.deadLetters = deadLetters;
         this.clocks = clocks;
         this.memory = memory;
+        this.disk = disk;
         this.lockTimeout = lockTimeout;
         this.commitOrder = commitOrder;
     }
@@ -99,6 +103,9 @@ class MessageBatchService {
     }
 
     private void write(List<SendJob> sends, List<SettleJob> settles) {
+        if (!sends.isEmpty()) {
+            disk.require(sends.stream().mapToLong(SendJob::bytes).sum());
+        }
         List<SendJob> accepted = writeJointly(sends);
         Collection<Queue> queues = queues(accepted);
         List<RoutedMessage> messages = messages(accepted);

@@ -1,0 +1,108 @@
+package dev.polyqueue.platform.database;
+
+import dev.polyqueue.engine.database.DiskSpace;
+import dev.polyqueue.engine.database.Outage;
+import dev.polyqueue.platform.postgres.Disk;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.scheduling.annotation.Scheduled;
+
+/** Refuses new messages before they fill the disk of the bundled PostgreSQL, and frees space when it is nearly full. */
+final class BundledDiskSpace implements DiskSpace {
+
+    private static final Logger log = LoggerFactory.getLogger(BundledDiskSpace.class);
+    private static final Duration VACUUM_TIMEOUT = Duration.ofMinutes(10);
+    private static final String DISK_FULL_STATE = "53100";
+
+    private static final String VACUUM = "VACUUM delivery, fifo_delivery, payload, publication";
+
+    /**
+     * Estimates the space in these tables that deleted messages have left. PostgreSQL reuses it, but returns only the end
+     * of a file to the disk. The estimate is low: it counts on 70 % of each file, and on 2 kB for each row whose size is
+     * unknown, which is the size of a chunk in a TOAST table.
+     */
+    private static final String REUSABLE_BYTES = """
+            SELECT sum(greatest(0, 0.7 * pg_relation_size(file.oid) - file.reltuples * coalesce(width.bytes, 2048)))
+            FROM pg_class message_table
+            JOIN pg_class file ON file.oid IN (message_table.oid, message_table.reltoastrelid),
+            LATERAL (SELECT 32 + sum(avg_width) AS bytes FROM pg_stats WHERE tablename = file.relname) width
+            WHERE message_table.relname IN ('delivery', 'fifo_delivery', 'payload', 'publication')
+            """;
+
+    private final Disk disk;
+    private final DatabaseStart database;
+    private final DatabaseStatus status;
+
+    /** Whether {@link #require} has found too little free space since space was last reclaimed. */
+    private boolean shortOfSpace;
+
+    private long reusableBytes;
+
+    BundledDiskSpace(Disk disk, DatabaseStart database, DatabaseStatus status) {
+        this.disk = disk;
+        this.database = database;
+        this.status = status;
+    }
+
+    @Override
+    public void require(long bytes) {
+        long free = disk.free();
+        if (!hasRoom(bytes, free)) {
+            SQLException full = new SQLException(
+                    "%d MB are free, and %d MB are reserved for receiving and deleting messages"
+                            .formatted(free >> 20, disk.reserve() >> 20),
+                    DISK_FULL_STATE);
+            status.failed(Outage.DISK_FULL, full);
+            throw new DataAccessResourceFailureException(full.getMessage(), full);
+        }
+    }
+
+    private synchronized boolean hasRoom(long bytes, long free) {
+        long left = free - 2 * bytes; // written to a table and to the log
+        if (left >= disk.reserve()) {
+            return true;
+        }
+        shortOfSpace = true;
+        // The reusable space may be in another table than the one that is written, so most of the reserve stays free
+        if (bytes < reusableBytes && left >= disk.reserve() / 8 * 7) {
+            reusableBytes -= bytes;
+            return true;
+        }
+        return false;
+    }
+
+    /** Autovacuum and checkpoints wait for more changes, which do not come while sends are refused. */
+    @Scheduled(fixedDelay = 1_000, initialDelay = 1_000)
+    void reclaim() {
+        if (!needsReclaiming()) {
+            return;
+        }
+        // Not from the pool, because VACUUM cannot run in a transaction
+        try (Connection connection = database.connect("polyqueue vacuum", VACUUM_TIMEOUT);
+                Statement statement = connection.createStatement()) {
+            statement.execute(VACUUM);
+            statement.execute("CHECKPOINT");
+            try (ResultSet row = statement.executeQuery(REUSABLE_BYTES)) {
+                row.next();
+                reclaimed(row.getLong(1));
+            }
+        } catch (SQLException e) {
+            log.debug("Cannot reclaim disk space", e); // the connection pool reports outages
+        }
+    }
+
+    private synchronized boolean needsReclaiming() {
+        return shortOfSpace || disk.free() < disk.reserve();
+    }
+
+    private synchronized void reclaimed(long reusable) {
+        shortOfSpace = false;
+        reusableBytes = reusable;
+    }
+}

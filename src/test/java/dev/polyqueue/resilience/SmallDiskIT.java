@@ -1,0 +1,179 @@
+package dev.polyqueue.resilience;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.SmallDisk;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.services.sqs.SqsClient;
+import software.amazon.awssdk.services.sqs.model.Message;
+import software.amazon.awssdk.services.sqs.model.SqsException;
+
+/** The bundled PostgreSQL on a disk of 200 MB: it refuses sends before the disk is full, and never stops. */
+@Order(1)
+class SmallDiskIT {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final String BODY = "x".repeat(200_000);
+    private static final int CLIENTS = 4;
+    private static final int MESSAGES_THAT_FILL_THE_DISK = 1_000;
+
+    private static SmallDisk disk;
+    private static ServerProcess server;
+    private static SqsClient sqs;
+
+    @BeforeAll
+    static void start() {
+        disk = SmallDisk.mount(200).orElse(null);
+        assumeTrue(disk != null, "mounting a disk needs root rights");
+        server = ServerProcess.start(disk.path(), Map.of("POLYQUEUE_TEST_TOOLS", "true"));
+        sqs = Clients.sqs(server.url());
+    }
+
+    @AfterAll
+    static void stop() {
+        if (server != null) {
+            sqs.close();
+            server.stop();
+        }
+        if (disk != null) {
+            disk.close();
+        }
+    }
+
+    @AfterEach
+    void postgresNeverRanOutOfSpace() throws IOException {
+        try (Stream<Path> logs = Files.find(disk.path(), 2, (file, attributes) -> file.endsWith("log"))) {
+            assertThat(logs.findFirst().orElseThrow()).content().doesNotContain("No space left");
+        }
+    }
+
+    @Test
+    void moreThanTheDiskHoldsPassesThroughAQueue() throws Exception {
+        String queue = Clients.createQueue(sqs, "busy");
+        Callable<Boolean> client = () -> {
+            for (int i = 0; i < MESSAGES_THAT_FILL_THE_DISK / CLIENTS; i++) {
+                sendWhenAccepted(queue);
+                Clients.receive(sqs, queue, 60).forEach(message -> delete(queue, message));
+            }
+            return true;
+        };
+
+        ExecutorService clients = Executors.newFixedThreadPool(CLIENTS);
+        try {
+            for (Future<Boolean> done : clients.invokeAll(
+                    Stream.generate(() -> client).limit(CLIENTS).toList())) {
+                done.get();
+            }
+        } finally {
+            clients.shutdownNow();
+        }
+
+        drain(queue);
+        assertThat(Clients.messagesIn(sqs, queue)).isZero();
+    }
+
+    @Test
+    void aBacklogStopsSendsAndSnapshotsButNotConsumers() throws Exception {
+        String queue = Clients.createQueue(sqs, "backlog");
+
+        int accepted = fill(queue, 80);
+
+        assertThat(server.output()).contains("The database has no disk space left", "MB are reserved");
+        assertThat(takeSnapshot()).isEqualTo(503);
+        assertThat(drain(queue)).isEqualTo(accepted);
+        sendWhenAccepted(queue);
+        await("readiness").atMost(PATIENCE).until(server::ready);
+        drain(queue);
+    }
+
+    /** The table's file cannot shrink while the last message is at its end. */
+    @Test
+    void aPurgeMakesRoomAlthoughALaterMessageStays() {
+        String purged = Clients.createQueue(sqs, "purged");
+        String kept = Clients.createQueue(sqs, "kept");
+        for (int i = 0; i < 80; i++) {
+            sendWhenAccepted(purged);
+        }
+        int accepted = fill(kept, 1);
+
+        sqs.purgeQueue(purge -> purge.queueUrl(purged));
+
+        for (int i = 0; i < 50; i++) {
+            sendWhenAccepted(kept);
+        }
+        assertThat(drain(kept)).isEqualTo(accepted + 50);
+    }
+
+    /** Sends a minimum number of messages and then goes on until one is refused. Returns how many were accepted. */
+    private static int fill(String queue, int minimum) {
+        int accepted = 0;
+        for (; accepted < minimum; accepted++) {
+            sendWhenAccepted(queue);
+        }
+        while (send(queue)) {
+            assertThat(++accepted).isLessThan(MESSAGES_THAT_FILL_THE_DISK);
+        }
+        return accepted;
+    }
+
+    private static void sendWhenAccepted(String queue) {
+        if (!send(queue)) {
+            await("room for a message").atMost(PATIENCE).until(() -> send(queue));
+        }
+    }
+
+    private static boolean send(String queue) {
+        try {
+            sqs.sendMessage(send -> send.queueUrl(queue).messageBody(BODY));
+            return true;
+        } catch (SqsException e) {
+            assertThat(e.statusCode()).isEqualTo(503);
+            return false;
+        }
+    }
+
+    private static int drain(String queue) {
+        int deleted = 0;
+        for (List<Message> messages; !(messages = Clients.receive(sqs, queue, 60)).isEmpty(); ) {
+            messages.forEach(message -> delete(queue, message));
+            deleted += messages.size();
+        }
+        return deleted;
+    }
+
+    private static void delete(String queue, Message message) {
+        sqs.deleteMessage(delete -> delete.queueUrl(queue).receiptHandle(message.receiptHandle()));
+    }
+
+    private static int takeSnapshot() throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(server.url() + "/_polyqueue/snapshots/full"))
+                .POST(BodyPublishers.noBody())
+                .build();
+        return HttpClient.newHttpClient()
+                .send(request, BodyHandlers.discarding())
+                .statusCode();
+    }
+}
