@@ -1392,7 +1392,7 @@ paths:
       tags:
       - Messages
       summary: Sends the messages of a file to a queue of any API
-      description: "For files from `exportMessages`, of which a request can have 16 MiB. The messages are sent in their order, by the rules of the queue's API. With curl, use `--data-binary @file`."
+      description: "For files from `exportMessages`, of which a request can have 16 MiB and 50,000 lines. The messages are sent in their order, by the rules of the queue's API. With curl, use `--data-binary @file`."
       operationId: importMessages
       parameters:
       - name: queue

@@ -56,7 +56,7 @@ public final class DeclaredQueues {
         Problems problems = new Problems();
         List<Declarations> declared = List.of();
         try {
-            Value content = new YamlFile(TEXT, problems).read(text);
+            Value content = new YamlFile(TEXT, problems).readFromRequest(text);
             declared = content == null ? declared : read(List.of(content), accounts, problems);
         } catch (StackOverflowError deep) {
             problems.add(Location.of(TEXT), "the file is nested too deeply to be read");

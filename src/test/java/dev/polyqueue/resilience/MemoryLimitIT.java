@@ -3,9 +3,11 @@ package dev.polyqueue.resilience;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.platform.web.JsonBody;
 import dev.polyqueue.testing.DataDirectory;
 import dev.polyqueue.testing.LongRun;
 import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -36,6 +38,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
@@ -57,6 +61,7 @@ class MemoryLimitIT {
     /** Twice as long in JSON, and six times in XML. */
     private static final String QUOTES = "\"".repeat(MIB);
 
+    private static TestDatabase database;
     private static ServerProcess server;
     private static SqsClient sqs;
 
@@ -65,7 +70,8 @@ class MemoryLimitIT {
 
     @BeforeAll
     static void start() {
-        server = ServerProcess.start(TestPostgres.newDatabase(), Map.of("POLYQUEUE_TEST_TOOLS", "true"), "-Xmx256m");
+        database = TestPostgres.newDatabase();
+        server = ServerProcess.start(database, Map.of("POLYQUEUE_TEST_TOOLS", "true"), "-Xmx256m");
         sqs = Clients.sqs(server.url());
     }
 
@@ -209,6 +215,114 @@ class MemoryLimitIT {
                 .build();
         assertThat(onEachClient(() -> assertThat(call(request).statusCode()).isBetween(400, 403)))
                 .succeedsWithin(MAX_WAIT);
+    }
+
+    @Test
+    void aCompressedPolicyOfMillionsOfObjectsIsRefused() throws IOException {
+        ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+        try (OutputStream out = new GZIPOutputStream(compressed)) {
+            out.write(("Action=CreateTopic&Name=topic&Attributes.entry.1.key=Policy&Attributes.entry.1.value=["
+                            + "{},".repeat(5_000_000) + "{}]")
+                    .getBytes(StandardCharsets.UTF_8));
+        }
+
+        HttpResponse<String> response = call(request("/")
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .header("Content-Encoding", "gzip")
+                .POST(BodyPublishers.ofByteArray(compressed.toByteArray()))
+                .build());
+
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body()).contains("Policy", "must not be larger than 256 KB");
+    }
+
+    @Test
+    void aTraceHeaderThatNoReceiveCouldReturnIsRefused() {
+        String queueUrl = Clients.createQueue(sqs, "traced");
+        String message = """
+                {"QueueUrl": "%s", "MessageBody": "text",
+                 "MessageSystemAttributes": {"AWSTraceHeader": {"DataType": "String", "StringValue": "%s"}}}""";
+
+        assertThat(post(json("SendMessage"), message.formatted(queueUrl, "x".repeat(8_000_000))))
+                .contains("InvalidParameterValue", "The trace header must not be longer than 16384 bytes");
+        assertThat(post(json("SendMessage"), message.formatted(queueUrl, "x".repeat(16_384))))
+                .contains("MessageId");
+        assertThat(receive(queueUrl)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"standard", "fair", "ordered.fifo"})
+    void aStoredMessageThatIsTooLargeBlocksNoOthers(String name) {
+        boolean fifo = name.endsWith(".fifo");
+        String queueUrl = sqs.createQueue(create -> create.queueName(name)
+                        .attributesWithStrings(
+                                fifo ? Map.of("FifoQueue", "true", "ContentBasedDeduplication", "true") : Map.of()))
+                .queueUrl();
+        for (String body : List.of("oversized", "first", "second")) {
+            sqs.sendMessage(send ->
+                    send.queueUrl(queueUrl).messageBody(body).messageGroupId(name.equals("standard") ? null : body));
+        }
+        enlargeStoredMessages();
+
+        for (String peek : List.of(
+                "/_aws/sqs/messages?QueueUrl=" + queueUrl,
+                "/_polyqueue/queues/" + name + "/messages",
+                "/_polyqueue/queues/" + name + "/export")) {
+            assertThat(get(peek).body()).hasSizeLessThan(MIB).contains("first", "second");
+        }
+        assertThat(Stream.generate(() -> sqs.receiveMessage(receive -> receive.queueUrl(queueUrl)))
+                        .limit(3)
+                        .flatMap(response -> response.messages().stream()))
+                .extracting(Message::body)
+                .containsExactly("first", "second");
+        assertThat(Clients.messagesIn(sqs, queueUrl)).isEqualTo(3);
+    }
+
+    @Test
+    void aStoredMessageThatIsTooLargeBlocksNoOthersInMns() {
+        call(mns("/queues/mns").PUT(BodyPublishers.noBody()).build());
+        for (String body : List.of("oversized", "first")) {
+            post(mns("/queues/mns/messages"), "<Message><MessageBody>" + body + "</MessageBody></Message>");
+        }
+        enlargeStoredMessages();
+
+        for (String query : List.of("?peekonly=true", "")) {
+            assertThat(call(mns("/queues/mns/messages" + query).build()).body())
+                    .hasSizeLessThan(MIB)
+                    .contains("first");
+        }
+    }
+
+    @Test
+    void aStoredMessageThatIsTooLargeBlocksNoOthersInOci() {
+        post(jsonTo("/20210201/queues"), "{\"displayName\": \"oci\", \"compartmentId\": \"any\"}");
+        String messages = "/20210201/queues/%s/messages"
+                .formatted(JsonBody.field(
+                        get("/20210201/queues?compartmentId=any").body().getBytes(StandardCharsets.UTF_8),
+                        "items.0.id"));
+        post(jsonTo(messages), "{\"messages\": [{\"content\": \"oversized\"}, {\"content\": \"first\"}]}");
+        enlargeStoredMessages();
+
+        assertThat(get(messages + "?timeoutInSeconds=0").body())
+                .hasSizeLessThan(MIB)
+                .contains("first");
+    }
+
+    /** No API accepts such a message, so only the database can make one. */
+    private static void enlargeStoredMessages() {
+        for (String table : List.of("delivery", "fifo_delivery")) {
+            database.jdbc()
+                    .update("UPDATE %s SET body = convert_to(repeat('x', 8000000), 'UTF8') WHERE body = 'oversized'"
+                            .formatted(table));
+        }
+    }
+
+    private static HttpRequest.Builder mns(String path) {
+        return request(path).header("x-mns-version", "2015-06-06");
+    }
+
+    private static HttpRequest.Builder jsonTo(String path) {
+        return request(path).header("Content-Type", "application/json");
     }
 
     @Test

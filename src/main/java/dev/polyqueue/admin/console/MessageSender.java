@@ -30,6 +30,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.exc.UnrecognizedPropertyException;
@@ -41,7 +42,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class MessageSender {
 
     /** Unlike that of Spring, it refuses unknown fields: a message with a typo would lack something. */
-    private static final JsonMapper JSON = JsonMapper.builder()
+    private static final JsonMapper JSON = JsonMapper.builder(JsonBody.factory())
             .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
 
@@ -86,7 +87,7 @@ final class MessageSender {
         } catch (UnrecognizedPropertyException unknown) {
             throw new InvalidRequest("There is no field " + unknown.getPropertyName() + ". The fields are "
                     + unknown.getKnownPropertyIds());
-        } catch (StreamReadException notJson) {
+        } catch (StreamReadException | StreamConstraintsException notJson) {
             throw new InvalidRequest("The line is not valid JSON: " + JsonBody.syntaxError(notJson));
         } catch (JacksonException invalid) {
             throw new InvalidRequest(InvalidRequestAdvice.explanation(invalid));

@@ -59,6 +59,9 @@ class TransferController {
     private static final int MAX_PER_STEP = 500;
     private static final int MAX_REFUSALS = 1_000;
 
+    /** All lines of an import are parsed before the first is sent, and a short one takes many times its size. */
+    private static final int MAX_LINES = 50_000;
+
     /** What the lines of one step can take, if it ends with the largest message and everything must be escaped. */
     private static final int EXPORT_BYTES = 8 << 20;
 
@@ -163,8 +166,8 @@ class TransferController {
 
     /**
      * Sends the messages of a file to a queue of any API. For files from {@code exportMessages}, of which a request can
-     * have 16 MiB. The messages are sent in their order, by the rules of the queue's API. With curl, use
-     * {@code --data-binary @file}.
+     * have 16 MiB and 50,000 lines. The messages are sent in their order, by the rules of the queue's API. With curl,
+     * use {@code --data-binary @file}.
      */
     @PostMapping("/import")
     Imported importMessages(QueueReference reference, HttpServletRequest request, @RequestBody byte[] file) {
@@ -176,7 +179,10 @@ class TransferController {
         Set<Field> leftOut = EnumSet.noneOf(Field.class);
         List<Refusal> refused = new ArrayList<>();
         List<Line> valid = new ArrayList<>();
-        String[] lines = new String(file, StandardCharsets.UTF_8).split("\r?\n");
+        String[] lines = new String(file, StandardCharsets.UTF_8).split("\r?\n", MAX_LINES + 1);
+        if (lines.length > MAX_LINES && !lines[MAX_LINES].isBlank()) {
+            throw new InvalidRequest("A request can have at most " + MAX_LINES + " lines. Send the file in parts");
+        }
         for (int i = 0; i < lines.length; i++) {
             if (!lines[i].isBlank()) {
                 try {

@@ -90,9 +90,14 @@ public final class AwsCaller {
         return call.resourcePath();
     }
 
-    /** The trace header of X-Ray, or null. */
+    /**
+     * The trace header of X-Ray, or null.
+     *
+     * @throws dev.polyqueue.api.aws.error.AwsException if it is too long to be stored
+     */
     public @Nullable String traceHeader() {
-        return call.request().header("X-Amzn-Trace-Id");
+        String header = call.request().header("X-Amzn-Trace-Id");
+        return header == null ? null : Limits.checkTraceHeader(header);
     }
 
     /** Tells the engine whether the caller is still waiting. */

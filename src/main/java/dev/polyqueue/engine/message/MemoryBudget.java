@@ -72,6 +72,15 @@ public final class MemoryBudget {
         return readable(used.get());
     }
 
+    /**
+     * The size of the largest stored message, with its attributes, that this server reads. Every valid message is smaller.
+     * Claims, peeks and searches skip a larger one, because they would wait forever for its memory. The size leaves a
+     * sixteenth of the budget to others, since the budget is seldom entirely free.
+     */
+    public long maxMessageBytes() {
+        return readable(limit / 16);
+    }
+
     private long readable(long inUse) {
         long large = (largeLimit() - inUse) / MAX_EXPANSION;
         long small = Math.min(SMALL_BYTES, limit - inUse);

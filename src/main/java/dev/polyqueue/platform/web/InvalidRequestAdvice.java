@@ -14,6 +14,7 @@ import org.springframework.web.bind.annotation.InitBinder;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.method.annotation.MethodArgumentTypeMismatchException;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.databind.exc.InvalidFormatException;
 
@@ -64,7 +65,7 @@ public class InvalidRequestAdvice {
         String field = invalid.getPath().stream()
                 .map(reference -> String.valueOf(reference.getPropertyName()))
                 .collect(Collectors.joining("."));
-        if (invalid instanceof StreamReadException) {
+        if (invalid instanceof StreamReadException || invalid instanceof StreamConstraintsException) {
             return "The body is not valid JSON: " + JsonBody.syntaxError(invalid);
         }
         if (field.isEmpty()) {

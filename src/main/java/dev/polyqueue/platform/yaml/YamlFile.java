@@ -8,9 +8,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -34,6 +37,11 @@ public final class YamlFile {
 
     /** How much aliases may repeat, in characters. Aliases of aliases could else fill the memory with a few lines. */
     private static final long MAX_REPEATED = 8_000_000;
+
+    private static final int MAX_REQUEST_CHARS = 1 << 20;
+
+    /** A key and a scalar are one event of the parser each, a list and a map two. Enough for thousands of queues. */
+    private static final int MAX_REQUEST_EVENTS = 50_000;
 
     /** What a value counts in addition to its text, because an empty list takes memory too. */
     private static final int VALUE_SIZE = 100;
@@ -68,6 +76,31 @@ public final class YamlFile {
         this.name = name;
         this.problems = problems;
         this.secret = secret;
+    }
+
+    /** Like {@link #read}, but first checks the size of the text, because each value takes hundreds of bytes of memory. */
+    public @Nullable Value readFromRequest(String text) {
+        if (text.length() > MAX_REQUEST_CHARS) {
+            problems.add(Location.of(name), "the file must not have more than " + MAX_REQUEST_CHARS + " characters");
+            return null;
+        }
+        if (hasTooManyValues(text)) {
+            problems.add(Location.of(name), "the file has too many values");
+            return null;
+        }
+        return read(text);
+    }
+
+    private static boolean hasTooManyValues(String text) {
+        Iterable<Event> events = new Parse(LoadSettings.builder().build()).parseString(text);
+        try {
+            return StreamSupport.stream(events.spliterator(), false)
+                    .skip(MAX_REQUEST_EVENTS)
+                    .findAny()
+                    .isPresent();
+        } catch (YamlEngineException broken) {
+            return false; // reading stops at the same place, and reports the mistake
+        }
     }
 
     /** The only document in the text; null if there is none, the text is not valid YAML, or its aliases repeat too much. */

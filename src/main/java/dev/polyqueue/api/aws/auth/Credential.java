@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.auth;
 
+import dev.polyqueue.api.aws.Limits;
 import dev.polyqueue.api.aws.protocol.QueryParameters;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +37,7 @@ public record Credential(String keyId, @Nullable String region) {
         int date = scope.indexOf('/') + 1;
         int region = scope.indexOf('/', date) + 1;
         int end = scope.indexOf('/', region);
-        if (date <= 0 || region <= date || end <= region) {
+        if (date <= 0 || region <= date || end <= region || end - region > Limits.MAX_REGION_CHARS) {
             return NONE;
         }
         String name = scope.substring(region, end);

@@ -1,5 +1,7 @@
 package dev.polyqueue.api.aws.error;
 
+import dev.polyqueue.platform.web.ErrorMessages;
+
 /** The errors of protocols and signatures, which all services share. Values replace {@code %s} in the texts. */
 public enum AwsError {
     UNKNOWN_OPERATION(AwsErrorShape.UNKNOWN_OPERATION, "The action %s is not valid for this endpoint."),
@@ -12,6 +14,7 @@ public enum AwsError {
     STRUCTURE_NOT_EXPECTED(AwsErrorShape.SERIALIZATION, "Start of structure or map found where not expected."),
     LIST_NOT_EXPECTED(AwsErrorShape.SERIALIZATION, "Start of list found where not expected"),
     NOT_BASE64(AwsErrorShape.SERIALIZATION, "The value of %s is not valid base64."),
+    TRACE_HEADER_TOO_LONG(AwsErrorShape.INVALID_PARAMETER_VALUE, "The trace header must not be longer than %s bytes."),
     INTERNAL_FAILURE(
             AwsErrorShape.INTERNAL_FAILURE,
             "The request processing has failed because of an unknown error, exception or failure."),
@@ -49,6 +52,6 @@ public enum AwsError {
 
     /** @param values replace the placeholders in the text, in this order */
     public AwsException exception(Object... values) {
-        return new AwsException(shape, text.formatted(values));
+        return new AwsException(shape, ErrorMessages.format(text, values));
     }
 }

@@ -1,18 +1,22 @@
 package dev.polyqueue.api.aws.protocol;
 
+import dev.polyqueue.platform.web.JsonBody;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -21,26 +25,30 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class Json {
 
-    /** Far more than any valid request has. As objects, the millions that fit into a body would take hundreds of megabytes. */
-    private static final int MAX_TOKENS = 100_000;
+    /** The size of the largest document, a filter policy. Other policies are far smaller, but their white space does not count. */
+    private static final int MAX_LENGTH = 256 * 1024;
 
-    static final JsonFactory FACTORY = JsonFactory.builder()
-            .streamReadConstraints(
-                    StreamReadConstraints.builder().maxTokenCount(MAX_TOKENS).build())
+    private static final JsonFactory FACTORY = JsonBody.factory();
+
+    private static final JsonMapper TREES = JsonMapper.builder(JsonBody.factory())
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .build();
+
     private static final JsonFactory STRICT_FACTORY = FACTORY.rebuild()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
 
     private Json() {}
 
-    /** @throws tools.jackson.core.JacksonException if the input is not exactly one JSON value, has too many parts or is nested too deeply */
+    /** @throws tools.jackson.core.JacksonException if the input is not exactly one JSON value, is too long, has too many parts or is nested too deeply */
     public static @Nullable Object read(byte[] utf8) {
+        checkLength(utf8.length);
         return document(FACTORY.createParser(ObjectReadContext.empty(), utf8, 0, utf8.length));
     }
 
-    /** @throws tools.jackson.core.JacksonException if the input is not exactly one JSON value, has too many parts or is nested too deeply */
+    /** @throws tools.jackson.core.JacksonException if the input is not exactly one JSON value, is too long, has too many parts or is nested too deeply */
     public static @Nullable Object read(String text) {
+        checkLength(text.length());
         return document(FACTORY.createParser(ObjectReadContext.empty(), text));
     }
 
@@ -50,7 +58,48 @@ public final class Json {
      * @throws tools.jackson.core.JacksonException as {@link #read(String)}
      */
     public static @Nullable Object readStrictly(String text) {
+        checkLength(text.length());
         return document(STRICT_FACTORY.createParser(ObjectReadContext.empty(), text));
+    }
+
+    /**
+     * Like {@link #read(String)}, but returns a tree, which keeps members with the value null.
+     *
+     * @throws tools.jackson.core.JacksonException as {@link #read(String)}
+     */
+    public static JsonNode readTree(String text) {
+        checkLength(text.length());
+        try {
+            return TREES.readValue(text, JsonNode.class);
+        } catch (NumberFormatException hugeExponent) {
+            throw new StreamReadException(null, "Number out of range", hugeExponent);
+        }
+    }
+
+    /**
+     * Reads some string members of an object and skips the rest, so the text can be as large as a message. Any other JSON
+     * value has no members.
+     *
+     * @throws tools.jackson.core.JacksonException if the input is not exactly one JSON value
+     */
+    public static Map<String, String> readStrings(String text, Predicate<String> isWanted) {
+        Map<String, String> strings = new LinkedHashMap<>();
+        try (JsonParser parser = JsonMapper.shared().createParser(text)) {
+            if (first(parser) == JsonToken.START_OBJECT) {
+                for (String name = parser.nextName(); name != null; name = parser.nextName()) {
+                    if (parser.nextToken() == JsonToken.VALUE_STRING && isWanted.test(name)) {
+                        strings.put(name, parser.getString());
+                    } else {
+                        strings.remove(name); // the last member of a name counts
+                        parser.skipChildren();
+                    }
+                }
+            } else {
+                parser.skipChildren();
+            }
+            checkEnd(parser);
+        }
+        return strings;
     }
 
     /** Writes a value of the types that {@link #read(String)} returns, without whitespace. */
@@ -58,17 +107,31 @@ public final class Json {
         return JsonMapper.shared().writeValueAsString(value);
     }
 
+    private static void checkLength(int length) {
+        if (length > MAX_LENGTH) {
+            throw new StreamConstraintsException("The document must not be larger than 256 KB");
+        }
+    }
+
     private static @Nullable Object document(JsonParser input) {
         try (JsonParser parser = input) {
-            JsonToken first = parser.nextToken();
-            if (first == null) {
-                throw new StreamReadException(parser, "no JSON value");
-            }
-            Object value = value(parser, first);
-            if (parser.nextToken() != null) {
-                throw new StreamReadException(parser, "more than one JSON value");
-            }
+            Object value = value(parser, first(parser));
+            checkEnd(parser);
             return value;
+        }
+    }
+
+    private static JsonToken first(JsonParser parser) {
+        JsonToken first = parser.nextToken();
+        if (first == null) {
+            throw new StreamReadException(parser, "no JSON value");
+        }
+        return first;
+    }
+
+    private static void checkEnd(JsonParser parser) {
+        if (parser.nextToken() != null) {
+            throw new StreamReadException(parser, "more than one JSON value");
         }
     }
 

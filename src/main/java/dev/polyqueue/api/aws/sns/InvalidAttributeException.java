@@ -1,6 +1,7 @@
 package dev.polyqueue.api.aws.sns;
 
 import dev.polyqueue.api.aws.error.AwsException;
+import dev.polyqueue.platform.web.ErrorMessages;
 
 /** A bad attribute of a topic or a subscription, in the words of the actions that set one (contract section 0). */
 public final class InvalidAttributeException extends AwsException {
@@ -9,7 +10,7 @@ public final class InvalidAttributeException extends AwsException {
 
     InvalidAttributeException(String reason) {
         super(SnsError.invalidParameter(reason));
-        this.reason = reason;
+        this.reason = ErrorMessages.abbreviate(reason);
     }
 
     /** The text without its prefix. */

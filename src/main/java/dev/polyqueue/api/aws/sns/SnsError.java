@@ -4,6 +4,7 @@ import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsErrorShape;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.error.ErrorShape;
+import dev.polyqueue.platform.web.ErrorMessages;
 
 /**
  * The errors of SNS, besides the {@link AwsError}s (contract section 1.4). Values replace {@code %s} in the texts. Errors without a
@@ -139,6 +140,6 @@ public enum SnsError {
 
     /** @param values replace the placeholders in the text, in this order */
     public AwsException exception(Object... values) {
-        return new AwsException(shape, text.formatted(values));
+        return new AwsException(shape, ErrorMessages.format(text, values));
     }
 }

@@ -4,6 +4,7 @@ import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsErrorShape;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.error.ErrorShape;
+import dev.polyqueue.platform.web.ErrorMessages;
 
 /**
  * The errors of SQS, besides the {@link AwsError}s (contract sections 1.4 and 2 to 4). Values replace {@code %s} in the texts. Odd spelling
@@ -202,6 +203,6 @@ public enum SqsError {
 
     /** @param values replace the placeholders in the text, in this order */
     public AwsException exception(Object... values) {
-        return new AwsException(shape, values.length == 0 ? text : text.formatted(values));
+        return new AwsException(shape, values.length == 0 ? text : ErrorMessages.format(text, values));
     }
 }

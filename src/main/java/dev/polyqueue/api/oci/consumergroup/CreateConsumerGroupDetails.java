@@ -8,6 +8,7 @@ import dev.polyqueue.api.oci.resource.ResourceAttributes;
 import dev.polyqueue.api.oci.validation.DisplayName;
 import dev.polyqueue.api.oci.validation.FilterExpression;
 import dev.polyqueue.api.oci.validation.Identifier;
+import dev.polyqueue.api.oci.validation.Tags;
 import dev.polyqueue.api.oci.workrequest.Work;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;
@@ -32,8 +33,11 @@ public record CreateConsumerGroupDetails(
         @FilterExpression @Nullable String filter,
         @Nullable Boolean isEnabled,
         @Range(min = 0, max = 20) @Nullable Integer deadLetterQueueDeliveryCount,
-        @JsonSetter(contentNulls = Nulls.SKIP) @Nullable Map<String, String> freeformTags,
-        @Nullable DefinedTags definedTags) {
+
+        @JsonSetter(contentNulls = Nulls.SKIP) @Tags @Nullable
+        Map<String, String> freeformTags,
+
+        @Tags @Nullable DefinedTags definedTags) {
 
     /** The attributes that can also be changed later. */
     public UpdateConsumerGroupDetails asUpdate() {

@@ -6,6 +6,7 @@ import dev.polyqueue.api.oci.resource.DefinedTags;
 import dev.polyqueue.api.oci.resource.ResourceAttributes;
 import dev.polyqueue.api.oci.validation.DisplayName;
 import dev.polyqueue.api.oci.validation.FilterExpression;
+import dev.polyqueue.api.oci.validation.Tags;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import java.util.HashMap;
 import java.util.Map;
@@ -24,8 +25,11 @@ public record UpdateConsumerGroupDetails(
         @FilterExpression @Nullable String filter,
         @Nullable Boolean isEnabled,
         @Range(min = -1, max = 20) @Nullable Integer deadLetterQueueDeliveryCount,
-        @JsonSetter(contentNulls = Nulls.SKIP) @Nullable Map<String, String> freeformTags,
-        @Nullable DefinedTags definedTags) {
+
+        @JsonSetter(contentNulls = Nulls.SKIP) @Tags @Nullable
+        Map<String, String> freeformTags,
+
+        @Tags @Nullable DefinedTags definedTags) {
 
     static final int COUNT_OF_THE_QUEUE = -1;
 

@@ -7,6 +7,7 @@ import dev.polyqueue.api.oci.resource.DefinedTags;
 import dev.polyqueue.api.oci.resource.ResourceAttributes;
 import dev.polyqueue.api.oci.validation.DisplayName;
 import dev.polyqueue.api.oci.validation.Identifier;
+import dev.polyqueue.api.oci.validation.Tags;
 import dev.polyqueue.api.oci.workrequest.Work;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;
@@ -47,8 +48,11 @@ public record CreateQueueDetails(
         @Range(min = 1, max = 100) @Nullable Integer channelConsumptionLimit,
         @CodePointLength(max = 255) @Nullable String customEncryptionKeyId,
         @Nullable List<@Valid CapabilityDetails> capabilities,
-        @JsonSetter(contentNulls = Nulls.SKIP) @Nullable Map<String, String> freeformTags,
-        @Nullable DefinedTags definedTags) {
+
+        @JsonSetter(contentNulls = Nulls.SKIP) @Tags @Nullable
+        Map<String, String> freeformTags,
+
+        @Tags @Nullable DefinedTags definedTags) {
 
     /** The settings of a queue that is created without any attributes. */
     private static final QueueSettings DEFAULTS = new QueueSettings(

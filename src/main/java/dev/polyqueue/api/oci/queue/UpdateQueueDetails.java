@@ -8,6 +8,7 @@ import dev.polyqueue.api.oci.resource.DefinedTags;
 import dev.polyqueue.api.oci.resource.OciQueue;
 import dev.polyqueue.api.oci.resource.ResourceAttributes;
 import dev.polyqueue.api.oci.validation.DisplayName;
+import dev.polyqueue.api.oci.validation.Tags;
 import dev.polyqueue.api.oci.workrequest.Work;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
@@ -42,8 +43,11 @@ public record UpdateQueueDetails(
         @Range(min = 1, max = 100) @Nullable Integer channelConsumptionLimit,
         @CodePointLength(max = 255) @Nullable String customEncryptionKeyId,
         @Nullable List<@Valid CapabilityDetails> capabilities,
-        @JsonSetter(contentNulls = Nulls.SKIP) @Nullable Map<String, String> freeformTags,
-        @Nullable DefinedTags definedTags) {
+
+        @JsonSetter(contentNulls = Nulls.SKIP) @Tags @Nullable
+        Map<String, String> freeformTags,
+
+        @Tags @Nullable DefinedTags definedTags) {
 
     /**
      * Applies these attributes to a queue and its primary consumer group.

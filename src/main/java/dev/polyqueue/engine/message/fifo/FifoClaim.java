@@ -37,6 +37,7 @@ final class FifoClaim {
     private final long now;
     private final long hiddenUntil;
     private final long maxBytes;
+    private final long maxMessageBytes;
     private @Nullable DeadLetterTarget target;
     private boolean targetBusy;
 
@@ -46,7 +47,8 @@ final class FifoClaim {
             Pipeline pipeline,
             ClaimRequest request,
             long now,
-            long maxBytes) {
+            long maxBytes,
+            long maxMessageBytes) {
         this.deliveries = deliveries;
         this.messageGroups = messageGroups;
         this.pipeline = pipeline;
@@ -54,6 +56,7 @@ final class FifoClaim {
         this.now = now;
         this.hiddenUntil = now + request.visibilityTimeoutMillis();
         this.maxBytes = maxBytes;
+        this.maxMessageBytes = maxMessageBytes;
         this.target = request.deadLetters().get();
     }
 
@@ -67,7 +70,8 @@ final class FifoClaim {
         int perMessageGroup =
                 onePerMessageGroup() ? 1 : Arrays.stream(request.limits()).max().orElseThrow();
         List<Head> heads = deliveries.heads(request, ready, perMessageGroup);
-        if (heads.stream().anyMatch(head -> isExpired(head) || isExhausted(head))) { // there may be many more
+        if (heads.stream().anyMatch(head -> isExpired(head) || isExhausted(head) || isTooLarge(head))) {
+            // there may be many more
             ready = messageGroups.lockReady(request, scan, now, MAX_MESSAGE_GROUPS);
             heads = deliveries.heads(request, ready, perMessageGroup + ClaimResult.MAX_REMOVALS / ready.size());
         }
@@ -134,6 +138,10 @@ final class FifoClaim {
 
     private boolean isExhausted(Head head) {
         return target != null && head.visibleAt() <= now && head.receives() >= target.maxReceiveCount();
+    }
+
+    private boolean isTooLarge(Head head) {
+        return head.bytes() > maxMessageBytes;
     }
 
     private static List<FifoKey> keys(List<Head> heads) {
@@ -204,7 +212,7 @@ final class FifoClaim {
                     (isExpired(head) ? expired : exhausted).add(head);
                     removedBytes += head.bytes();
                     full = removedBytes >= ClaimResult.MAX_REMOVED_BYTES;
-                } else if (head.visibleAt() > now || isExhausted(head)) {
+                } else if (head.visibleAt() > now || isExhausted(head) || isTooLarge(head)) {
                     return; // it blocks those behind it
                 } else if (bytes + head.bytes() > maxBytes) {
                     full = true;

@@ -5,6 +5,7 @@ import dev.polyqueue.engine.database.Pipeline;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
+import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.PackedAttributes;
 import dev.polyqueue.engine.message.Receipt;
@@ -41,6 +42,7 @@ public class FifoMessages {
     private final Pipeline pipeline;
     private final Watermarks watermarks;
     private final UniqueIds ids;
+    private final long maxMessageBytes;
 
     FifoMessages(
             FifoDeliveryRepository deliveries,
@@ -48,13 +50,15 @@ public class FifoMessages {
             ActiveConsumerGroupRepository active,
             Pipeline pipeline,
             Watermarks watermarks,
-            UniqueIds ids) {
+            UniqueIds ids,
+            MemoryBudget memory) {
         this.deliveries = deliveries;
         this.messageGroups = messageGroups;
         this.active = active;
         this.pipeline = pipeline;
         this.watermarks = watermarks;
         this.ids = ids;
+        this.maxMessageBytes = memory.maxMessageBytes();
     }
 
     /**
@@ -178,7 +182,7 @@ public class FifoMessages {
 
     /** @param maxBytes how much of bodies and attributes to read at most */
     public ClaimResult claim(ClaimRequest request, long now, long maxBytes) {
-        return new FifoClaim(deliveries, messageGroups, pipeline, request, now, maxBytes)
+        return new FifoClaim(deliveries, messageGroups, pipeline, request, now, maxBytes, maxMessageBytes)
                 .run(watermarks.begin(request, Channel.NO_BUCKET));
     }
 }

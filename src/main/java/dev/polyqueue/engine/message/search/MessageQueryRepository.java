@@ -8,6 +8,7 @@ import dev.polyqueue.engine.database.Shard;
 import dev.polyqueue.engine.message.Browse;
 import dev.polyqueue.engine.message.Browse.Browsed;
 import dev.polyqueue.engine.message.Channel;
+import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.Peeked;
 import dev.polyqueue.engine.message.VisibilityWindow;
@@ -105,6 +106,9 @@ class MessageQueryRepository {
             CROSS JOIN LATERAL (
               SELECT * FROM delivery
               WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket = used.bucket AND visible_at <= :now AND sent_at > :sentAfter
+                AND coalesce(octet_length(body) + coalesce(octet_length(attributes), 0),
+                             (SELECT octet_length(payload.body) + coalesce(octet_length(payload.attributes), 0) FROM payload
+                              WHERE queue_id = :queueId AND id = delivery.id)) <= :maxMessageBytes
               ORDER BY visible_at, id LIMIT :limit) AS next
             LEFT JOIN payload ON next.body IS NULL AND payload.queue_id = :queueId AND payload.id = next.id
             ORDER BY next.bucket, next.visible_at, next.id LIMIT :limit
@@ -116,13 +120,16 @@ class MessageQueryRepository {
             FROM (
               SELECT message_group, ready_at, first_sequence FROM fifo_message_group AS candidate
               WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND ready_at <= :now AND ready_at < 9000000000000000000
-                AND (SELECT visible_at FROM fifo_delivery
+                AND (SELECT visible_at <= :now AND octet_length(body) + coalesce(octet_length(attributes), 0) <= :maxMessageBytes
+                     FROM fifo_delivery
                      WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = candidate.message_group
                        AND sequence >= candidate.first_sequence AND sent_at > :sentAfter
-                     ORDER BY sequence LIMIT 1) <= :now
+                     ORDER BY sequence LIMIT 1)
               ORDER BY ready_at, first_sequence LIMIT :limit) AS ready
             CROSS JOIN LATERAL (
-              SELECT *, bool_and(visible_at <= :now) OVER (ORDER BY sequence) AS deliverable FROM fifo_delivery
+              SELECT *, bool_and(visible_at <= :now AND octet_length(body) + coalesce(octet_length(attributes), 0) <= :maxMessageBytes)
+                          OVER (ORDER BY sequence) AS deliverable
+              FROM fifo_delivery
               WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = ready.message_group AND sequence >= ready.first_sequence
                 AND sent_at > :sentAfter
               ORDER BY sequence LIMIT :perGroup) AS head
@@ -146,6 +153,8 @@ class MessageQueryRepository {
                 WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId AND delivery.sent_at > :sentAfter
                   AND (delivery.visible_at <= :now
                        OR CASE WHEN delivery.receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END)
+                  AND octet_length(coalesce(delivery.body, payload.body))
+                      + coalesce(octet_length(coalesce(delivery.attributes, payload.attributes)), 0) <= :maxMessageBytes
                 ORDER BY delivery.consumer_group_id, delivery.bucket, delivery.visible_at, delivery.id LIMIT :limit) AS found)
               AS measured
             WHERE before < :bytes ORDER BY id
@@ -163,6 +172,7 @@ class MessageQueryRepository {
                 FROM fifo_delivery
                 WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND sent_at > :sentAfter
                   AND (visible_at <= :now OR CASE WHEN receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END)
+                  AND octet_length(body) + coalesce(octet_length(attributes), 0) <= :maxMessageBytes
                 ORDER BY sequence LIMIT :limit) AS found) AS measured
             WHERE before < :bytes ORDER BY sequence
             """;
@@ -216,9 +226,11 @@ class MessageQueryRepository {
             """;
 
     private final JdbcClient jdbc;
+    private final long maxMessageBytes;
 
-    MessageQueryRepository(JdbcClient jdbc) {
+    MessageQueryRepository(JdbcClient jdbc, MemoryBudget memory) {
         this.jdbc = jdbc;
+        this.maxMessageBytes = memory.maxMessageBytes();
     }
 
     /** A window, and where it is in the caller's list. */
@@ -276,6 +288,7 @@ class MessageQueryRepository {
                 ? jdbc.sql(PEEK_FIFO).param("perGroup", queue.key().dialect().receivesOnePerMessageGroup() ? 1 : limit)
                 : jdbc.sql(PEEK);
         return peek.param("queueId", queue.id())
+                .param("maxMessageBytes", maxMessageBytes)
                 .param("consumerGroupId", consumerGroupId)
                 .param("sentAfter", sentAfter)
                 .param("now", now)
@@ -300,6 +313,7 @@ class MessageQueryRepository {
                 .param("delayed", browse.delayed())
                 .param("limit", browse.limit())
                 .param("bytes", browse.bytes())
+                .param("maxMessageBytes", maxMessageBytes)
                 .query((row, n) -> queue.isFifo()
                         ? new Browsed(fifoMessage(row), row.getLong(10))
                         : new Browsed(standardMessage(row), row.getLong(2)))

@@ -3,6 +3,7 @@ package dev.polyqueue.engine.message.search;
 import static dev.polyqueue.engine.database.SqlArrays.longs;
 
 import dev.polyqueue.engine.message.Channel;
+import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.PackedAttributes;
 import dev.polyqueue.engine.queue.Queue;
@@ -113,6 +114,8 @@ class MessageSearchRepository {
             LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
             WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId AND delivery.bucket = :bucket AND delivery.visible_at = :visibleAt
               AND delivery.id = :id
+              AND octet_length(coalesce(delivery.body, payload.body))
+                  + coalesce(octet_length(coalesce(delivery.attributes, payload.attributes)), 0) <= :maxMessageBytes
             """;
 
     // Reads the index of the whole group, but no row except the right one.
@@ -131,6 +134,7 @@ class MessageSearchRepository {
                    attributes, CASE WHEN :withBody::boolean THEN body END, octet_length(body)
             FROM fifo_delivery
             WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = :messageGroup AND sequence = :sequence
+              AND octet_length(body) + coalesce(octet_length(attributes), 0) <= :maxMessageBytes
             """;
 
     private static final String GROUPS = """
@@ -185,14 +189,17 @@ class MessageSearchRepository {
             """;
 
     private final JdbcClient jdbc;
+    private final long maxMessageBytes;
 
-    MessageSearchRepository(JdbcClient jdbc) {
+    MessageSearchRepository(JdbcClient jdbc, MemoryBudget memory) {
         this.jdbc = jdbc;
+        this.maxMessageBytes = memory.maxMessageBytes();
     }
 
     /**
      * A statement that selects from the given rows those that match, and the last one that it has read, because the next
-     * step continues after it. It reads fewer rows, and returns fewer, if they are large.
+     * step continues after it. It reads fewer rows, and returns fewer, if they are large. A message that is too
+     * large for this server never matches.
      *
      * <p>A body may contain a text in encoded form if it has an escape, begins like Base64, XML or a JSON string, or has
      * a field of the envelopes of SNS, MNS, CloudEvents or Celery.
@@ -200,7 +207,8 @@ class MessageSearchRepository {
     private static String step(String rows) {
         return """
                 SELECT bucket, visible_at, id, message_group, sequence, receive_count, first_received_at, sent_at, source,
-                       channel, attributes, substring(body FROM 1 FOR :bodyBytes), octet_length(body), matches, number
+                       channel, CASE WHEN matches THEN attributes END,
+                       CASE WHEN matches THEN substring(body FROM 1 FOR :bodyBytes) END, octet_length(body), matches, number
                 FROM (
                   SELECT *, sum(least(octet_length(body), :bodyBytes) + coalesce(octet_length(attributes), 0))
                               OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS returned_before
@@ -209,6 +217,7 @@ class MessageSearchRepository {
                            CASE WHEN visible_at <= :now THEN :visible::boolean
                                 WHEN receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END
                              AND sent_at > :sentAfter AND sent_at >= :sentFrom AND sent_at < :sentUntil
+                             AND octet_length(body) + coalesce(octet_length(attributes), 0) <= :maxMessageBytes
                              AND (:source = '' OR source = :source)
                              AND (:attribute::bytea = '' OR position(:attribute::bytea IN attributes) > 0)
                              AND ((:moreText::bytea = '' OR position(:moreText::bytea IN body) > 0)
@@ -325,7 +334,7 @@ class MessageSearchRepository {
         return read(select, search, rows, limit);
     }
 
-    private static List<Row> read(StatementSpec select, Search search, int rows, int limit) {
+    private List<Row> read(StatementSpec select, Search search, int rows, int limit) {
         SearchCriteria criteria = search.criteria;
         MessageState state = criteria.state();
         CaselessText text = CaselessText.of(criteria.text());
@@ -346,6 +355,7 @@ class MessageSearchRepository {
                 .param("pattern", text.pattern())
                 .param("text", utf8(criteria.text()))
                 .param("maxBytes", MAX_BYTES)
+                .param("maxMessageBytes", maxMessageBytes)
                 .param("maxReturnedBytes", MessageSearchService.MAX_PAGE_BYTES)
                 .param("bodyBytes", criteria.bodyBytes())
                 .param("rows", rows)
@@ -405,6 +415,7 @@ class MessageSearchRepository {
         if (queue.isFifo()) {
             return jdbc.sql(FIND_FIFO)
                     .param("withBody", withBody)
+                    .param("maxMessageBytes", maxMessageBytes)
                     .param("queueId", queue.id())
                     .param("consumerGroupId", consumerGroupId)
                     .param("messageGroup", position.messageGroup())
@@ -449,6 +460,7 @@ class MessageSearchRepository {
             Queue queue, int consumerGroupId, MessagePosition position, boolean withBody) {
         return jdbc.sql(FIND)
                 .param("withBody", withBody)
+                .param("maxMessageBytes", maxMessageBytes)
                 .param("queueId", queue.id())
                 .param("consumerGroupId", consumerGroupId)
                 .param("bucket", position.bucket())

@@ -16,6 +16,7 @@ import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.LockResult;
+import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.Watermarks.Scan;
 import dev.polyqueue.engine.queue.ActiveConsumerGroupRepository;
 import dev.polyqueue.engine.queue.ConsumerGroup;
@@ -63,7 +64,8 @@ public class DeliveryRepository {
 
     // For each search, reads its buckets in the given order until it has enough rows. It starts at the watermark, or
     // at the first released delivery. PostgreSQL knows the size of a body without reading it. If the consumer group
-    // is not active, it was purged or removed, perhaps by another server.
+    // is not active, it was purged or removed, perhaps by another server. Messages that are too large for this
+    // server are skipped.
     private static final String LOCK_VISIBLE = """
             SELECT found.*, search.number
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :channel::text[], :releases::bool[], :now::int8[], :wanted::int4[],
@@ -87,6 +89,10 @@ public class DeliveryRepository {
                         AND bucket = (:bucket::int4[])[scan] AND receive_count > 0 AND visible_at <= sent_at) END),
                     (:startId::int8[])[scan])
                   AND visible_at <= search.now AND (search.channel IS NULL OR channel = search.channel)
+                  AND coalesce(octet_length(body) + coalesce(octet_length(attributes), 0),
+                               (SELECT octet_length(payload.body) + coalesce(octet_length(payload.attributes), 0) FROM payload
+                                WHERE (:anyQueue OR queue_id = :queueId) AND queue_id = search.queue_id AND id = delivery.id), 0)
+                      <= :maxMessageBytes
                 ORDER BY visible_at, id LIMIT search.wanted FOR UPDATE SKIP LOCKED) AS visible
               WHERE EXISTS (
                 SELECT 1 FROM active_consumer_group
@@ -253,13 +259,19 @@ public class DeliveryRepository {
     private final Distribution distribution;
     private final Pipeline pipeline;
     private final ActiveConsumerGroupRepository active;
+    private final long maxMessageBytes;
 
     DeliveryRepository(
-            JdbcClient jdbc, Distribution distribution, Pipeline pipeline, ActiveConsumerGroupRepository active) {
+            JdbcClient jdbc,
+            Distribution distribution,
+            Pipeline pipeline,
+            ActiveConsumerGroupRepository active,
+            MemoryBudget memory) {
         this.jdbc = jdbc;
         this.distribution = distribution;
         this.pipeline = pipeline;
         this.active = active;
+        this.maxMessageBytes = memory.maxMessageBytes();
     }
 
     /** Inserts deliveries for consumer groups that the transaction has locked. */
@@ -328,6 +340,7 @@ public class DeliveryRepository {
                     .param("wanted", ints(searches, Search::limit))
                     .param("lastScan", lastScans)
                     .param("scans", scanCounts)
+                    .param("maxMessageBytes", maxMessageBytes)
                     .param("bucket", ints(scans, Scan::bucket))
                     .param("startVisibleAt", longs(scans, Scan::startVisibleAt))
                     .param("startId", longs(scans, Scan::startId))

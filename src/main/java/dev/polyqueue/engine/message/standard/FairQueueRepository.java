@@ -4,6 +4,7 @@ import static dev.polyqueue.engine.database.SqlArrays.ints;
 import static dev.polyqueue.engine.database.SqlArrays.longs;
 
 import dev.polyqueue.engine.message.ClaimRequest;
+import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.Watermarks.Scan;
 import dev.polyqueue.engine.message.standard.DeliveryRepository.Locked;
 import java.util.HashMap;
@@ -58,6 +59,7 @@ class FairQueueRepository {
                      octet_length(body) + coalesce(octet_length(attributes), 0) AS bytes, message_group_hash
               FROM delivery
               WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket = start.bucket AND visible_at = next.visible_at AND id = next.id
+                AND octet_length(body) + coalesce(octet_length(attributes), 0) <= :maxMessageBytes
               FOR UPDATE SKIP LOCKED) AS visible
             LIMIT :limit
             """;
@@ -66,9 +68,11 @@ class FairQueueRepository {
     record Found(Locked row, long firstVisibleAt) {}
 
     private final JdbcClient jdbc;
+    private final long maxMessageBytes;
 
-    FairQueueRepository(JdbcClient jdbc) {
+    FairQueueRepository(JdbcClient jdbc, MemoryBudget memory) {
         this.jdbc = jdbc;
+        this.maxMessageBytes = memory.maxMessageBytes();
     }
 
     InFlightCounts countInFlight(ClaimRequest request, long now) {
@@ -109,6 +113,7 @@ class FairQueueRepository {
                 .param("high", longs(groups, HashRange::high))
                 .param("now", now)
                 .param("candidates", limit + SPARE_CANDIDATES)
+                .param("maxMessageBytes", maxMessageBytes)
                 .param("limit", limit)
                 .query((row, n) -> new Found(Locked.read(request, row), row.getLong(8)))
                 .list();

@@ -242,7 +242,7 @@ final class StandardClaim {
                     exhausted.add(row.key());
                     removedBytes += row.bytes();
                 }
-            } else if (row.bytes() <= Math.min(budget.left(), request.maxBytes() - bytes)) {
+            } else if (row.bytes() <= budget.left() && (bytes == 0 || row.bytes() <= request.maxBytes() - bytes)) {
                 chosen.add(row.key());
                 bytes += row.bytes();
                 budget.spend(row.bytes());

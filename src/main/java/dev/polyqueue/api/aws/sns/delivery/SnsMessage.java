@@ -1,20 +1,18 @@
 package dev.polyqueue.api.aws.sns.delivery;
 
+import dev.polyqueue.api.aws.protocol.Json;
 import dev.polyqueue.api.aws.sns.SnsError;
 import dev.polyqueue.api.aws.sns.filter.FilterInput;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionProtocol;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.topic.Publication;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** A published message, read from the form in which the engine keeps it (contract section 4.1). Thread-safe. */
 public final class SnsMessage {
@@ -52,18 +50,17 @@ public final class SnsMessage {
     }
 
     private static Map<String, String> parseStructure(String json) {
-        JsonNode structure;
+        Map<String, String> texts;
         try {
-            structure = JsonMapper.shared().readValue(json, JsonNode.class);
+            texts = Json.readStrings(
+                    json,
+                    name -> name.equals(DEFAULT)
+                            || SubscriptionProtocol.named(name).isPresent());
         } catch (JacksonException malformed) {
             throw SnsError.STRUCTURE_NOT_JSON.exception();
         }
-        Map<String, String> texts = new HashMap<>();
-        structure.forEachEntry((protocol, text) -> {
-            if (text.isString()) { // an escape can give half a surrogate pair, which no text in UTF-8 has
-                texts.put(protocol, new String(utf8(text.stringValue()), StandardCharsets.UTF_8));
-            }
-        });
+        // an escape can give half a surrogate pair, which no text in UTF-8 has
+        texts.replaceAll((protocol, text) -> new String(utf8(text), StandardCharsets.UTF_8));
         if (!texts.containsKey(DEFAULT)) {
             throw SnsError.STRUCTURE_WITHOUT_DEFAULT.exception();
         }

@@ -1,12 +1,13 @@
 package dev.polyqueue.api.aws.sns.filter;
 
+import dev.polyqueue.api.aws.Limits;
 import dev.polyqueue.api.aws.sns.JsonAttribute;
 import dev.polyqueue.api.aws.sns.SnsError;
 import dev.polyqueue.api.aws.sns.filter.Clause.Key;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A compiled filter policy (contract section 6). Matching takes time linear in the size of the message. Thread-safe.
@@ -30,10 +31,7 @@ public final class FilterPolicy {
 
     /** @throws dev.polyqueue.api.aws.sns.InvalidAttributeException with the texts of contract section 6.2 */
     public static FilterPolicy parse(String text, FilterPolicyScope scope) {
-        if (text.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
-            throw invalid("Filter policy can not be larger than 256 KB");
-        }
-        Clause policy = Clause.parse(JsonAttribute.parse("FilterPolicy", text));
+        Clause policy = Clause.parse(document(text));
         if (scope == FilterPolicyScope.MESSAGE_ATTRIBUTES
                 && policy.keys().anyMatch(key -> key.names().size() > 1)) {
             throw SnsError.invalidAttribute(
@@ -46,6 +44,18 @@ public final class FilterPolicy {
                 policy.alternatives().stream()
                         .map(keys -> new Alternative(keys.values()))
                         .toList());
+    }
+
+    /**
+     * Parses the JSON of a policy without compiling it.
+     *
+     * @throws dev.polyqueue.api.aws.sns.InvalidAttributeException if it is too large or not JSON
+     */
+    public static JsonNode document(String text) {
+        if (Limits.utf8Length(text) > MAX_BYTES) {
+            throw invalid("Filter policy can not be larger than 256 KB");
+        }
+        return JsonAttribute.parse("FilterPolicy", text);
     }
 
     /** @throws FilterDeadline.ExceededException if the time is up */

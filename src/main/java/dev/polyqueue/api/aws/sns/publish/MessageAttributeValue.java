@@ -1,10 +1,9 @@
 package dev.polyqueue.api.aws.sns.publish;
 
+import dev.polyqueue.api.aws.Limits;
 import dev.polyqueue.api.aws.sns.SnsError;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import jakarta.validation.constraints.NotNull;
-import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,10 +12,6 @@ import org.jspecify.annotations.Nullable;
 /** A message attribute as it was sent, and the rules for it (contract section 4.2). */
 record MessageAttributeValue(
         @NotNull String dataType, @Nullable String stringValue, byte @Nullable [] binaryValue) {
-
-    private static final int MAX_NAME_BYTES = 256;
-    /** Limits the parsing time, which grows with the square of the length. */
-    private static final int MAX_NUMBER_CHARS = 512;
 
     private static final Pattern FORBIDDEN_IN_NAME = Pattern.compile("[^A-Za-z0-9_.-]");
     private static final Pattern TYPE = Pattern.compile("(?s)(String|Number|Binary)(\\..+)?");
@@ -36,7 +31,7 @@ record MessageAttributeValue(
         if (binary ? bytes.length == 0 : text.isEmpty()) {
             throw SnsError.ATTRIBUTE_FIELD.exception(name, dataType, binary ? "Binary" : "String");
         }
-        if (dataType.startsWith("Number") && !isNumber(text)) {
+        if (dataType.startsWith("Number") && Limits.number(text).isEmpty()) {
             throw SnsError.ATTRIBUTE_NUMBER.exception(name);
         }
         return binary ? Attribute.bytes(name, dataType, bytes) : Attribute.text(name, dataType, text);
@@ -44,9 +39,9 @@ record MessageAttributeValue(
 
     /** The bytes that it adds to its message, whether it is valid or not. */
     long size(String name) {
-        return utf8Length(name)
-                + utf8Length(dataType)
-                + (stringValue == null ? 0 : utf8Length(stringValue))
+        return Limits.utf8Length(name)
+                + Limits.utf8Length(dataType)
+                + (stringValue == null ? 0 : Limits.utf8Length(stringValue))
                 + (binaryValue == null ? 0 : binaryValue.length);
     }
 
@@ -54,7 +49,7 @@ record MessageAttributeValue(
         if (name.isEmpty()) {
             throw SnsError.ATTRIBUTE_NAME_EMPTY.exception();
         }
-        if (utf8Length(name) > MAX_NAME_BYTES) {
+        if (Limits.utf8Length(name) > Limits.MAX_ATTRIBUTE_NAME_BYTES) {
             throw SnsError.ATTRIBUTE_NAME_TOO_LONG.exception();
         }
         Matcher forbidden = FORBIDDEN_IN_NAME.matcher(name);
@@ -67,17 +62,5 @@ record MessageAttributeValue(
         if (name.contains("..")) {
             throw SnsError.ATTRIBUTE_NAME_DOTS.exception();
         }
-    }
-
-    private static boolean isNumber(String text) {
-        try {
-            return text.length() <= MAX_NUMBER_CHARS && new BigDecimal(text).precision() > 0;
-        } catch (NumberFormatException notANumber) {
-            return false;
-        }
-    }
-
-    private static long utf8Length(String text) {
-        return text.getBytes(StandardCharsets.UTF_8).length;
     }
 }

@@ -1,6 +1,7 @@
 package dev.polyqueue.api.aws.sns.publish;
 
 import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.api.aws.Limits;
 import dev.polyqueue.api.aws.sns.SnsError;
 import dev.polyqueue.api.aws.sns.TopicAttributes;
 import dev.polyqueue.api.aws.sns.delivery.SnsMessage;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class MessageRules {
 
     private static final Pattern SUBJECT = Pattern.compile("\\P{Cc}{1,100}");
-    private static final Pattern ID = Pattern.compile("[!-~]{1,128}");
+    private static final Pattern ID = Pattern.compile(Limits.ID);
 
     /** So many can be stored with a message. They fit only into a topic that allows more than the default size. */
     private static final int MAX_ATTRIBUTES = Short.MAX_VALUE;

@@ -14,10 +14,12 @@ import static dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttri
 import static dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes.STATUS;
 
 import dev.polyqueue.api.aws.Arn;
+import dev.polyqueue.api.aws.Limits;
 import dev.polyqueue.api.aws.sns.InvalidAttributeException;
 import dev.polyqueue.api.aws.sns.JsonAttribute;
 import dev.polyqueue.api.aws.sns.SnsError;
 import dev.polyqueue.api.aws.sns.TopicAttributes;
+import dev.polyqueue.api.aws.sns.filter.FilterPolicy;
 import dev.polyqueue.api.aws.sns.filter.FilterPolicyScope;
 import dev.polyqueue.api.aws.sns.http.DeliveryPolicy;
 import dev.polyqueue.api.aws.sns.http.InvalidDeliveryPolicyException;
@@ -222,7 +224,7 @@ public record SubscriptionRules(TopicAttributes topic, boolean oneRegion) {
                 yield Boolean.parseBoolean(value) ? "true" : null;
             }
             case FILTER_POLICY_SCOPE -> FilterPolicyScope.parse(value) == FilterPolicyScope.MESSAGE_BODY ? value : null;
-            case FILTER_POLICY -> isEmptyPolicy(name, value) ? null : value;
+            case FILTER_POLICY -> value.isEmpty() || isEmptyObject(FilterPolicy.document(value)) ? null : value;
             case REDRIVE_POLICY, DELIVERY_POLICY -> value.isEmpty() ? null : value;
             case ROLE_ARN -> {
                 if (!value.isEmpty() && !isArn(value)) {
@@ -231,7 +233,7 @@ public record SubscriptionRules(TopicAttributes topic, boolean oneRegion) {
                 yield value.isEmpty() ? null : value;
             }
             case REPLAY_POLICY -> {
-                if (!isEmptyPolicy(name, value)) {
+                if (!value.isEmpty() && !isEmptyObject(JsonAttribute.parse(name, value))) {
                     throw invalid(REPLAY_POLICY, "Polyqueue does not archive messages, so it cannot replay them");
                 }
                 yield null;
@@ -240,11 +242,7 @@ public record SubscriptionRules(TopicAttributes topic, boolean oneRegion) {
         };
     }
 
-    private static boolean isEmptyPolicy(String name, String value) {
-        if (value.isEmpty()) {
-            return true;
-        }
-        JsonNode policy = JsonAttribute.parse(name, value);
+    private static boolean isEmptyObject(JsonNode policy) {
         return policy.isObject() && policy.isEmpty();
     }
 
@@ -308,7 +306,9 @@ public record SubscriptionRules(TopicAttributes topic, boolean oneRegion) {
     }
 
     private static boolean isArn(String text) {
-        return QueueNames.isVisibleAscii(text) && Arn.parse(text).isPresent();
+        return text.length() <= Limits.MAX_ARN_CHARS
+                && QueueNames.isVisibleAscii(text)
+                && Arn.parse(text).isPresent();
     }
 
     private static InvalidAttributeException invalid(String name, String reason) {

@@ -1,7 +1,7 @@
 package dev.polyqueue.api.aws.sns.topic;
 
+import dev.polyqueue.api.aws.Limits;
 import dev.polyqueue.api.aws.policy.PolicyDocument;
-import dev.polyqueue.api.aws.protocol.Json;
 import dev.polyqueue.api.aws.sns.InvalidAttributeException;
 import dev.polyqueue.api.aws.sns.JsonAttribute;
 import dev.polyqueue.api.aws.sns.SnsError;
@@ -11,7 +11,6 @@ import dev.polyqueue.api.aws.sns.http.InvalidDeliveryPolicyException;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /** The attributes of a topic that can be set, and their rules (contract section 2.2). */
@@ -83,8 +82,11 @@ final class TopicAttribute {
         return Boolean.parseBoolean(value);
     }
 
-    /** Any text that the database can store; null if it is empty. */
+    /** A text such as an ARN, which the database can store; null if it is empty. */
     static @Nullable String text(String name, String value) {
+        if (value.length() > Limits.MAX_ARN_CHARS) {
+            throw invalid(name, "must not be longer than " + Limits.MAX_ARN_CHARS + " characters");
+        }
         if (value.indexOf('\0') >= 0) {
             throw invalid(name, "must not contain the character U+0000");
         }
@@ -157,11 +159,6 @@ final class TopicAttribute {
         }
         if (document.toString().length() > MAX_POLICY_CHARS) {
             throw invalid(name, "must not be longer than " + MAX_POLICY_CHARS + " characters");
-        }
-        try {
-            Json.read(value); // as its users do. Repeated keys count for its limit, but not above
-        } catch (JacksonException tooManyParts) {
-            throw invalid(name, "has too many parts");
         }
         return document;
     }

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.sns.topic;
 
+import dev.polyqueue.api.aws.Limits;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sns.SnsError;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
@@ -9,10 +10,6 @@ import java.util.Map;
 
 /** The rules for the tags of topics: contract section 2.3. */
 public final class TopicTags {
-
-    private static final int MAX_TAGS = 50;
-    private static final int MAX_KEY_CHARS = 128;
-    private static final int MAX_VALUE_CHARS = 256;
 
     private TopicTags() {}
 
@@ -34,12 +31,12 @@ public final class TopicTags {
      */
     public static TopicDefinition added(TopicDefinition definition, Map<String, String> added) {
         added.forEach((key, value) -> {
-            checkText("keys", key, 1, MAX_KEY_CHARS);
-            checkText("values", value, 0, MAX_VALUE_CHARS);
+            checkText("keys", key, 1, Limits.MAX_TAG_KEY_CHARS);
+            checkText("values", value, 0, Limits.MAX_TAG_VALUE_CHARS);
         });
         Map<String, String> tags = new HashMap<>(definition.tags());
         tags.putAll(added);
-        if (tags.size() > MAX_TAGS) {
+        if (tags.size() > Limits.MAX_TAGS) {
             throw SnsError.TOO_MANY_TAGS.exception();
         }
         return definition.withTags(tags);

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.sqs.message;
 
+import dev.polyqueue.api.aws.Limits;
 import dev.polyqueue.api.aws.protocol.QueryMap;
 import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.engine.message.Attributes.Attribute;
@@ -29,15 +30,11 @@ record MessageAttribute(
     private static final String BINARY = "Binary";
     private static final String NUMBER = "Number";
     private static final String STRING = "String";
-    private static final int MAX_NAME_BYTES = 256;
     private static final int MAX_TYPE_BYTES = 256;
 
     private static final int MAX_DIGITS = 38;
     private static final BigDecimal MIN_MAGNITUDE = new BigDecimal("1E-128");
     private static final BigDecimal MAX_MAGNITUDE = new BigDecimal("1E126");
-
-    /** Far more than any valid number needs. Limits the parsing time, which grows with the square of the length. */
-    private static final int MAX_NUMBER_CHARS = 512;
 
     /** An attribute whose name a form repeats is listed twice, so that it fails its own message and no other. */
     static List<MessageAttribute> of(Map<String, MessageAttributeValue> values) {
@@ -63,7 +60,7 @@ record MessageAttribute(
 
     /** The bytes that the attribute adds to its message (contract section 4.1), with the value of its type. */
     int size() {
-        int size = utf8Length(name) + (type == null ? 0 : utf8Length(type));
+        int size = Limits.utf8Length(name) + (type == null ? 0 : Limits.utf8Length(type));
         if (type != null && type.startsWith(BINARY)) {
             return binary == null ? size : size + binary.length;
         }
@@ -109,7 +106,7 @@ record MessageAttribute(
         if (name.isEmpty()) {
             throw SqsError.ATTRIBUTE_NAME_EMPTY.exception(kind);
         }
-        if (utf8Length(name) > MAX_NAME_BYTES) {
+        if (Limits.utf8Length(name) > Limits.MAX_ATTRIBUTE_NAME_BYTES) {
             throw SqsError.ATTRIBUTE_NAME.exception(kind, "be shorter than 256 bytes");
         }
         String lower = name.toLowerCase(Locale.ROOT);
@@ -138,7 +135,7 @@ record MessageAttribute(
         if (type == null || type.isEmpty()) {
             throw SqsError.ATTRIBUTE_TYPE_EMPTY.exception(kind, name);
         }
-        if (utf8Length(type) > MAX_TYPE_BYTES) {
+        if (Limits.utf8Length(type) > MAX_TYPE_BYTES) {
             throw SqsError.ATTRIBUTE_TYPE_TOO_LONG.exception(kind);
         }
         checkCharacters(Utf8Text.of(type), kind);
@@ -191,21 +188,12 @@ record MessageAttribute(
     }
 
     private static boolean isNumber(byte[] utf8) {
-        if (utf8.length > MAX_NUMBER_CHARS) {
-            return false;
-        }
-        try {
-            BigDecimal magnitude = new BigDecimal(new String(utf8, StandardCharsets.UTF_8)).abs();
-            return magnitude.signum() == 0
-                    || magnitude.compareTo(MIN_MAGNITUDE) >= 0
-                            && magnitude.compareTo(MAX_MAGNITUDE) <= 0
-                            && magnitude.stripTrailingZeros().precision() <= MAX_DIGITS;
-        } catch (NumberFormatException notANumber) {
-            return false;
-        }
-    }
-
-    private static int utf8Length(String text) {
-        return text.getBytes(StandardCharsets.UTF_8).length;
+        return Limits.number(new String(utf8, StandardCharsets.UTF_8))
+                .map(BigDecimal::abs)
+                .filter(magnitude -> magnitude.signum() == 0
+                        || magnitude.compareTo(MIN_MAGNITUDE) >= 0
+                                && magnitude.compareTo(MAX_MAGNITUDE) <= 0
+                                && magnitude.stripTrailingZeros().precision() <= MAX_DIGITS)
+                .isPresent();
     }
 }

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.sqs.message;
 
+import dev.polyqueue.api.aws.Limits;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.api.aws.sqs.queue.QueueAttribute;
@@ -32,9 +33,6 @@ record MessageDraft(
 
     static final String MESSAGE_GROUP_ID = "MessageGroupId";
     static final String MESSAGE_DEDUPLICATION_ID = "MessageDeduplicationId";
-
-    /** A message group ID, deduplication ID or receive attempt ID: 1 to 128 ASCII letters, digits and punctuation characters. */
-    static final String ID = "[!-~]{1,128}";
 
     static MessageDraft of(MessageParameters sent) {
         String body = sent.messageBody();
@@ -94,7 +92,7 @@ record MessageDraft(
         if (size() > limit) {
             throw inBatch ? SqsError.ENTRY_TOO_LONG.exception(limit) : SqsError.MESSAGE_TOO_LONG.exception(limit);
         }
-        String traceHeader = trace != null ? trace.text() : requestTrace;
+        String traceHeader = trace != null ? Limits.checkTraceHeader(trace.text()) : requestTrace;
         return new CheckedMessage(
                 message(queue, sender, text.bytes(), user, traceHeader, delay, messageGroupId, deduplicationId),
                 delaySeconds,

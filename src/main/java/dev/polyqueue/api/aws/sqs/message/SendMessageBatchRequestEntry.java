@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.sqs.message;
 
+import dev.polyqueue.api.aws.Limits;
 import dev.polyqueue.api.aws.protocol.QueryName;
 import dev.polyqueue.api.aws.sqs.batch.BatchRequestEntry;
 import dev.polyqueue.api.aws.sqs.queue.QueueNames;
@@ -20,10 +21,10 @@ record SendMessageBatchRequestEntry(
         @Range(min = 0, max = 900, message = "DELAY_SECONDS") @Nullable
         Integer delaySeconds,
 
-        @Pattern(regexp = MessageDraft.ID, message = "ENTRY_IDENTIFIER") @Nullable
+        @Pattern(regexp = Limits.ID, message = "ENTRY_IDENTIFIER") @Nullable
         String messageGroupId,
 
-        @Pattern(regexp = MessageDraft.ID, message = "ENTRY_IDENTIFIER") @Nullable
+        @Pattern(regexp = Limits.ID, message = "ENTRY_IDENTIFIER") @Nullable
         String messageDeduplicationId,
 
         @Size(max = 10, message = "TOO_MANY_ATTRIBUTES") @QueryName("MessageAttribute")

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.sqs.message;
 
+import dev.polyqueue.api.aws.Limits;
 import dev.polyqueue.api.aws.protocol.QueryName;
 import dev.polyqueue.api.aws.sqs.queue.QueueRequest;
 import jakarta.validation.constraints.NotEmpty;
@@ -17,10 +18,10 @@ public record SendMessageRequest(
         @Range(min = 0, max = 900, message = "DELAY_SECONDS") @Nullable
         Integer delaySeconds,
 
-        @Pattern(regexp = MessageDraft.ID, message = "IDENTIFIER") @Nullable
+        @Pattern(regexp = Limits.ID, message = "IDENTIFIER") @Nullable
         String messageGroupId,
 
-        @Pattern(regexp = MessageDraft.ID, message = "IDENTIFIER") @Nullable
+        @Pattern(regexp = Limits.ID, message = "IDENTIFIER") @Nullable
         String messageDeduplicationId,
 
         @Size(max = 10, message = "TOO_MANY_ATTRIBUTES") @QueryName("MessageAttribute")

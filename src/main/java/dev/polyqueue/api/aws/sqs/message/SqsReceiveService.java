@@ -1,6 +1,7 @@
 package dev.polyqueue.api.aws.sqs.message;
 
 import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.api.aws.Limits;
 import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.api.aws.sqs.queue.SqsQueueFinder;
 import dev.polyqueue.engine.EngineException;
@@ -26,7 +27,7 @@ import org.springframework.stereotype.Service;
 @Service
 class SqsReceiveService {
 
-    private static final Pattern ATTEMPT_ID = Pattern.compile(MessageDraft.ID);
+    private static final Pattern ATTEMPT_ID = Pattern.compile(Limits.ID);
 
     private final MessageService messages;
     private final InFlightLimit inFlight;

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.sqs.queue;
 
+import dev.polyqueue.api.aws.Limits;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.api.aws.sqs.policy.Policy;
@@ -32,7 +33,8 @@ public enum QueueAttribute {
                     value -> value.isEmpty() ? "" : RedrivePolicy.parse(value).text()),
             null),
     REDRIVE_ALLOW_POLICY("RedriveAllowPolicy", Rule.unchanged(RedriveAllowPolicy::parse), null),
-    KMS_MASTER_KEY_ID("KmsMasterKeyId", new Rule("", value -> value), null),
+    KMS_MASTER_KEY_ID(
+            "KmsMasterKeyId", new Rule("", value -> value.length() <= Limits.MAX_ARN_CHARS ? value : null), null),
     KMS_DATA_KEY_REUSE_PERIOD_SECONDS("KmsDataKeyReusePeriodSeconds", Rule.seconds(60, 86_400), null),
     SQS_MANAGED_SSE_ENABLED("SqsManagedSseEnabled", Rule.flag(), "true"),
 

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.sqs.queue;
 
+import dev.polyqueue.api.aws.Limits;
 import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.sqs.UrlStyle;
 import dev.polyqueue.engine.queue.QueueKey;
@@ -24,6 +25,9 @@ public record QueuePath(@Nullable String account, @Nullable String region, Strin
     private static final String BEFORE_REGION = "queue";
     private static final String SCHEME_END = "://";
 
+    /** No request can be sent to a longer URL, so it names no queue. */
+    private static final int MAX_URL_CHARS = 64 * 1024;
+
     /** An IP address, which has no subdomains. */
     private static final Pattern ADDRESS = Pattern.compile("\\[|[0-9.]*([:/]|$)");
 
@@ -33,6 +37,9 @@ public record QueuePath(@Nullable String account, @Nullable String region, Strin
      * @return null if there is no path
      */
     public static @Nullable QueuePath of(String url) {
+        if (url.length() > MAX_URL_CHARS) { // not split, because it can have millions of parts
+            return new QueuePath(null, null, url);
+        }
         String[] parts = StringUtils.tokenizeToStringArray(withoutHost(decoded(url)), "/", false, true);
         int last = parts.length - 1;
         if (last < 0) {
@@ -92,7 +99,9 @@ public record QueuePath(@Nullable String account, @Nullable String region, Strin
 
     /** Whether a part of a host name looks like a region, as {@code eu-west-1} does and {@code example} does not. */
     private static boolean isRegion(String label) {
-        return label.indexOf('-') > 0 && Character.isDigit(label.charAt(label.length() - 1));
+        return label.length() <= Limits.MAX_REGION_CHARS
+                && label.indexOf('-') > 0
+                && Character.isDigit(label.charAt(label.length() - 1));
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.sqs.queue;
 
+import dev.polyqueue.api.aws.Limits;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
@@ -10,10 +11,6 @@ import java.util.regex.Pattern;
 
 /** The rules for the tags of queues: contract section 2.20. */
 public final class Tags {
-
-    private static final int MAX_TAGS = 50;
-    private static final int MAX_KEY_CHARS = 128;
-    private static final int MAX_VALUE_CHARS = 256;
 
     private static final String RESERVED = "aws:";
 
@@ -29,14 +26,14 @@ public final class Tags {
      * @throws AwsException if they are not valid
      */
     public static void check(Map<String, String> tags, String queueName) {
-        if (tags.size() > MAX_TAGS) {
+        if (tags.size() > Limits.MAX_TAGS) {
             throw SqsError.TOO_MANY_TAGS.exception(queueName);
         }
         tags.forEach((key, value) -> {
-            if (key.isEmpty() || key.codePointCount(0, key.length()) > MAX_KEY_CHARS) {
+            if (key.isEmpty() || key.codePointCount(0, key.length()) > Limits.MAX_TAG_KEY_CHARS) {
                 throw SqsError.TAG_KEY_LENGTH.exception();
             }
-            if (value.codePointCount(0, value.length()) > MAX_VALUE_CHARS) {
+            if (value.codePointCount(0, value.length()) > Limits.MAX_TAG_VALUE_CHARS) {
                 throw SqsError.TAG_VALUE_LENGTH.exception();
             }
             checkText(key, "keys");

@@ -2,6 +2,7 @@ package dev.polyqueue.api.aws.sqs.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.api.aws.Limits;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,6 @@ class MessageDraftTest {
     }
 
     private static boolean isId(String id) {
-        return id.matches(MessageDraft.ID);
+        return id.matches(Limits.ID);
     }
 }
