@@ -10,15 +10,12 @@ import org.springframework.core.env.MapPropertySource;
 /** Sets the defaults that differ on a secured server. Every other source of settings overrides them. */
 class SecuredDefaults implements EnvironmentPostProcessor {
 
-    /** Over HTTP/2, an anonymous client that does not read its socket can hold threads of Tomcat. */
-    private static final String HTTP_2 = "server.http2.enabled";
-
     private static final String HEALTH_DETAILS = "management.endpoint.health.show-details";
 
     @Override
     public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
         Map<String, Object> defaults = KeysSettings.isSecured(environment)
-                ? Map.of(HEALTH_DETAILS, "when-authorized", "polyqueue.test-tools", "false", HTTP_2, "false")
+                ? Map.of(HEALTH_DETAILS, "when-authorized", "polyqueue.test-tools", "false")
                 : Map.of(HEALTH_DETAILS, "always"); // they say why the server is not ready
         environment.getPropertySources().addLast(new MapPropertySource("access mode", defaults));
     }

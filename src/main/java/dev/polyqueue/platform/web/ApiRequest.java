@@ -62,15 +62,6 @@ public final class ApiRequest implements Caller {
                 headers.add(values.nextElement());
             }
         }
-        if (header("Host") == null && request.getProtocol().equals("HTTP/2.0")) {
-            headers.add("host"); // clients sign it, but send it as the pseudo-header :authority
-            headers.add(authority(request));
-        }
-    }
-
-    private static String authority(HttpServletRequest request) {
-        boolean isDefaultPort = request.getServerPort() == (request.isSecure() ? 443 : 80);
-        return request.getServerName() + (isDefaultPort ? "" : ":" + request.getServerPort());
     }
 
     /** Returns the request that {@link ApiRoutingFilter} has read; null on a separate management port, which has no such filter. */

@@ -15,7 +15,7 @@ final class ConnectionValve extends ValveBase implements AccessLog {
         super(true);
     }
 
-    /** Closes the connection of an exchange that was {@linkplain Exchange#cut cut}; for HTTP/2, resets its stream. */
+    /** Closes the connection of an exchange that was {@linkplain Exchange#cut cut}. */
     @Override
     public void invoke(Request request, Response response) throws IOException, ServletException {
         getNext().invoke(request, response);

@@ -47,7 +47,6 @@ final class Exchange implements AsyncListener {
     private final HttpServletResponse response;
     private final ClientLimits limits;
     private final BodyBuffer body;
-    private final boolean http1;
     private final List<Runnable> onClose = new ArrayList<>(2);
 
     private @Nullable BufferedResponse buffered;
@@ -71,10 +70,9 @@ final class Exchange implements AsyncListener {
         this.request = request;
         this.response = response;
         this.limits = limits;
-        this.http1 = request.getProtocol().startsWith("HTTP/1");
         boolean chunked = request.getHeader(HttpHeaders.TRANSFER_ENCODING) != null;
         long length = request.getContentLengthLong();
-        this.body = new BodyBuffer(length < 0 && http1 && !chunked ? 0 : length, limits.budget());
+        this.body = new BodyBuffer(length < 0 && !chunked ? 0 : length, limits.budget());
         request.setAttribute(ATTRIBUTE, this);
     }
 
@@ -103,11 +101,6 @@ final class Exchange implements AsyncListener {
         return limits.slots();
     }
 
-    /** Whether there is room for this request. Over HTTP/1.1, Tomcat's limit on connections has decided that. */
-    boolean admit() {
-        return http1 || limits.slots().tryStream(this);
-    }
-
     /**
      * Reads as much of the body as has arrived.
      *
@@ -123,7 +116,7 @@ final class Exchange implements AsyncListener {
                 body.readFrom(in);
             }
         }
-        if (body.isComplete() || !http1 && in.isFinished()) {
+        if (body.isComplete()) {
             return true;
         }
         AsyncContext context = startAsync();
@@ -191,12 +184,12 @@ final class Exchange implements AsyncListener {
     }
 
     /**
-     * HTTP/2 reports a hang-up to {@link #onError}. For HTTP/1.1 there is no event, but with a read listener, {@code available()}
-     * tries the socket and counts its end as available. So does a pipelined request, which is why such clients are not watched.
+     * Tomcat has no event for a hang-up, but with a read listener, {@code available()} tries the socket and counts its
+     * end as available. So does a pipelined request, which is why such clients are not watched.
      */
     private void watchForHangUp() throws IOException {
         ServletInputStream in = request.getInputStream();
-        if (http1 && !body.isTooLong() && in.available() == 0) {
+        if (!body.isTooLong() && in.available() == 0) {
             in.setReadListener(new BodyReader(in, () -> {}));
             synchronized (this) {
                 watched = in;
@@ -239,13 +232,6 @@ final class Exchange implements AsyncListener {
             }
             if (cut) {
                 cut(); // again, because it has no effect while the filter chain runs
-            } else if (!http1 && request.getMethod().equals("HEAD")) {
-                // Unless the headers are flushed first, Tomcat ends the stream without them. They never wait for a
-                // window
-                rendered.writeHead(response);
-                response.flushBuffer();
-                delivered = true;
-                Objects.requireNonNull(async).complete();
             } else {
                 byte[] bytes = rendered.bytes();
                 hold(budget().reserve(bytes.length));
@@ -288,7 +274,7 @@ final class Exchange implements AsyncListener {
         return task != null;
     }
 
-    /** Closes the connection without a response, or without the rest of it; for HTTP/2, the stream. Any thread can call it. */
+    /** Closes the connection without a response, or without the rest of it. Any thread can call it. */
     void cut() {
         cut = true;
         AsyncContext context = async;
@@ -413,9 +399,6 @@ final class Exchange implements AsyncListener {
                     onAllDataRead();
                 }
             }
-            if (body.isComplete()) {
-                onAllDataRead(); // HTTP/2 may end the stream with an empty frame, which Tomcat would not report now
-            }
         }
 
         @Override
@@ -450,7 +433,7 @@ final class Exchange implements AsyncListener {
             if (written < 0) {
                 written = 0;
                 rendered.writeHead(response);
-                if (body.isTooLong() && http1) {
+                if (body.isTooLong()) {
                     response.setHeader(HttpHeaders.CONNECTION, "close");
                 }
             }

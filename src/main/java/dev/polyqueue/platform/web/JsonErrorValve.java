@@ -12,8 +12,7 @@ final class JsonErrorValve extends ErrorReportValve {
     @Override
     protected void report(Request request, Response response, @Nullable Throwable failure) {
         int status = response.getStatus();
-        boolean mayBlock = "HTTP/2.0".equals(request.getProtocol()); // the client can refuse to take a body
-        if (status < 400 || mayBlock || response.getContentWritten() > 0 || !response.setErrorReported()) {
+        if (status < 400 || response.getContentWritten() > 0 || !response.setErrorReported()) {
             return;
         }
         try {

@@ -30,10 +30,6 @@ final class NonBlockingIoFilter extends HttpFilter {
         Exchange exchange = Exchange.find(request);
         if (exchange == null) {
             exchange = new Exchange(request, response, limits);
-            if (!exchange.admit()) {
-                response.setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE); // without a body, which could block
-                return;
-            }
             if (!exchange.readBody()) {
                 return;
             }

@@ -2,22 +2,15 @@ package dev.polyqueue.platform.web;
 
 import java.util.concurrent.Semaphore;
 
-/** Limits the requests that can stay open for long. Tomcat's limit on connections does not, because HTTP/2 has many streams on each. */
+/** Limits the requests that can stay open for long, so that they leave connections for the others. */
 final class RequestSlots {
 
-    private final Semaphore streams;
     private final Semaphore longPolls;
     private final Semaphore serverRequests;
 
     RequestSlots(ConnectionLimits limits) {
-        this.streams = new Semaphore(limits.connections());
         this.longPolls = new Semaphore(limits.longPolls());
         this.serverRequests = new Semaphore(limits.serverRequests());
-    }
-
-    /** Takes a slot for a request over HTTP/2 until the exchange is over. */
-    boolean tryStream(Exchange exchange) {
-        return take(streams, exchange);
     }
 
     /** Takes a slot for a long poll until the exchange is over. */

@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -47,11 +46,6 @@ class AbandonedConnectionsIT {
     private static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
     private static final String SEND = "/000000000000/q?Action=SendMessage&MessageBody=x";
-    private static final String PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
-    private static final String SETTINGS = "\0\0\0\4\0\0\0\0\0";
-
-    /** The headers of {@code POST /} on stream 1, whose body is still to come. */
-    private static final String HEADERS = "\0\0\6\1\4\0\0\0\1" + "\203\206\204\1\1x";
 
     /** On Java 17, the garbage collector would close them. */
     private static final List<SSLSocket> TLS_SOCKETS = new ArrayList<>();
@@ -70,8 +64,6 @@ class AbandonedConnectionsIT {
         PART_OF_THE_HEADERS("GET / HTTP/1.1\r\nHo"),
         PART_OF_THE_BODY("POST / HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9\r\n\r\nAct"),
         A_REQUEST("GET /?Action=ListQueues HTTP/1.1\r\nHost: localhost\r\n\r\n"),
-        HTTP_2_PREFACE(PREFACE + SETTINGS),
-        HTTP_2_HEADERS(PREFACE + SETTINGS + HEADERS),
         PART_OF_A_TLS_HEADER("\26\3"),
         PART_OF_A_TLS_HELLO("\26\3\1\2\0\1");
 
@@ -229,10 +221,8 @@ class AbandonedConnectionsIT {
                 }
             }
             String url = (tls ? "https" : "http") + "://localhost:" + server.port();
-            HttpClient http = HttpClient.newBuilder()
-                    .sslContext(certificate.client())
-                    .version(tls ? HttpClient.Version.HTTP_2 : HttpClient.Version.HTTP_1_1)
-                    .build();
+            HttpClient http =
+                    HttpClient.newBuilder().sslContext(certificate.client()).build();
             get(http, url + "/?Action=CreateQueue&QueueName=q");
 
             get(http, url + "/000000000000/q?Action=ReceiveMessage&WaitTimeSeconds=5");
@@ -270,10 +260,6 @@ class AbandonedConnectionsIT {
         if (transport == Transport.TLS) {
             SSLSocket tls =
                     (SSLSocket) certificate.client().getSocketFactory().createSocket(socket, "localhost", port, false);
-            SSLParameters parameters = tls.getSSLParameters();
-            parameters.setApplicationProtocols(
-                    new String[] {beginning.name().startsWith("HTTP_2") ? "h2" : "http/1.1"});
-            tls.setSSLParameters(parameters);
             TLS_SOCKETS.add(tls);
             tls.startHandshake();
             tls.getOutputStream().write(beginning.bytes);

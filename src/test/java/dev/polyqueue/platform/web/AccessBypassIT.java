@@ -12,11 +12,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -64,7 +59,6 @@ class AccessBypassIT {
 
     private static TestCertificate certificate;
 
-    /** Java's client speaks HTTP/2 only over TLS. */
     @BeforeAll
     static void createCertificate() throws Exception {
         certificate = TestCertificate.create(directory, "EC");
@@ -74,8 +68,7 @@ class AccessBypassIT {
     private static TestServer start(String... settings) {
         Stream<String> tls = Stream.of(
                 "polyqueue.tls.certificate=" + directory.resolve("tls.crt"),
-                "polyqueue.tls.key=" + directory.resolve("tls.key"),
-                "server.http2.enabled=true");
+                "polyqueue.tls.key=" + directory.resolve("tls.key"));
         return TestServer.start(Stream.concat(tls, Stream.of(settings)).toArray(String[]::new));
     }
 
@@ -191,9 +184,7 @@ class AccessBypassIT {
     private static final class Client implements AutoCloseable {
 
         private final URI url;
-        private final boolean secure;
         private final SocketFactory sockets;
-        private final HttpClient http;
         private final SqsClient sqs;
         private final String queue;
 
@@ -203,9 +194,8 @@ class AccessBypassIT {
 
         Client(String endpoint) throws Exception {
             url = URI.create(endpoint);
-            secure = url.getScheme().equals("https");
+            boolean secure = url.getScheme().equals("https");
             sockets = secure ? certificate.client().getSocketFactory() : SocketFactory.getDefault();
-            http = HttpClient.newBuilder().sslContext(certificate.client()).build();
             TrustManager[] trust = certificate.trust();
             sqs = SqsClient.builder()
                     .endpointOverride(url)
@@ -235,10 +225,6 @@ class AccessBypassIT {
                             .isServed()) {
                         served.add(method + " " + target);
                     }
-                    boolean isValidPath = target.matches("/[^\\\\#]*");
-                    if (secure && isValidPath && http2(method, target, headers).isServed()) {
-                        served.add(method + " " + target + " over HTTP/2");
-                    }
                 }
             }
             assertThat(served).isEmpty();
@@ -247,21 +233,6 @@ class AccessBypassIT {
                             .messages())
                     .extracting(Message::body)
                     .containsExactly(BODY);
-        }
-
-        private Response http2(String method, String path, Map<String, String> headers) throws Exception {
-            HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + path))
-                    .method(method, BodyPublishers.noBody())
-                    .timeout(TIMEOUT);
-            headers.forEach(request::header);
-            HttpResponse<String> response;
-            try {
-                response = http.send(request.build(), BodyHandlers.ofString());
-            } catch (IOException e) {
-                throw new AssertionError(method + " " + path + " over HTTP/2", e);
-            }
-            assertThat(response.version()).isEqualTo(HttpClient.Version.HTTP_2);
-            return new Response(response.statusCode(), response.body());
         }
 
         @Override

@@ -9,6 +9,7 @@ import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.testing.TestCertificate;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -46,6 +47,7 @@ class MisbehavingClientsIT {
     private final String name = UUID.randomUUID().toString().substring(0, 8);
     private final String queue = "/000000000000/" + name;
     private final String poll = queue + "?Action=ReceiveMessage&WaitTimeSeconds=20&VisibilityTimeout=600";
+    private final List<Socket> clients = new ArrayList<>();
 
     @BeforeAll
     static void start() {
@@ -53,6 +55,7 @@ class MisbehavingClientsIT {
                 "server.tomcat.threads.max=" + THREADS,
                 "server.tomcat.max-connections=" + CONNECTIONS,
                 "server.tomcat.connection-timeout=10m", // so that it is not what ends anything here
+                "server.http2.enabled=true", // which must have no effect
                 "polyqueue.transfer-timeout=8s");
     }
 
@@ -67,27 +70,32 @@ class MisbehavingClientsIT {
     }
 
     @AfterEach
-    void nothingIsLeft() {
+    void nothingIsLeft() throws IOException {
+        for (Socket client : clients) {
+            client.close();
+        }
         awaitWaiting(server, 0);
         await().until(() -> server.bean(MemoryBudget.class).used() == 0);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aStreamOfHttp2ThatIsResetOrClosedGetsNoMessage(boolean reset) throws Exception {
-        try (Http2Connection client = new Http2Connection(server.port(), 65_535)) {
-            int stream = client.get(poll);
-            awaitWaiting(server, 1);
-            if (reset) {
-                client.reset(stream);
-            } else {
-                client.close();
-            }
-
-            awaitWaiting(server, 0, Duration.ofSeconds(15));
-            get(queue + "?Action=SendMessage&MessageBody=kept");
-            assertThat(get(poll)).contains("kept");
+    /** Java's client asks for an upgrade by default. {@code TlsIT} covers ALPN. */
+    @Test
+    void neitherPriorKnowledgeNorAnUpgradeGetsHttp2() throws Exception {
+        try (Socket client = connect("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0")) {
+            assertThat(client.getInputStream().read())
+                    .as("the first byte of a frame")
+                    .isEqualTo(-1);
         }
+
+        HttpRequest upgrade = HttpRequest.newBuilder(URI.create(server.url()))
+                .version(Version.HTTP_2)
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .POST(BodyPublishers.ofString("Action=ListQueues&x=" + "x".repeat(100_000)))
+                .build();
+        HttpResponse<String> response = HttpClient.newHttpClient().send(upgrade, BodyHandlers.ofString());
+
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.version()).isEqualTo(Version.HTTP_1_1);
     }
 
     @Test
@@ -98,24 +106,17 @@ class MisbehavingClientsIT {
                 server.database(),
                 "server.ssl.certificate=" + directory.resolve("tls.crt"),
                 "server.ssl.certificate-private-key=" + directory.resolve("tls.key"))) {
-            for (Version version : Version.values()) {
-                HttpClient client = HttpClient.newBuilder()
-                        .sslContext(certificate.client())
-                        .version(version)
-                        .build();
-                String url = "https://localhost:" + secure.port();
-                assertThat(client.send(request(url + "/?Action=ListQueues"), BodyHandlers.discarding())
-                                .version())
-                        .isEqualTo(version);
-                CompletableFuture<?> waiting = client.sendAsync(request(url + poll), BodyHandlers.discarding());
-                awaitWaiting(secure, 1);
+            HttpClient client =
+                    HttpClient.newBuilder().sslContext(certificate.client()).build();
+            CompletableFuture<?> waiting =
+                    client.sendAsync(request("https://localhost:" + secure.port() + poll), BodyHandlers.discarding());
+            awaitWaiting(secure, 1);
 
-                waiting.cancel(true);
+            waiting.cancel(true);
 
-                awaitWaiting(secure, 0, Duration.ofSeconds(15));
-                get(queue + "?Action=SendMessage&MessageBody=kept");
-                assertThat(get(poll)).contains("kept");
-            }
+            awaitWaiting(secure, 0, Duration.ofSeconds(15));
+            get(queue + "?Action=SendMessage&MessageBody=kept");
+            assertThat(get(poll)).contains("kept");
         }
     }
 
@@ -185,7 +186,6 @@ class MisbehavingClientsIT {
 
     @Test
     void bodiesThatNeverComeHoldNoThreadEvenIfTomcatRefusesTheRequest() throws Exception {
-        List<Socket> clients = new ArrayList<>();
         for (String target : List.of(queue, "/%zz", "*", "/_polyqueue/faults")) {
             for (int i = 0; i < THREADS; i++) {
                 clients.add(connect(head(target.equals("*") ? "OPTIONS" : "POST", target, "Content-Length: 100")));
@@ -193,10 +193,6 @@ class MisbehavingClientsIT {
         }
 
         get(queue + "?Action=SendMessage&MessageBody=x");
-
-        for (Socket client : clients) {
-            client.close();
-        }
     }
 
     @Test
@@ -208,10 +204,10 @@ class MisbehavingClientsIT {
 
     @Test
     void aStreamOfEventsNeedsASlotInEverySpellingOfItsPath() throws Exception {
-        List<Socket> clients = new ArrayList<>();
         try {
             for (int i = 0; i <= new ConnectionLimits(CONNECTIONS).serverRequests(); i++) {
-                clients.add(connect(head("GET", "/%5Fpolyqueue/events", "Accept: text/event-stream")));
+                clients.add(
+                        connect(head("GET", "/%5Fpolyqueue/events?account=999999999999", "Accept: text/event-stream")));
                 String status = new String(clients.get(i).getInputStream().readNBytes(12), StandardCharsets.US_ASCII);
                 if (status.endsWith("429")) {
                     get("/actuator/health");
@@ -229,19 +225,25 @@ class MisbehavingClientsIT {
 
     @Test
     void responsesThatAreNotTakenHoldNoThreadAndTheirMessagesComeBack() throws Exception {
-        get(queue + "?Action=SendMessage&MessageBody=back");
-        try (Http2Connection client = new Http2Connection(server.port(), 0)) {
-            List<String> paths = List.of("/?Action=Unknown", "/nothing", "/%zz", "/actuator/health", "/console/");
-            client.get(poll);
-            assertThat(client.nextFrame()).isEqualTo(Http2Connection.HEADERS);
-            for (int i = 0; i < THREADS; i++) {
-                for (String path : paths) {
-                    client.get(path);
-                }
-            }
-
-            assertThat(get(poll)).contains("back");
+        String send = "Action=SendMessage&MessageBody=" + "%22".repeat(1_000_000); // six times as long in XML
+        for (int i = 0; i < THREADS; i++) {
+            HttpRequest request = HttpRequest.newBuilder(URI.create(server.url() + queue))
+                    .header("Content-Type", "application/x-www-form-urlencoded")
+                    .POST(BodyPublishers.ofString(send))
+                    .build();
+            assertThat(HTTP.send(request, BodyHandlers.discarding()).statusCode())
+                    .isEqualTo(200);
         }
+        for (int i = 0; i < THREADS; i++) {
+            Socket client = new Socket();
+            clients.add(client);
+            client.setReceiveBufferSize(1024);
+            client.connect(new InetSocketAddress("localhost", server.port()));
+            write(client, head("GET", poll));
+            assertThat(client.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 200");
+        }
+
+        assertThat(get(poll).length()).isGreaterThan(1_000_000);
     }
 
     @Test
@@ -249,39 +251,17 @@ class MisbehavingClientsIT {
         int limit = new ConnectionLimits(CONNECTIONS).longPolls();
         String other = "/000000000000/" + name + "-other";
         get("/?Action=CreateQueue&QueueName=" + name + "-other");
-        try (Http2Connection client = new Http2Connection(server.port(), 65_535)) {
-            for (int i = 0; i < limit; i++) {
-                client.get(poll);
-            }
-            awaitWaiting(server, limit);
-
-            String wait = other + "?Action=ReceiveMessage&WaitTimeSeconds=20";
-            assertThat(HTTP.send(request(server.url() + wait), BodyHandlers.ofString())
-                            .body())
-                    .contains("RequestThrottled");
-            get(other + "?Action=SendMessage&MessageBody=served");
-            assertThat(get(wait)).contains("served");
+        for (int i = 0; i < limit; i++) {
+            clients.add(connect(head("GET", poll)));
         }
-    }
+        awaitWaiting(server, limit);
 
-    @Test
-    void aFaultThatDropsTheConnectionResetsOnlyTheStreamOfHttp2() throws Exception {
-        String fault = "{\"drop\":\"before\",\"queue\":\"" + name + "\",\"times\":1}";
-        HttpResponse<String> added = HTTP.send(
-                HttpRequest.newBuilder(URI.create(server.url() + "/_polyqueue/faults"))
-                        .header("Content-Type", "application/json")
-                        .POST(BodyPublishers.ofString(fault))
-                        .build(),
-                BodyHandlers.ofString());
-        assertThat(added.statusCode()).as(added.body()).isLessThan(300);
-
-        try (Http2Connection client = new Http2Connection(server.port(), 65_535)) {
-            client.get(queue + "?Action=SendMessage&MessageBody=x");
-            assertThat(client.nextFrame()).isEqualTo(Http2Connection.RST_STREAM);
-
-            client.get(queue + "?Action=SendMessage&MessageBody=x");
-            await().until(() -> client.nextFrame() == Http2Connection.HEADERS);
-        }
+        String wait = other + "?Action=ReceiveMessage&WaitTimeSeconds=20";
+        assertThat(HTTP.send(request(server.url() + wait), BodyHandlers.ofString())
+                        .body())
+                .contains("RequestThrottled");
+        get(other + "?Action=SendMessage&MessageBody=served");
+        assertThat(get(wait)).contains("served");
     }
 
     private static void awaitWaiting(TestServer on, int receivers) {

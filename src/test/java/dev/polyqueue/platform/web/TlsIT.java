@@ -118,11 +118,11 @@ class TlsIT {
     }
 
     @Test
-    void clientsThatKnowHttp2UseIt() throws Exception {
+    void clientsThatOfferHttp2GetHttp1() throws Exception {
         HttpResponse<String> list = get(certificate.client(), "https", "/?Action=ListQueues");
 
         assertThat(list.statusCode()).isEqualTo(200);
-        assertThat(list.version()).isEqualTo(Version.HTTP_2);
+        assertThat(list.version()).isEqualTo(Version.HTTP_1_1);
         assertThat(get(certificate.client(), "https", "/actuator/health/readiness")
                         .statusCode())
                 .isEqualTo(200);
