@@ -65,6 +65,8 @@ LABEL org.opencontainers.image.title="Polyqueue" \
       org.opencontainers.image.version="$VERSION" \
       org.opencontainers.image.revision="$REVISION" \
       org.opencontainers.image.source="$SOURCE"
+# Without keys, the jar listens on loopback only. Here, the way in which the port is published decides who can connect
+ENV SERVER_ADDRESS=0.0.0.0
 ENV POLYQUEUE_DATA_DIR=/var/lib/polyqueue/data
 # Where ElasticMQ's image has its configuration, so that its users can keep their mount
 ENV POLYQUEUE_QUEUES=optional:/opt/elasticmq.conf

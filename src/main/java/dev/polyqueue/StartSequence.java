@@ -17,6 +17,7 @@ import dev.polyqueue.platform.settings.SettingAliases;
 import dev.polyqueue.platform.settings.Settings;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.QueueFiles;
+import dev.polyqueue.security.LoopbackDefault;
 import dev.polyqueue.security.keys.KeysFile;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,7 @@ final class StartSequence implements ApplicationListener<ApplicationPreparedEven
         new SettingAliases().initialize(context);
         new EphemeralServer().initialize(context);
         Map<String, Value> elasticMq = ElasticMqConfiguration.apply(context);
+        new LoopbackDefault().initialize(context);
         new StartChecks(SETTINGS).initialize(context);
         new KeysFile(List.of(new SqsKeys(), new OciKeys(), new MnsKeys())).initialize(context);
         new QueueFiles(List.of(new SqsSection(), new SnsSection(), new OciSection(), new MnsSection()), elasticMq)

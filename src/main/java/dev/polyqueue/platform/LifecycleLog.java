@@ -1,6 +1,7 @@
 package dev.polyqueue.platform;
 
 import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
 import java.util.Locale;
 import java.util.StringJoiner;
 import org.slf4j.Logger;
@@ -49,8 +50,9 @@ public final class LifecycleLog implements ApplicationContextInitializer<Generic
 
     private static String urls(ApplicationContext context) {
         Environment environment = context.getEnvironment();
-        String url = (Ssl.isEnabled(context.getBean(ServerProperties.class).getSsl()) ? "https" : "http")
-                + "://localhost:" + environment.getProperty("local.server.port");
+        ServerProperties server = context.getBean(ServerProperties.class);
+        String url = (Ssl.isEnabled(server.getSsl()) ? "https" : "http") + "://localhost:"
+                + environment.getProperty("local.server.port");
         StringJoiner urls = new StringJoiner(", ").add("SQS, SNS, OCI Queue and MNS at " + url);
         if (context.containsBean("queuesController")) {
             urls.add("console at " + url + "/console/");
@@ -58,7 +60,10 @@ public final class LifecycleLog implements ApplicationContextInitializer<Generic
         if (environment.getProperty("springdoc.swagger-ui.enabled", Boolean.class, true)) {
             urls.add("Swagger UI at " + url + "/swagger-ui.html");
         }
-        return urls.toString();
+        InetAddress address = server.getAddress();
+        return address != null && address.isLoopbackAddress()
+                ? urls + " (for this machine only; callers in containers need SERVER_ADDRESS=0.0.0.0)"
+                : urls.toString();
     }
 
     /** Since the JVM started, which is the time that the user has waited. */

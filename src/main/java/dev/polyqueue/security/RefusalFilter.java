@@ -45,8 +45,9 @@ abstract class RefusalFilter extends OncePerRequestFilter {
         boolean refuses(HttpServletRequest request) {
             ApiRequest wire = ApiRequest.find(request);
             return wire != null
-                    && wire.isFromOtherSite()
-                    && (AdminRoutes.DATA.matches(request) || AdminRoutes.CHANGES.matches(request));
+                    && wire.webPageRefusal().isPresent()
+                    && (AdminRoutes.DATA.matches(request) && !wire.isOpenedByUser()
+                            || AdminRoutes.CHANGES.matches(request));
         }
 
         /** For such pages, nothing else exists: MNS, for example, does not claim their requests. */

@@ -114,7 +114,8 @@ class SecurityConfiguration {
     }
 
     private static void securityHeaders(HeadersConfigurer<HttpSecurity> headers) {
-        headers.referrerPolicy(referrer -> referrer.policy(ReferrerPolicy.NO_REFERRER))
+        // Over plain HTTP, only the referrer shows that a GET comes from one of the server's own pages
+        headers.referrerPolicy(referrer -> referrer.policy(ReferrerPolicy.SAME_ORIGIN))
                 .addHeaderWriter(new DelegatingRequestMatcherHeaderWriter(
                         AdminRoutes.CONSOLE_PAGES, new ContentSecurityPolicyHeaderWriter(CONTENT_SECURITY_POLICY)))
                 // It would apply to every port of the host, which is often localhost

@@ -39,6 +39,17 @@ class PublishedPortsTest {
         assertThat(ports("compose.citus.yml", Map.of())).containsExactly("127.0.0.1:9324:9324", "127.0.0.1:9334:9324");
     }
 
+    /** Otherwise neither a published port nor the name of a compose service would lead to a server without keys. */
+    @Test
+    void bothImagesListenOnAllAddresses() throws IOException {
+        assertThat(Files.readString(Path.of("Dockerfile")))
+                .containsSubsequence(
+                        " AS common\n",
+                        "\nENV SERVER_ADDRESS=0.0.0.0\n",
+                        "FROM common AS awscli",
+                        "FROM common AS default");
+    }
+
     private static List<String> ports(String file, Map<String, String> environment) throws IOException {
         String text = VARIABLE.matcher(Files.readString(Path.of(file)))
                 .replaceAll(variable -> environment.getOrDefault(variable.group(1), variable.group(2)));

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.polyqueue.testing.TestServer;
 import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -54,6 +56,19 @@ class ServerIT {
             assertThatThrownBy(() -> new Socket("127.0.0.1", server.port()).close())
                     .isInstanceOf(ConnectException.class);
         }
+    }
+
+    /** Clients take either address for localhost. 127.0.0.2 stands for the machine's other addresses. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void withoutKeysTheServerListensOnlyOnTheAddressesOfLocalhost() throws Exception {
+        int port = TestServer.shared().port();
+
+        new Socket("127.0.0.1", port).close();
+        if (NetworkInterface.getByInetAddress(InetAddress.getByName("::1")) != null) {
+            new Socket("::1", port).close();
+        }
+        assertThatThrownBy(() -> new Socket("127.0.0.2", port).close()).isInstanceOf(ConnectException.class);
     }
 
     @Test

@@ -33,7 +33,12 @@ class ServerProcessIT {
             server.stop();
             assertThat(ProcessHandle.of(postgres)).isEmpty();
             assertThat(server.output())
-                    .containsSubsequence("Ready in", server.url() + "/console/", "/swagger-ui.html", "Stopping")
+                    .containsSubsequence(
+                            "Ready in",
+                            server.url() + "/console/",
+                            "/swagger-ui.html",
+                            "SERVER_ADDRESS=0.0.0.0",
+                            "Stopping")
                     .endsWith("Stopped" + System.lineSeparator())
                     .doesNotContain("WARN", "ERROR");
 

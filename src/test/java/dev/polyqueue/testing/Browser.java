@@ -30,7 +30,10 @@ import org.springframework.core.io.ClassPathResource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A headless Chromium that records its requests and console errors. Tests use it one after the other, each in a new tab. */
+/**
+ * A headless Chromium that records its requests and console errors. Tests use it one after the other, each in a new
+ * tab. It resolves {@code polyqueue} and {@code *.example} to this machine.
+ */
 public final class Browser implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -80,6 +83,7 @@ public final class Browser implements AutoCloseable {
                         "--disable-background-networking",
                         "--disable-component-update",
                         "--disable-sync",
+                        "--host-resolver-rules=MAP *.example 127.0.0.1, MAP polyqueue 127.0.0.1",
                         "--window-size=1400,1800");
         options.setCapability("goog:loggingPrefs", logs);
         ChromeDriverService service = new ChromeDriverService.Builder()

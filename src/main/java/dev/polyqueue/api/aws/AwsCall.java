@@ -41,10 +41,15 @@ public abstract class AwsCall extends ApiCall {
 
     /** Refuses requests from web pages that are not allowed, and those whose body the server has not read. */
     protected final void admit() {
-        if (!cors.admits(request())) {
+        if (!cors.admits(request()) && !(request().isOpenedByUser() && onlyReads())) {
             throw Cors.refusal(request());
         }
         RequestBodies.checkLength(request());
+    }
+
+    /** Whether the call is sure to change nothing. */
+    protected boolean onlyReads() {
+        return requestedAction().startsWith("List") || requestedAction().startsWith("Get");
     }
 
     /** The parameters in the query string and, if there is one, in the form. They are parsed only once. */

@@ -33,8 +33,8 @@ public final class OciErrors {
     }
 
     /** A browser sent the request for a page of another site. */
-    public static OciException pageNotAllowed() {
-        return new OciException(403, "NotAuthorized", "Requests from web pages of other sites are not allowed");
+    public static OciException pageNotAllowed(String reason) {
+        return new OciException(403, "NotAuthorized", reason);
     }
 
     /** A queue, consumer group, work request or receipt named in the path or query does not exist. */

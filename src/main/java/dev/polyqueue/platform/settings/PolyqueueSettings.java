@@ -29,10 +29,11 @@ import org.springframework.util.unit.DataSize;
  * @param ephemeral whether the server is for one test run. It then takes a free port on the loopback address and a temporary
  *     directory, prints {@code POLYQUEUE_URL=} and its URL when it is ready, and stops and deletes its data when its standard input is closed
  * @param database the database to use instead
- * @param allowedHosts names by which browsers may reach the server, such as {@code queues.example}, {@code *.example.com} for all
- *     subdomains, or {@code *} for all. Always allowed are IP addresses, names without a dot, the machine's own name, the hosts of
- *     public URLs, and names that end in {@code .localhost}, {@code .local}, {@code .internal}, {@code .test} or {@code .home.arpa}.
- *     Programs may use any name
+ * @param allowedHosts more host names by which the server may be reached, such as {@code queues.example}, {@code
+ *     *.example.com} for all subdomains, or {@code *} for all. Always allowed are IP addresses, names without a dot, the
+ *     machine's own name, the hosts of public URLs, the clouds' queue endpoints, LocalStack's names, and names that end
+ *     in {@code .localhost}, {@code .localdomain}, {@code .local}, {@code .internal}, {@code .svc}, {@code .test} or
+ *     {@code .home.arpa}. With keys or logins, only browsers are held to this
  * @param idleTimeout how long a connection may be silent between two requests before the server closes it. Keep it
  *     longer than clients and proxies keep idle connections, so that none sends a request while the server closes it
  * @param transferTimeout how long a client may take to send a whole body, or to read a whole response

@@ -23,6 +23,8 @@ public final class Usage {
             The server runs until it gets Ctrl-C or SIGTERM. No setting is required. The most common ones:
 
               --polyqueue.port=9324                 The port for all APIs; 0 picks a free one
+              --server.address=0.0.0.0              Lets containers and other machines connect; without keys, only
+                                                    this machine can by default
               --polyqueue.data-dir=polyqueue-data   The directory for the bundled PostgreSQL and its data
               --polyqueue.database.url=<url>        The PostgreSQL to use instead of the bundled one, such as
                                                     postgres://user:password@host:5432/name

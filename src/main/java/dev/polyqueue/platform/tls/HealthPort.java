@@ -1,6 +1,7 @@
 package dev.polyqueue.platform.tls;
 
 import dev.polyqueue.platform.settings.PolyqueueSettings;
+import dev.polyqueue.platform.web.ServerProtocol;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
 import java.util.Map;
@@ -46,7 +47,7 @@ final class HealthPort implements WebServerFactoryCustomizer<TomcatServletWebSer
         if (port == null || !Ssl.isEnabled(server.getSsl())) {
             return;
         }
-        Connector connector = new Connector();
+        Connector connector = new Connector(new ServerProtocol());
         connector.setPort(port);
         AbstractProtocol<?> protocol = (AbstractProtocol<?>) connector.getProtocolHandler();
         protocol.setAddress(server.getAddress());

@@ -11,11 +11,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The host names by which browsers may reach this server. Whoever owns a domain can let it lead to the server's address after a
- * browser has loaded a page from there, and the page could then use the server as if it came from it (DNS rebinding). So other names
- * than these are refused: IP addresses, names that nobody can register, and those that the settings contain.
+ * The host names by which the server may be reached. Whoever owns a domain can let it lead to the server's address
+ * after a browser has loaded a page from there, and the page could then use the server as if it came from it (DNS
+ * rebinding). So only these are allowed: IP addresses, names that no stranger can own, and those in the settings.
  */
 final class AllowedHosts {
+
+    /** The longest name in DNS. A far longer one could overflow the stack in a pattern. */
+    private static final int MAX_LENGTH = 253;
 
     private static final String ANY = "*";
     private static final String SUBDOMAINS = "*.";
@@ -23,7 +26,21 @@ final class AllowedHosts {
     private static final Pattern ADDRESS = Pattern.compile("\\[.*]|[0-9.]+");
 
     /** The domains of local networks and clusters, and of tests, which DNS will never delegate. */
-    private static final Pattern LOCAL = Pattern.compile("[^.]*|.*\\.(localhost|local|internal|test|home\\.arpa)");
+    private static final Pattern LOCAL =
+            Pattern.compile("[^.]*|.*\\.(localhost|localdomain|local|internal|svc|test|home\\.arpa)");
+
+    private static final String AWS_REGION = "[a-z]+(-[a-z]+)+-\\d+";
+    private static final String REGION = "[a-z]{2}-[a-z0-9-]+";
+
+    /** The clouds' queue endpoints and LocalStack's names. Other names in the clouds' domains belong to customers. */
+    private static final Pattern SERVICES = Pattern.compile(String.join(
+            "|",
+            "(sqs|sns|sts)(-fips)?\\." + AWS_REGION + "\\.(amazonaws\\.com(\\.cn)?|api\\.aws)",
+            "(" + AWS_REGION + "\\.)?queue\\.amazonaws\\.com(\\.cn)?",
+            "sts\\.amazonaws\\.com",
+            "(cell-\\d+\\.queue\\.)?messaging\\." + REGION + "\\.oci\\.oraclecloud\\.com",
+            "(\\d+\\.mns|mns-open)\\." + REGION + "\\.aliyuncs\\.com",
+            "(.+\\.)?localhost\\.localstack\\.cloud"));
 
     private final List<String> names;
     private final CompletableFuture<Set<String>> ownNames = new CompletableFuture<>();
@@ -68,8 +85,13 @@ final class AllowedHosts {
         int port = authority.lastIndexOf(':');
         String host = lower(port > authority.lastIndexOf(']') ? authority.substring(0, port) : authority);
         String name = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
+        return name.length() <= MAX_LENGTH && isAllowed(name);
+    }
+
+    private boolean isAllowed(String name) {
         return ADDRESS.matcher(name).matches()
                 || LOCAL.matcher(name).matches()
+                || SERVICES.matcher(name).matches()
                 || names.stream().anyMatch(allowed -> matches(allowed, name))
                 || ownNames.getNow(Set.of()).contains(name);
     }

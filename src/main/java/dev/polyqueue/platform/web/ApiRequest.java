@@ -22,7 +22,7 @@ public final class ApiRequest implements Caller {
     public static final int MAX_BODY_BYTES = 16 * 1024 * 1024;
 
     private final Exchange exchange;
-    private final AllowedHosts hosts;
+    private final WebPages pages;
     private final String method;
     private final String contextPath;
     private final String path;
@@ -41,10 +41,10 @@ public final class ApiRequest implements Caller {
     /** Names and values in turn. */
     private final List<String> headers = new ArrayList<>(32);
 
-    ApiRequest(Exchange exchange, AllowedHosts hosts) {
+    ApiRequest(Exchange exchange, WebPages pages) {
         HttpServletRequest request = exchange.request();
         this.exchange = exchange;
-        this.hosts = hosts;
+        this.pages = pages;
         this.method = request.getMethod();
         this.contextPath = request.getContextPath();
         this.path = request.getRequestURI();
@@ -157,40 +157,20 @@ public final class ApiRequest implements Caller {
     }
 
     /**
-     * Whether a browser has sent the request on behalf of a web page of another site. The server serves every client that can
-     * connect to it, including its users' browsers: without this check, any page that a user visits could read and delete messages.
+     * Tells why the request must be refused if a web page of another site may have sent it.
+     *
+     * @return a sentence for the caller, without a full stop; empty for programs and the server's own pages
      */
-    public boolean isFromOtherSite() {
-        return isFromOtherOrigin(this::header) || hasForeignHost();
-    }
-
-    /** @param headers gives the value of a header of the request */
-    static boolean isFromOtherOrigin(Function<String, @Nullable String> headers) {
-        String origin = headers.apply("Origin");
-        return origin == null
-                ? "cross-site".equals(headers.apply("Sec-Fetch-Site"))
-                : !isSameHost(origin, headers.apply("Host"));
-    }
-
-    /** Whether the page comes from the address that it calls: from this server or a proxy in front of it. */
-    private static boolean isSameHost(String origin, @Nullable String host) {
-        return host != null
-                && (origin.equalsIgnoreCase("http://" + host) || origin.equalsIgnoreCase("https://" + host));
+    public Optional<String> webPageRefusal() {
+        return pages.refusal(this);
     }
 
     /**
-     * Looks for what browsers always send and no page can remove. They leave out the origin only if a request changes nothing.
-     * Node's {@code fetch} sends {@code *} as the language.
+     * Whether the user has opened the URL in a browser. Another site may have redirected there, so such a request may
+     * read despite its {@link #webPageRefusal}, but must change nothing.
      */
-    private boolean isFromBrowser() {
-        String language = header("Accept-Language");
-        return header("Origin") != null
-                || language != null && !language.equals("*") && (method().equals("GET") || method().equals("HEAD"));
-    }
-
-    /** Whether a browser has reached the server by a name that may belong to somebody else. */
-    boolean hasForeignHost() {
-        return isFromBrowser() && !hosts.allow(header("Host"));
+    public boolean isOpenedByUser() {
+        return pages.isOpenedByUser(this);
     }
 
     boolean isSecure() {

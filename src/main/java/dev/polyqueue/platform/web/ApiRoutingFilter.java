@@ -16,18 +16,18 @@ final class ApiRoutingFilter extends OncePerRequestFilter {
     private static final Pattern HEALTH = Pattern.compile("/health|/actuator/health(/\\w+)?");
 
     private final Supplier<ApiRouter> router;
-    private final AllowedHosts hosts;
+    private final WebPages pages;
 
     /** @param router called at the first request, because Tomcat creates its filters before the database is ready */
-    ApiRoutingFilter(Supplier<ApiRouter> router, AllowedHosts hosts) {
+    ApiRoutingFilter(Supplier<ApiRouter> router, WebPages pages) {
         this.router = router;
-        this.hosts = hosts;
+        this.pages = pages;
     }
 
     @Override
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        ApiRequest wire = new ApiRequest(Exchange.of(request), hosts);
+        ApiRequest wire = new ApiRequest(Exchange.of(request), pages);
         request.setAttribute(ApiRequest.class.getName(), wire);
         ApiCall call = router.get().detect(wire);
         if (call == null ? admit(wire, response) : router.get().route(call, request)) {
@@ -36,13 +36,9 @@ final class ApiRoutingFilter extends OncePerRequestFilter {
     }
 
     /** Makes the checks for requests to the server's own pages that the APIs make in their own formats. */
-    private static boolean admit(ApiRequest request, HttpServletResponse response) throws IOException {
-        if (request.hasForeignHost()) {
-            Problem.of(
-                            403,
-                            "HostNotAllowed",
-                            "Browsers may not use this server by this host name. To allow it, add it to POLYQUEUE_ALLOWED_HOSTS")
-                    .writeTo(response);
+    private boolean admit(ApiRequest request, HttpServletResponse response) throws IOException {
+        if (pages.hasForeignHost(request)) {
+            Problem.of(403, "HostNotAllowed", WebPages.HOST_NOT_ALLOWED).writeTo(response);
         } else if (request.isLongerThan(ApiRequest.MAX_BODY_BYTES)) {
             response.sendError(413);
         } else if (request.isThrottled()

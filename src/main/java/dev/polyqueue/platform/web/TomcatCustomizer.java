@@ -3,13 +3,11 @@ package dev.polyqueue.platform.web;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import java.io.File;
 import java.util.Arrays;
-import java.util.List;
 import org.apache.catalina.Context;
 import org.apache.catalina.connector.Connector;
 import org.apache.catalina.core.StandardContext;
 import org.apache.catalina.core.StandardHost;
 import org.apache.catalina.valves.ErrorReportValve;
-import org.apache.coyote.http11.AbstractHttp11Protocol;
 import org.apache.tomcat.util.buf.EncodedSolidusHandling;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
@@ -27,10 +25,12 @@ final class TomcatCustomizer implements WebServerFactoryCustomizer<TomcatServlet
 
     private final ConnectionLimits limits;
     private final PolyqueueSettings settings;
+    private final ConnectionMetrics meters;
 
-    TomcatCustomizer(ConnectionLimits limits, PolyqueueSettings settings) {
+    TomcatCustomizer(ConnectionLimits limits, PolyqueueSettings settings, ConnectionMetrics meters) {
         this.limits = limits;
         this.settings = settings;
+        this.meters = meters;
     }
 
     /** After Spring Boot's own customizers. */
@@ -45,20 +45,17 @@ final class TomcatCustomizer implements WebServerFactoryCustomizer<TomcatServlet
             factory.setBaseDirectory(TEMP_DIRECTORY); // by default, Tomcat creates two, which a kill would leave behind
         }
         factory.setDocumentRoot(TEMP_DIRECTORY);
+        factory.setProtocol(ServerProtocol.class.getName());
         factory.setHttp2(null); // whatever the settings say: its streams would escape the limit on connections
         factory.addEngineValves(new ConnectionValve());
         factory.addConnectorCustomizers(this::customize);
         factory.addContextCustomizers(TomcatCustomizer::customize);
-        List<Integer> additionalPorts = settings.portsBesides(factory.getPort());
-        if (!additionalPorts.isEmpty()) {
-            factory.setProtocol(MultiPortProtocol.class.getName());
-            factory.addConnectorCustomizers(connector ->
-                    ((MultiPortProtocol) connector.getProtocolHandler()).setAdditionalPorts(additionalPorts));
-        }
     }
 
     private void customize(Connector connector) {
-        AbstractHttp11Protocol<?> protocol = (AbstractHttp11Protocol<?>) connector.getProtocolHandler();
+        ServerProtocol protocol = (ServerProtocol) connector.getProtocolHandler();
+        protocol.endpoint().setAdditionalPorts(settings.portsBesides(connector.getPort()));
+        meters.watch(protocol.endpoint());
         protocol.setMaxConnections(limits.connections());
         connector.setProperty("socket.appReadBufSize", SOCKET_BUFFER_BYTES);
         connector.setProperty("socket.appWriteBufSize", SOCKET_BUFFER_BYTES);

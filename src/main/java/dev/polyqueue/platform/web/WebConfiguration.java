@@ -55,9 +55,12 @@ class WebConfiguration {
 
     @Bean
     FilterRegistrationBean<Filter> apiRoutingFilter(
-            ObjectProvider<ApiRouter> router, PolyqueueSettings settings, Environment environment) {
-        return filter(
-                1, new ApiRoutingFilter(SingletonSupplier.of(router::getObject), allowedHosts(settings, environment)));
+            ObjectProvider<ApiRouter> router,
+            PolyqueueSettings settings,
+            AccessControl access,
+            Environment environment) {
+        WebPages pages = new WebPages(allowedHosts(settings, environment), access.isSecured());
+        return filter(1, new ApiRoutingFilter(SingletonSupplier.of(router::getObject), pages));
     }
 
     @Bean

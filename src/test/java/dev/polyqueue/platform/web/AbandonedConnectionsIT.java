@@ -84,13 +84,14 @@ class AbandonedConnectionsIT {
     private static TestCertificate certificate;
     private static ServerProcess plain;
     private static ServerProcess encrypted;
+    private static int healthPort;
 
     @BeforeAll
     static void start() throws Exception {
         certificate = TestCertificate.create(directory, "EC");
         certificate.write(directory.resolve("tls.crt"), directory.resolve("tls.key"));
         plain = ServerProcess.start(TestPostgres.newDatabase(), Map.of("POLYQUEUE_TEST_TOOLS", "true"));
-        int healthPort = ServerProcess.freePort();
+        healthPort = ServerProcess.freePort();
         encrypted = ServerProcess.launch(
                 TestPostgres.newDatabase(),
                 Map.of(
@@ -180,6 +181,25 @@ class AbandonedConnectionsIT {
             }
         }
         awaitNoClientsSince(before, plain);
+    }
+
+    @Test
+    void silentConnectionsMakeRoomOnTheHealthPortWithAWarning() throws Exception {
+        List<Socket> clients = new ArrayList<>();
+        try {
+            for (int i = 0; i < 150; i++) {
+                clients.add(connect(healthPort, Transport.PLAIN, Beginning.NOTHING));
+            }
+
+            get(HttpClient.newHttpClient(), "http://localhost:" + healthPort + "/actuator/health/liveness");
+
+            assertThat(encrypted.output())
+                    .containsOnlyOnce("Connections are near their limit of 64 on port " + healthPort);
+        } finally {
+            for (Socket client : clients) {
+                client.close();
+            }
+        }
     }
 
     private static Socket requestEvents(int port, String account) throws Exception {

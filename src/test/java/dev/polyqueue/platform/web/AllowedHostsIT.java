@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The names by which browsers may reach the server. */
+/** The names by which the server may be reached. {@link WebPagesIT} tries them in a browser. */
 class AllowedHostsIT {
 
     private final AllowedHosts hosts = new AllowedHosts(List.of("Queues.example", "*.team.example"));
@@ -32,6 +32,14 @@ class AllowedHostsIT {
                 "polyqueue:9324",
                 "host.docker.internal:9324",
                 "polyqueue.default.svc.cluster.local",
+                "polyqueue.default.svc:9324",
+                "sqs.eu-west-1.amazonaws.com",
+                "sns.us-gov-west-1.amazonaws.com",
+                "sqs.cn-north-1.amazonaws.com.cn",
+                "eu-west-1.queue.amazonaws.com",
+                "cell-1.queue.messaging.eu-frankfurt-1.oci.oraclecloud.com",
+                "77.mns.cn-hangzhou-internal.aliyuncs.com",
+                "sqs.us-east-1.localhost.localstack.cloud:4566",
                 "queues.example:443",
                 "QUEUES.example.",
                 "a.b.team.example"
@@ -44,6 +52,11 @@ class AllowedHostsIT {
     @ValueSource(
             strings = {
                 "elsewhere.example:9324",
+                "ec2-203-0-113-7.compute-1.amazonaws.com",
+                "sqs.s3-website-us-east-1.amazonaws.com",
+                "sqs.us-east-1.elb.amazonaws.com",
+                "sqs.us-east-1.amazonaws.com.elsewhere.example",
+                "77.mns.oss-cn-hangzhou.aliyuncs.com",
                 "a.queues.example",
                 "team.example",
                 "localhost.elsewhere.example",
@@ -62,7 +75,6 @@ class AllowedHostsIT {
                 .hasMessageContaining("without a port, but contains \"queues.example:443\"");
     }
 
-    /** A page cannot remove this header, and its browser sends no others that differ from those of programs. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -74,16 +86,38 @@ class AllowedHostsIT {
                 "/queues/a/messages",
                 "/20210201/queues?compartmentId=c"
             })
-    void aBrowserCannotReadAnythingUnderAForeignName(String path) throws Exception {
-        HttpResponse<String> refused = get(path, "Host", "elsewhere.example", "Accept-Language", "en");
+    void withoutKeysNobodyReadsAnythingUnderAForeignName(String path) throws Exception {
+        HttpResponse<String> refused = get(path, "Host", "elsewhere.example");
 
         assertThat(refused.statusCode()).isEqualTo(403);
-        assertThat(get(path, "Host", "elsewhere.example").statusCode())
-                .as("for a program")
-                .isNotEqualTo(403);
-        assertThat(get(path, "Accept-Language", "en").statusCode())
-                .as("at localhost")
-                .isNotEqualTo(403);
+        assertThat(refused.body()).contains("POLYQUEUE_ALLOWED_HOSTS");
+        assertThat(get(path, "Host", "polyqueue.default.svc").statusCode()).isNotEqualTo(403);
+    }
+
+    /** The headers are those of Node's {@code fetch} and of PowerShell. */
+    @Test
+    void programsThatResembleBrowsersAreServed() throws Exception {
+        String list = "/?Action=ListQueues";
+
+        assertThat(get(list, "Accept-Language", "*", "Sec-Fetch-Mode", "cors").statusCode())
+                .isEqualTo(200);
+        assertThat(get(list, "User-Agent", "Mozilla/5.0 (Windows NT; Windows NT 10.0; en-US) WindowsPowerShell/5.1")
+                        .statusCode())
+                .isEqualTo(200);
+    }
+
+    @Test
+    void withKeysOnlyProgramsMayUseAForeignName() {
+        WebPages secured = new WebPages(hosts, true);
+        TestExchange exchange = new TestExchange("GET", "/", 9324);
+        exchange.header("Host", "elsewhere.example");
+        assertThat(secured.refusal(exchange.request())).isEmpty();
+
+        exchange.header("Accept-Language", "*");
+        assertThat(secured.refusal(exchange.request())).contains(WebPages.HOST_NOT_ALLOWED);
+
+        exchange.header("Sec-Fetch-Mode", "cors");
+        assertThat(secured.refusal(exchange.request())).as("Node's fetch").isEmpty();
     }
 
     private static HttpResponse<String> get(String path, String... headers) throws IOException, InterruptedException {

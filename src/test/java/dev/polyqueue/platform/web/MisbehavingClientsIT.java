@@ -8,6 +8,7 @@ import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.testing.TestCertificate;
 import dev.polyqueue.testing.TestServer;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -55,6 +56,7 @@ class MisbehavingClientsIT {
                 "server.tomcat.threads.max=" + THREADS,
                 "server.tomcat.max-connections=" + CONNECTIONS,
                 "server.tomcat.connection-timeout=10m", // so that it is not what ends anything here
+                "polyqueue.idle-timeout=10m",
                 "server.http2.enabled=true", // which must have no effect
                 "polyqueue.transfer-timeout=8s");
     }
@@ -262,6 +264,40 @@ class MisbehavingClientsIT {
                 .contains("RequestThrottled");
         get(other + "?Action=SendMessage&MessageBody=served");
         assertThat(get(wait)).contains("served");
+    }
+
+    /** The clients have sent nothing, half of their headers, or a whole request. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "GET / HTTP/1.1\r\nHo", "OPTIONS / HTTP/1.1\r\nHost: localhost\r\n\r\n"})
+    void idleConnectionsMakeRoomButLongPollsStay(String sent) throws Exception {
+        Socket waiting = connect(head("GET", poll, "Connection: close"));
+        clients.add(waiting);
+        awaitWaiting(server, 1);
+
+        for (int i = 0; i < 2 * CONNECTIONS; i++) {
+            Socket client = connect(sent);
+            clients.add(client);
+            if (sent.endsWith("\r\n\r\n")) {
+                assertThat(client.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 200");
+            }
+        }
+
+        for (String target : List.of("/actuator/health/liveness", queue + "?Action=SendMessage&MessageBody=kept")) {
+            try (Socket newcomer = connect(head("GET", target, "Connection: close"))) {
+                assertThat(readAll(newcomer)).startsWith("HTTP/1.1 200");
+            }
+        }
+        assertThat(readAll(waiting)).startsWith("HTTP/1.1 200").endsWith("</ReceiveMessageResponse>");
+        MeterRegistry meters = server.bean(MeterRegistry.class);
+        assertThat(meters.get("polyqueue.connections.limit").gauge().value()).isEqualTo(CONNECTIONS);
+        assertThat(meters.get("polyqueue.connections.open").gauge().value())
+                .isBetween(CONNECTIONS / 2.0, (double) CONNECTIONS);
+        if (!sent.endsWith("\r\n\r\n")) {
+            assertThat(meters.get("polyqueue.connections.evicted")
+                            .functionCounter()
+                            .count())
+                    .isGreaterThanOrEqualTo(CONNECTIONS);
+        }
     }
 
     private static void awaitWaiting(TestServer on, int receivers) {

@@ -33,7 +33,7 @@ public final class TestExchange {
         ClientLimits limits = ClientLimits.of(new ConnectionLimits(100), Duration.ofMinutes(1), budget);
         return new ApiRequest(
                 new Exchange(request, new MockHttpServletResponse(), limits),
-                new AllowedHosts(List.of("queues.example")));
+                new WebPages(new AllowedHosts(List.of("queues.example")), false));
     }
 
     public ApiResponse response() {

@@ -37,9 +37,7 @@ public enum AwsError {
             "This request is for the AWS service %s, but Polyqueue has only SQS and SNS. Run another emulator beside it: "
                     + "set AWS_ENDPOINT_URL to that one, "
                     + "and AWS_ENDPOINT_URL_SQS and AWS_ENDPOINT_URL_SNS to Polyqueue."),
-    PAGE_NOT_ALLOWED(
-            AwsErrorShape.ACCESS_DENIED,
-            "Access to the resource %s is denied. Pages of %s are not among polyqueue.sqs.cors-origins."),
+    PAGE_NOT_ALLOWED(AwsErrorShape.ACCESS_DENIED, "Access to the resource %s is denied. %s."),
     NOT_AUTHORIZED(AwsErrorShape.ACCESS_DENIED, "User: %s is not authorized to perform: %s on resource: %s %s");
 
     private final ErrorShape shape;

@@ -6,7 +6,6 @@ import dev.polyqueue.platform.web.ApiRequest;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -53,13 +52,16 @@ public final class Cors {
     /** Whether a request comes from an allowed web page or from none. */
     public boolean admits(ApiRequest request) {
         String origin = request.header(HttpHeaders.ORIGIN);
-        return (origin == null ? any : allows(origin)) || !request.isFromOtherSite();
+        return (origin == null ? any : allows(origin))
+                || request.webPageRefusal().isEmpty();
     }
 
     /** The error for a page that is not allowed. */
     public static AwsException refusal(ApiRequest request) {
+        String origin = request.header(HttpHeaders.ORIGIN);
+        String hint = origin == null ? "" : ". Pages of " + origin + " are not among polyqueue.sqs.cors-origins";
         return AwsError.PAGE_NOT_ALLOWED.exception(
-                request.path(), Objects.requireNonNullElse(request.header("Origin"), "another site"));
+                request.path(), request.webPageRefusal().orElseThrow() + hint);
     }
 
     /** The headers that let a page read a response; none if its origin is not allowed. */

@@ -95,8 +95,8 @@ public final class MnsErrors {
                         + what);
     }
 
-    public static MnsException pageNotAllowed() {
-        return new MnsException(ErrorCode.ACCESS_DENIED, "Requests from web pages of other sites are not allowed");
+    public static MnsException pageNotAllowed(String reason) {
+        return new MnsException(ErrorCode.ACCESS_DENIED, reason);
     }
 
     public static MnsException invalidDigest() {

@@ -48,9 +48,9 @@ final class MnsCall extends AlibabaCall {
     @Override
     protected String route() {
         ApiRequest request = request();
-        if (request.isFromOtherSite()) {
-            throw MnsErrors.pageNotAllowed();
-        }
+        request.webPageRefusal().ifPresent(reason -> {
+            throw MnsErrors.pageNotAllowed(reason);
+        });
         path = MnsPath.parse(request.path(), request.query());
         if (request.isLongerThan(MAX_BODY_BYTES)) {
             throw MnsErrors.requestTooLarge(MAX_BODY_BYTES);

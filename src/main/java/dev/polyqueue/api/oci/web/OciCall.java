@@ -60,9 +60,9 @@ final class OciCall extends ApiCall implements OciCaller {
         if (request().isThrottled()) {
             throw new EngineException.Overloaded();
         }
-        if (request().isFromOtherSite()) {
-            throw OciErrors.pageNotAllowed();
-        }
+        request().webPageRefusal().ifPresent(reason -> {
+            throw OciErrors.pageNotAllowed(reason);
+        });
         if (request().isLongerThan(MAX_BYTES)) {
             throw OciErrors.payloadTooLarge(MAX_BYTES);
         }

@@ -51,6 +51,11 @@ final class SqsPeekCall extends SqsCall {
     }
 
     @Override
+    protected boolean onlyReads() {
+        return true;
+    }
+
+    @Override
     protected String route() {
         admit();
         String action = isJsonProtocol() ? ProtocolSignals.target(request()) : query().value(ProtocolSignals.ACTION);

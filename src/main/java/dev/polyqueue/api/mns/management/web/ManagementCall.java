@@ -65,9 +65,9 @@ final class ManagementCall extends AlibabaCall {
     @Override
     protected String route() {
         ApiRequest request = request();
-        if (request.isFromOtherSite()) {
-            throw MnsErrors.pageNotAllowed();
-        }
+        request.webPageRefusal().ifPresent(reason -> {
+            throw MnsErrors.pageNotAllowed(reason);
+        });
         String version = request.header(VERSION_HEADER);
         if (version != null) {
             checkVersion(version); // first, because other products have other methods and bodies

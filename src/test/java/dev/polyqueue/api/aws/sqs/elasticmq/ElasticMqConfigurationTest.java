@@ -134,7 +134,7 @@ class ElasticMqConfigurationTest {
             aws.accountId = 000000000001               | polyqueue.sqs.account | 000000000001 |
             aws.accountId = queue                      | polyqueue.sqs.account | 000000000000 | must be 12 digits
             rest-sqs.bind-port = 4100                  | polyqueue.port | 4100 |
-            rest-sqs.bind-hostname = "127.0.0.1"       | server.address | 127.0.0.1 |
+            rest-sqs.bind-hostname = "0.0.0.0"         | server.address | 0.0.0.0 |
             node-address.host = sqs                    | polyqueue.sqs.public-base-url | http://sqs:9324/ |
             node-address { port = 1, context-path = a } | polyqueue.sqs.public-base-url | http://localhost:1/a |
             node-address { protocol = https, host = h } | polyqueue.sqs.public-base-url | https://h:9324/ |

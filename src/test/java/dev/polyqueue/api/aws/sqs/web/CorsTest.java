@@ -89,7 +89,7 @@ class CorsTest {
     @Test
     void aPageWhoseOwnNameLeadsToThisServerIsRefused() {
         exchange.header("Host", "elsewhere.example:9324");
-        assertThat(admits(cors())).as("a program").isTrue();
+        assertThat(admits(cors())).as("without an origin").isFalse();
 
         from("http://elsewhere.example:9324");
         assertThat(admits(cors())).isFalse();

@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Pins what the endpoint relies on in Tomcat, whose one acceptor counts all connections that it gets from there. */
-class MultiPortEndpointTest {
+class ServerEndpointTest {
 
     @Test
     @Timeout(60)
     void oneAcceptorGetsTheConnectionsOfAllPortsUntilTheyAreClosed() throws Exception {
         InetAddress loopback = InetAddress.getLoopbackAddress();
         int additional = ServerProcess.freePort();
-        MultiPortEndpoint endpoint = new MultiPortEndpoint();
+        ServerEndpoint endpoint = new ServerEndpoint();
         endpoint.setAddress(loopback);
         endpoint.setPort(0);
         endpoint.setAdditionalPorts(List.of(additional));
