@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
- * Bounds the bytes of messages that the server holds at once: in requests, in batches that wait for the database, and in responses
- * that clients have not read yet.
+ * Bounds the bytes of messages that the server holds at once: in requests, in batches that wait for the database, in
+ * responses that clients have not read yet, and in background work such as pushes and redrives.
  *
  * <p>Large requests are admitted while at most half of the budget is in use. What has been admitted and large responses may fill it
  * to seven eighths. So senders cannot starve consumers, and neither can stop small messages.
@@ -42,6 +42,14 @@ public final class MemoryBudget {
     /** The most bytes that one request should hold. So many can be reserved while the server has nothing else to do. */
     public long maxPerRequest() {
         return limit / 8 * 3;
+    }
+
+    /**
+     * The most bytes of stored messages that one kind of background work may read at a time. A single message that is
+     * larger is left for a server with a larger budget.
+     */
+    public long maxForBackground() {
+        return limit / 4;
     }
 
     /** Runs a call that stores messages while their memory is reserved. Fails with {@link Overloaded} if there is not enough. */

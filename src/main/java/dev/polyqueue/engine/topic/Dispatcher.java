@@ -1,13 +1,16 @@
 package dev.polyqueue.engine.topic;
 
 import dev.polyqueue.engine.EngineException.StoreUnavailable;
+import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.time.Alarms;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.topic.DuePush.Search;
 import dev.polyqueue.engine.topic.InFlightPushes.InFlightPush;
+import dev.polyqueue.engine.topic.InFlightPushes.Room;
 import dev.polyqueue.engine.topic.PushAttempts.Result;
-import dev.polyqueue.engine.topic.Subscription.Endpoint;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,14 +29,18 @@ import org.springframework.stereotype.Component;
 /**
  * Starts the pushes that are stored, as soon as they are due and there is room. One thread looks for due pushes, woken
  * by a signal, an alarm or a poll; pushes in progress hold no thread. A lease lasts longer than an attempt, so only one
- * node at a time attempts a push, and another node takes over if that node crashes.
+ * server at a time attempts a push, and another takes over if that one crashes. A message is read only after its push
+ * has got room in the memory budget.
  */
 @Component
 public final class Dispatcher implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Dispatcher.class);
     static final long LEASE_MILLIS = 30_000;
-    private static final int MAX_PER_QUEUE = 100;
+    private static final int MAX_PER_SUBSCRIPTION = 100;
+    /** How many due pushes a round looks at, unless more subscriptions than that have some. */
+    private static final int MAX_PER_ROUND = 2_000;
+
     private static final long CLOSE_TIMEOUT_SECONDS = 3;
 
     private final PushService store;
@@ -55,12 +62,13 @@ public final class Dispatcher implements AutoCloseable {
             TopicCache topics,
             PushAttempts deliveries,
             Optional<PushLimits> limits,
+            MemoryBudget memory,
             Alarms alarms,
             Clocks clocks) {
         this.store = store;
         this.backlogs = backlogs;
         this.topics = topics;
-        this.inFlight = new InFlightPushes(limits.orElse(PushLimits.DEFAULT));
+        this.inFlight = new InFlightPushes(limits.orElse(PushLimits.DEFAULT), memory);
         this.throttle = new Throttle(deliveries::maxPerSecond);
         this.deliveries = deliveries;
         this.clocks = clocks;
@@ -103,14 +111,18 @@ public final class Dispatcher implements AutoCloseable {
      * push with its lease, and then must either {@link #start} or {@link #finish} it.
      */
     Optional<InFlightPush> admit(Push push, long now) {
-        InFlightPush attempt = new InFlightPush(push, push.leaseUntil(now + LEASE_MILLIS));
-        if (inFlight.reserve(attempt.address(), 1) == 0) {
+        Room room = inFlight.reserve(
+                        push.subscription().endpoint(),
+                        push.publication().draft().bytes())
+                .orElse(null);
+        if (room == null) {
             return Optional.empty();
         }
         if (!throttle.tryAcquire(push, clocks.now(push.topic().account()))) {
-            inFlight.release(attempt.address(), 1);
+            room.close();
             return Optional.empty();
         }
+        InFlightPush attempt = new InFlightPush(push, push.leaseUntil(now + LEASE_MILLIS), room);
         inFlight.begin(attempt);
         return Optional.of(attempt);
     }
@@ -138,21 +150,16 @@ public final class Dispatcher implements AutoCloseable {
 
     private void dispatch() {
         wakeWhenPushEnds = true;
-        List<Backlog> found = new ArrayList<>(backlogs.findAvailable());
-        Collections.shuffle(found); // gives every subscription a chance if the limits do not allow all pushes
-        List<DuePushes> wanted = new ArrayList<>();
-        boolean full = false;
-        int started;
+        Round round = new Round();
         try {
-            for (Backlog backlog : found) {
-                full |= !addRequest(backlog, wanted);
-            }
-            started = leaseAndStart(wanted);
+            backlogs.findAvailable().forEach(round::addIfDue);
+            round.reserve();
+            round.leaseAndStart();
         } finally {
-            wanted.forEach(this::releaseUnused);
+            round.reserved.values().forEach(unused -> unused.room.close());
         }
-        wakeWhenPushEnds = full || wanted.stream().anyMatch(request -> request.left == 0);
-        if (full && started > 0) {
+        wakeWhenPushEnds = round.more;
+        if (round.more && round.started) {
             wake(); // some pushes may have ended, which makes room for others
         }
     }
@@ -165,89 +172,116 @@ public final class Dispatcher implements AutoCloseable {
         }
     }
 
-    /** Adds the request of a subscription if it has due pushes; false if there is no room for it. */
-    private boolean addRequest(Backlog backlog, List<DuePushes> wanted) {
-        Optional<Topic> topic = topics.find(backlog.topicId(), backlog.subscriptionId());
-        if (topic.isEmpty()) {
-            if (store.discard(backlog.topicId(), backlog.subscriptionId()).join() > 0) {
-                wake(); // there may be more
+    /**
+     * A subscription with due pushes.
+     *
+     * @param allowed how many of them may begin at most
+     * @param now the time of the topic's account
+     */
+    private record DueSubscription(Topic topic, Subscription subscription, int allowed, long now) {}
+
+    /** A due push with the lease that it is to get, and its room. */
+    private record Reserved(DueSubscription of, DuePush push, Room room) {}
+
+    /** One search for due pushes. */
+    private final class Round {
+
+        private final List<DueSubscription> subscriptions = new ArrayList<>();
+        /** The pushes that have room and were not started. */
+        private final Map<Lease, Reserved> reserved = new LinkedHashMap<>();
+
+        /** Whether it may have left pushes that are due. */
+        private boolean more;
+
+        private boolean started;
+
+        void addIfDue(Backlog backlog) {
+            Topic topic =
+                    topics.find(backlog.topicId(), backlog.subscriptionId()).orElse(null);
+            if (topic == null) {
+                if (store.discard(backlog.topicId(), backlog.subscriptionId()).join() > 0) {
+                    wake(); // there may be more
+                }
+                return;
             }
-            return true;
-        }
-        long now = clocks.now(topic.get().account());
-        if (backlog.firstDueAt() > now) {
-            wakeAt(backlog.firstDueAt(), topic.get());
-            return true;
-        }
-        Subscription subscription =
-                topic.get().subscription(backlog.subscriptionId()).orElseThrow();
-        int allowed = throttle.available(topic.get(), subscription, now);
-        if (allowed == 0) {
-            wakeAt(throttle.nextSecond(subscription, now), topic.get());
-            return true;
-        }
-        Endpoint endpoint = subscription.endpoint();
-        int room = endpoint.queue() != null ? MAX_PER_QUEUE : inFlight.reserve(endpoint.address(), allowed);
-        if (room > 0) {
-            LeaseRequest request =
-                    new LeaseRequest(backlog.topicId(), subscription.id(), room, now, now + LEASE_MILLIS);
-            wanted.add(new DuePushes(topic.get(), subscription, request));
-        }
-        return room > 0;
-    }
-
-    /** Leases the wanted pushes and starts them; returns how many. */
-    private int leaseAndStart(List<DuePushes> wanted) {
-        if (wanted.isEmpty()) {
-            return 0;
-        }
-        Map<Long, DuePushes> bySubscription =
-                wanted.stream().collect(Collectors.toMap(each -> each.subscription.id(), each -> each));
-        List<LeaseRequest> requests = wanted.stream().map(each -> each.request).toList();
-        for (Leased leased : store.lease(requests).join()) {
-            DuePushes request = bySubscription.get(leased.lease().subscriptionId());
-            if (request != null) {
-                start(leased, request);
+            long now = clocks.now(topic.account());
+            if (backlog.firstDueAt() > now) {
+                wakeAt(backlog.firstDueAt(), topic);
+                return;
+            }
+            Subscription subscription =
+                    topic.subscription(backlog.subscriptionId()).orElseThrow();
+            int byRate = throttle.available(topic, subscription, now);
+            int byPlaces = inFlight.available(subscription.endpoint());
+            if (byRate == 0) {
+                wakeAt(throttle.nextSecond(subscription, now), topic);
+            } else if (byPlaces == 0) {
+                more = true;
+            } else {
+                subscriptions.add(new DueSubscription(topic, subscription, Math.min(byRate, byPlaces), now));
             }
         }
-        return wanted.stream()
-                .mapToInt(each -> each.request.limit() - each.left)
-                .sum();
-    }
 
-    private void start(Leased leased, DuePushes request) {
-        Push push = new Push(request.topic, request.subscription, leased.publication(), leased.failures());
-        InFlightPush attempt = new InFlightPush(push, leased.lease());
-        if (!throttle.tryAcquire(push, clocks.now(push.topic().account()))) {
-            // Others have used up the second while this push was being leased.
-            var unused = store.postpone(leased.lease(), leased.failures(), leased.dueAt())
-                    .thenRun(this::wake);
-        } else if (inFlight.begin(attempt)) {
-            request.left--;
-            start(attempt);
+        void reserve() {
+            int limit = Math.max(1, Math.min(MAX_PER_SUBSCRIPTION, MAX_PER_ROUND / Math.max(1, subscriptions.size())));
+            List<Search> searches = subscriptions.stream()
+                    .map(due ->
+                            new Search(due.topic.id(), due.subscription.id(), Math.min(limit, due.allowed), due.now))
+                    .toList();
+            Map<Long, List<DuePush>> found = store.due(searches).join().stream()
+                    .collect(Collectors.groupingBy(push -> push.lease().subscriptionId()));
+            Collections.shuffle(subscriptions); // gives each a chance if the limits do not allow all pushes
+            for (DueSubscription due : subscriptions) {
+                List<DuePush> pushes = found.getOrDefault(due.subscription.id(), List.of());
+                more |= pushes.size() == Math.min(limit, due.allowed);
+                reserve(due, pushes);
+            }
         }
-    }
 
-    private void releaseUnused(DuePushes request) {
-        Endpoint endpoint = request.subscription.endpoint();
-        if (endpoint.queue() == null) {
-            inFlight.release(endpoint.address(), request.left);
+        private void reserve(DueSubscription due, List<DuePush> pushes) {
+            for (DuePush push : pushes) {
+                if (inFlight.isTooLarge(push.bytes())) {
+                    var unused =
+                            store.postponeTooLarge(push, due.topic, due.now).thenRun(Dispatcher.this::wake);
+                    continue;
+                }
+                Room room = inFlight.reserve(due.subscription.endpoint(), push.bytes())
+                        .orElse(null);
+                if (room == null) {
+                    more = true;
+                    return;
+                }
+                DuePush leased = push.leasedUntil(due.now + LEASE_MILLIS);
+                reserved.put(leased.lease(), new Reserved(due, leased, room));
+            }
         }
-    }
 
-    /** How many pushes of one subscription a round can start. */
-    private static final class DuePushes {
+        void leaseAndStart() {
+            List<Reserved> wanted = List.copyOf(reserved.values());
+            Map<Lease, Publication> leased = store.leaseAndRead(
+                            wanted.stream().map(Reserved::push).toList())
+                    .join();
+            for (Reserved each : wanted) {
+                Publication publication = leased.get(each.push.lease());
+                if (publication != null) {
+                    begin(each, publication);
+                }
+            }
+        }
 
-        private final Topic topic;
-        private final Subscription subscription;
-        private final LeaseRequest request;
-        private int left;
-
-        DuePushes(Topic topic, Subscription subscription, LeaseRequest request) {
-            this.topic = topic;
-            this.subscription = subscription;
-            this.request = request;
-            this.left = request.limit();
+        private void begin(Reserved leased, Publication publication) {
+            DuePush due = leased.push;
+            Push push = new Push(leased.of.topic, leased.of.subscription, publication, due.failures());
+            InFlightPush attempt = new InFlightPush(push, due.lease(), leased.room);
+            if (!throttle.tryAcquire(push, clocks.now(push.topic().account()))) {
+                // Others have used up the second while this push was being leased.
+                var unused =
+                        store.postpone(due.lease(), due.failures(), due.dueAt()).thenRun(Dispatcher.this::wake);
+            } else if (inFlight.begin(attempt)) {
+                reserved.remove(due.lease());
+                started = true;
+                start(attempt);
+            }
         }
     }
 
@@ -277,9 +311,6 @@ public final class Dispatcher implements AutoCloseable {
     /** Gives up the room of a push. */
     void finish(InFlightPush attempt) {
         inFlight.end(attempt);
-        if (attempt.isExternal()) {
-            inFlight.release(attempt.address(), 1);
-        }
         if (wakeWhenPushEnds) {
             wake();
         }

@@ -1,11 +1,14 @@
 package dev.polyqueue.engine.topic;
 
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.topic.DuePush.Search;
 import dev.polyqueue.engine.topic.InFlightPushes.InFlightPush;
+import dev.polyqueue.engine.topic.InFlightPushes.Room;
 import dev.polyqueue.engine.topic.PushAttempts.Result;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
@@ -14,7 +17,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Moves the clock of an account forward from one due push to the next, and attempts each at its time. Leases the pushes until the
- * end and stores only their last result, so that a day of retries takes no longer than their attempts.
+ * end and stores only their last result, so that a day of retries takes little longer than their attempts. A message is read
+ * for each attempt, so pushes that wait hold no memory.
  */
 final class FastForward {
 
@@ -22,6 +26,8 @@ final class FastForward {
     private static final int MAX_PUSHES = 1_000;
 
     private static final long NO_ROOM_MILLIS = 5;
+
+    private record Reserved(Topic topic, Subscription subscription, DuePush push, Room room) {}
 
     private final PushService store;
     private final BacklogService backlogs;
@@ -33,7 +39,7 @@ final class FastForward {
     private final String account;
     private final long until;
     private final Executor executor;
-    private final PriorityQueue<Leased> waiting = new PriorityQueue<>(Comparator.comparingLong(Leased::dueAt)
+    private final PriorityQueue<DuePush> waiting = new PriorityQueue<>(Comparator.comparingLong(DuePush::dueAt)
             .thenComparingLong(push -> push.lease().publicationId()));
     private final List<CompletableFuture<?>> settled = new ArrayList<>();
 
@@ -67,17 +73,15 @@ final class FastForward {
                 .thenCompose(leased -> leased.isEmpty() ? CompletableFuture.completedFuture(null) : attempt(leased));
     }
 
-    private CompletableFuture<List<Leased>> lease(List<Backlog> all) {
-        List<LeaseRequest> requests = all.stream()
+    private CompletableFuture<List<DuePush>> lease(List<Backlog> all) {
+        List<Search> searches = all.stream()
                 .filter(backlog -> backlog.firstDueAt() <= until && isOfAccount(backlog))
-                .map(backlog -> new LeaseRequest(
-                        backlog.topicId(),
-                        backlog.subscriptionId(),
-                        MAX_PUSHES,
-                        until,
-                        until + Dispatcher.LEASE_MILLIS))
+                .map(backlog -> new Search(backlog.topicId(), backlog.subscriptionId(), MAX_PUSHES, until))
                 .toList();
-        return requests.isEmpty() ? CompletableFuture.completedFuture(List.of()) : store.lease(requests);
+        return store.due(searches)
+                .thenCompose(due -> store.lease(due.stream()
+                        .map(push -> push.leasedUntil(until + Dispatcher.LEASE_MILLIS))
+                        .toList()));
     }
 
     private boolean isOfAccount(Backlog backlog) {
@@ -86,7 +90,7 @@ final class FastForward {
                 .isPresent();
     }
 
-    private CompletableFuture<?> attempt(List<Leased> leased) {
+    private CompletableFuture<?> attempt(List<DuePush> leased) {
         waiting.addAll(leased);
         CompletableFuture<?> done = new CompletableFuture<>();
         executor.execute(() -> step(done));
@@ -95,10 +99,10 @@ final class FastForward {
 
     /** Moves the clock to the next due push, attempts all that are due then, and continues when these attempts are over. */
     private void step(CompletableFuture<?> done) {
+        List<Reserved> reserved = new ArrayList<>();
         try {
-            List<CompletableFuture<?>> started = new ArrayList<>();
             synchronized (this) {
-                Leased first = waiting.peek();
+                DuePush first = waiting.peek();
                 if (first == null) {
                     CompletableFuture.allOf(settled.toArray(CompletableFuture[]::new))
                             .whenComplete((stored, failure) -> done.complete(null));
@@ -107,75 +111,106 @@ final class FastForward {
                 }
                 clocks.skipTo(account, first.dueAt());
                 long now = clocks.now(account);
-                for (Leased next = first; next != null && next.dueAt() <= now; next = waiting.peek()) {
+                DuePush next = first;
+                while (next != null && next.dueAt() <= now && reserve(next, reserved)) {
                     waiting.remove();
-                    if (!start(next, started)) {
-                        waiting.add(next);
-                        break;
-                    }
+                    next = waiting.peek();
                 }
             }
-            if (started.isEmpty()) {
-                CompletableFuture.delayedExecutor(NO_ROOM_MILLIS, TimeUnit.MILLISECONDS, executor)
-                        .execute(() -> step(done));
-            } else {
-                CompletableFuture.allOf(started.toArray(CompletableFuture[]::new))
-                        .whenCompleteAsync((ended, failure) -> step(done), executor);
-            }
-        } catch (RuntimeException failure) { // the pushes are due again when their leases end
-            done.completeExceptionally(failure);
+        } catch (RuntimeException failure) {
+            fail(done, reserved, failure);
+            return;
         }
+        if (reserved.isEmpty()) {
+            CompletableFuture.delayedExecutor(NO_ROOM_MILLIS, TimeUnit.MILLISECONDS, executor)
+                    .execute(() -> step(done));
+            return;
+        }
+        store.read(reserved.stream().map(Reserved::push).toList())
+                .thenComposeAsync(publications -> startAll(reserved, publications), executor)
+                .whenCompleteAsync(
+                        (ended, failure) -> {
+                            if (failure == null) {
+                                step(done);
+                            } else {
+                                fail(done, reserved, failure);
+                            }
+                        },
+                        executor);
     }
 
-    /** Starts an attempt. False if there is no room for it among those in progress. */
-    private boolean start(Leased push, List<CompletableFuture<?>> started) {
+    /** The pushes are due again when their leases end. */
+    private static void fail(CompletableFuture<?> done, List<Reserved> reserved, Throwable failure) {
+        reserved.forEach(each -> each.room.close());
+        done.completeExceptionally(failure);
+    }
+
+    /** Takes room for a push, unless it cannot be attempted at all. False if there is no room now. */
+    private boolean reserve(DuePush push, List<Reserved> reserved) {
         Lease lease = push.lease();
-        Optional<Topic> topic = topics.find(lease.topicId(), lease.subscriptionId());
-        if (topic.isEmpty()) {
+        Topic topic = topics.find(lease.topicId(), lease.subscriptionId()).orElse(null);
+        if (topic == null) {
             return true; // it is discarded like all pushes of deleted subscriptions
         }
-        Subscription subscription =
-                topic.get().subscription(lease.subscriptionId()).orElseThrow();
-        InFlightPush attempt =
-                new InFlightPush(new Push(topic.get(), subscription, push.publication(), push.failures()), lease);
-        if (attempt.isExternal() && inFlight.reserve(attempt.address(), 1) == 0) {
-            return false;
+        if (inFlight.isTooLarge(push.bytes())) {
+            settled.add(store.postponeTooLarge(push, topic, until));
+            return true;
         }
-        long now = clocks.now(account);
-        if (!throttle.tryAcquire(attempt.push(), now)) {
-            inFlight.release(attempt.address(), 1); // only external endpoints are throttled
-            defer(push, throttle.nextSecond(subscription, now));
-        } else if (inFlight.begin(attempt)) {
-            try {
-                started.add(attempts.attempt(attempt.push()).thenCompose(result -> end(attempt, result)));
-            } catch (RuntimeException cannotFindQueue) {
-                inFlight.end(attempt);
-                throw cannotFindQueue;
-            }
-        } else if (attempt.isExternal()) { // another attempt has just begun
-            inFlight.release(attempt.address(), 1);
-        }
-        return true;
+        Subscription subscription = topic.subscription(lease.subscriptionId()).orElseThrow();
+        Optional<Room> room = inFlight.reserve(subscription.endpoint(), push.bytes());
+        room.ifPresent(granted -> reserved.add(new Reserved(topic, subscription, push, granted)));
+        return room.isPresent();
     }
 
-    private void defer(Leased push, long dueAt) {
+    /** Completes when the clock may move on. A result that cannot be stored is due again when its lease ends. */
+    private synchronized CompletableFuture<?> startAll(List<Reserved> reserved, Map<Long, Publication> publications) {
+        List<CompletableFuture<?>> started = new ArrayList<>();
+        for (Reserved each : reserved) {
+            Publication publication = publications.get(each.push.lease().publicationId());
+            if (publication == null || !start(each, publication, started)) {
+                each.room.close();
+            }
+        }
+        return CompletableFuture.allOf(started.toArray(CompletableFuture[]::new))
+                .exceptionally(notStored -> null);
+    }
+
+    /** Starts an attempt. False if the subscription's rate forbids it, or another attempt has just begun. */
+    private boolean start(Reserved reserved, Publication publication, List<CompletableFuture<?>> started) {
+        DuePush due = reserved.push;
+        Push push = new Push(reserved.topic, reserved.subscription, publication, due.failures());
+        InFlightPush attempt = new InFlightPush(push, due.lease(), reserved.room);
+        long now = clocks.now(account);
+        if (!throttle.tryAcquire(push, now)) {
+            defer(due, throttle.nextSecond(reserved.subscription, now));
+            return false;
+        }
+        if (!inFlight.begin(attempt)) {
+            return false;
+        }
+        try {
+            started.add(attempts.attempt(push).thenCompose(result -> end(due, attempt, result)));
+            return true;
+        } catch (RuntimeException cannotFindQueue) {
+            inFlight.end(attempt);
+            throw cannotFindQueue;
+        }
+    }
+
+    private void defer(DuePush push, long dueAt) {
         if (dueAt <= until) {
-            waiting.add(new Leased(push.lease(), push.publication(), dueAt, push.failures()));
+            waiting.add(push.again(dueAt, push.failures()));
         } else {
             settled.add(store.postpone(push.lease(), push.failures(), dueAt));
         }
     }
 
     /** Completes when the clock may move on, so that a message gets to its queue at the time of the attempt. */
-    private synchronized CompletableFuture<?> end(InFlightPush attempt, Result result) {
-        if (attempt.isExternal()) {
-            inFlight.release(attempt.address(), 1);
-        }
-        Push push = attempt.push();
+    private synchronized CompletableFuture<?> end(DuePush due, InFlightPush attempt, Result result) {
         if (result.isRetried() && result.dueAt() <= until) {
             inFlight.end(attempt);
-            attempts.report(push, result);
-            waiting.add(new Leased(attempt.lease(), push.publication(), result.dueAt(), push.failures() + 1));
+            attempts.report(attempt.push(), result);
+            waiting.add(due.again(result.dueAt(), due.failures() + 1));
         } else {
             CompletableFuture<?> stored =
                     attempts.settle(attempt, result).whenComplete((held, failure) -> inFlight.end(attempt));

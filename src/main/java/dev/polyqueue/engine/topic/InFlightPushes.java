@@ -1,27 +1,45 @@
 package dev.polyqueue.engine.topic;
 
+import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.engine.message.MemoryBudget.Reservation;
+import dev.polyqueue.engine.topic.Subscription.Endpoint;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The pushes in progress on this node, and the room left for further pushes to external endpoints. */
+/** The pushes in progress on this server, and the places and memory left for further ones. */
 final class InFlightPushes {
 
-    /** A push in progress on this node. */
-    record InFlightPush(Push push, Lease lease) {
+    /** About what an envelope, the headers and the objects of a push take. */
+    private static final long OVERHEAD_BYTES = 2 << 10;
 
-        boolean isExternal() {
-            return push.subscription().endpoint().queue() == null;
-        }
-
-        String address() {
-            return push.subscription().endpoint().address();
-        }
+    /** A push in progress on this server. */
+    record InFlightPush(Push push, Lease lease, Room room) {
 
         InFlightPush withLease(Lease renewed) {
-            return new InFlightPush(push, renewed);
+            return new InFlightPush(push, renewed, room);
+        }
+    }
+
+    /** The place and the memory of one push. Closing it again has no effect. */
+    final class Room implements AutoCloseable {
+
+        private final Endpoint endpoint;
+        private final String host;
+        private final Reservation memory;
+
+        private Room(Endpoint endpoint, String host, Reservation memory) {
+            this.endpoint = endpoint;
+            this.host = host;
+            this.memory = memory;
+        }
+
+        @Override
+        public void close() {
+            release(this);
         }
     }
 
@@ -36,28 +54,76 @@ final class InFlightPushes {
     /** The pushes whose end somebody waits for. */
     private final Map<Key, CompletableFuture<?>> awaited = new HashMap<>(0);
 
-    private final Map<String, Integer> reserved = new HashMap<>();
-    private int total;
+    private final MemoryBudget memory;
+    private final Map<String, Integer> byEndpoint = new HashMap<>();
+    private final SharedLimit places;
+    private final SharedLimit externalBytes;
+    /** Separate, so that endpoints that hang delay no queue. Each queue counts as a host. */
+    private final SharedLimit queueBytes;
 
-    InFlightPushes(PushLimits limits) {
+    InFlightPushes(PushLimits limits, MemoryBudget memory) {
         this.limits = limits;
+        this.memory = memory;
+        this.places = new SharedLimit(limits.total());
+        this.externalBytes = new SharedLimit(memory.maxForBackground());
+        this.queueBytes = new SharedLimit(memory.maxForBackground());
     }
 
-    /** Reserves up to the wanted number of pushes to an endpoint; returns how many were granted. */
-    synchronized int reserve(String address, int wanted) {
-        int used = reserved.getOrDefault(address, 0);
-        int granted = Math.min(wanted, Math.min(limits.perEndpoint() - used, limits.total() - total));
-        if (granted > 0) {
-            reserved.put(address, used + granted);
-            total += granted;
+    /** The memory of a push: its message, and the copy that is rendered for the subscriber. */
+    static long memoryFor(long messageBytes) {
+        return 2 * messageBytes + OVERHEAD_BYTES;
+    }
+
+    /** Whether a message of this size is more than this server can ever push. */
+    boolean isTooLarge(long messageBytes) {
+        return messageBytes > memory.maxForBackground();
+    }
+
+    /** How many more pushes an endpoint can have at most. {@link #reserve} may grant fewer. */
+    synchronized int available(Endpoint endpoint) {
+        return endpoint.queue() == null ? limits.perEndpoint() - count(endpoint) : Integer.MAX_VALUE;
+    }
+
+    /** Takes room for a push of a message of the given size; empty if there is none now. */
+    synchronized Optional<Room> reserve(Endpoint endpoint, long messageBytes) {
+        boolean external = endpoint.queue() == null;
+        boolean idle = count(endpoint) == 0;
+        String host = endpoint.host();
+        long bytes = memoryFor(messageBytes);
+        if (available(endpoint) == 0
+                || (external && !places.allows(host, 1, idle))
+                || !bytesOf(endpoint).allows(host, bytes, idle)) {
+            return Optional.empty();
         }
-        return Math.max(0, granted);
+        return memory.tryReserve(bytes).map(reserved -> {
+            if (external) {
+                places.take(host, 1);
+            }
+            bytesOf(endpoint).take(host, bytes);
+            byEndpoint.merge(endpoint.address(), 1, Integer::sum);
+            return new Room(endpoint, host, reserved);
+        });
     }
 
-    /** Releases reserved slots. */
-    synchronized void release(String address, int slots) {
-        total -= slots;
-        reserved.computeIfPresent(address, (endpoint, used) -> used > slots ? used - slots : null);
+    private synchronized void release(Room room) {
+        long bytes = room.memory.bytes();
+        if (bytes == 0) {
+            return;
+        }
+        room.memory.close();
+        if (room.endpoint.queue() == null) {
+            places.release(room.host, 1);
+        }
+        bytesOf(room.endpoint).release(room.host, bytes);
+        byEndpoint.computeIfPresent(room.endpoint.address(), (address, pushes) -> pushes > 1 ? pushes - 1 : null);
+    }
+
+    private int count(Endpoint endpoint) {
+        return byEndpoint.getOrDefault(endpoint.address(), 0);
+    }
+
+    private SharedLimit bytesOf(Endpoint endpoint) {
+        return endpoint.queue() == null ? externalBytes : queueBytes;
     }
 
     /** Registers a push in progress. False if it was already registered; only its lease is then renewed. */
@@ -75,7 +141,9 @@ final class InFlightPushes {
         return inProgress.get(Key.of(push.lease()));
     }
 
+    /** Removes a push that has begun, and releases its room. */
     synchronized void end(InFlightPush push) {
+        push.room().close();
         Key key = Key.of(push.lease());
         inProgress.remove(key);
         CompletableFuture<?> ended = awaited.remove(key);

@@ -1,6 +1,7 @@
 package dev.polyqueue.engine.topic;
 
 import dev.polyqueue.engine.message.Attributes;
+import dev.polyqueue.engine.message.NewMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,11 @@ public record Publication(long id, long publishedAt, long expiresAt, Draft draft
         /** A message for the subscribers of a topic. */
         public Draft(byte[] body, Attributes attributes, @Nullable String tag, String origin) {
             this(body, attributes, tag, origin, false);
+        }
+
+        /** About how much memory it takes. */
+        long bytes() {
+            return NewMessage.standard(body, attributes, 0).bytes();
         }
     }
 }

@@ -153,6 +153,8 @@ public final class Publisher {
 
         private final @Nullable Admission admission;
         private Reservation written = memory.reserve(0);
+        /** The memory of the {@link #admitted} pushes. */
+        private long admittedBytes;
 
         Fanout(Topic topic, List<Entry> entries) {
             this.topic = topic;
@@ -223,11 +225,17 @@ public final class Publisher {
         }
 
         private void addExternal(Push push) {
+            long bytes = InFlightPushes.memoryFor(push.publication().draft().bytes());
+            if (written.bytes() + admittedBytes + bytes > memory.maxPerRequest()) {
+                leaveToDispatcher(push); // else it could take the memory that the commit needs
+                return;
+            }
             dispatcher
                     .admit(push, now)
                     .ifPresentOrElse(
                             attempt -> {
                                 admitted.add(attempt);
+                                admittedBytes += bytes;
                                 pushes.add(new NewPush(attempt.lease(), 0));
                             },
                             () -> leaveToDispatcher(push));
@@ -260,7 +268,7 @@ public final class Publisher {
 
         private void addToQueue(Push push, Queue queue, Result result) {
             // Else such a publish could never succeed. But in a FIFO topic, later messages would overtake it.
-            if (written.bytes() >= memory.maxPerRequest() && !topic.isFifo()) {
+            if (written.bytes() + admittedBytes >= memory.maxPerRequest() && !topic.isFifo()) {
                 leaveToDispatcher(push);
                 return;
             }

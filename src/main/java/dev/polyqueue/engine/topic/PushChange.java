@@ -45,7 +45,7 @@ sealed interface PushChange {
         @Override
         public long bytes() {
             return publications.stream()
-                    .mapToLong(publication -> publication.draft().body().length)
+                    .mapToLong(publication -> publication.draft().bytes())
                     .sum();
         }
     }

@@ -10,6 +10,7 @@ import dev.polyqueue.engine.database.Distribution;
 import dev.polyqueue.engine.database.Part;
 import dev.polyqueue.engine.database.Shard;
 import dev.polyqueue.engine.message.PackedAttributes;
+import dev.polyqueue.engine.topic.DuePush.Search;
 import dev.polyqueue.engine.topic.PushChange.Add;
 import dev.polyqueue.engine.topic.PushChange.NewPush;
 import dev.polyqueue.engine.topic.PushChange.Postpone;
@@ -19,7 +20,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
@@ -61,30 +64,51 @@ class PushRepository {
             SELECT topic_id, subscription_id, due_at FROM walk
             """;
 
+    // PostgreSQL knows the size of a body without reading it.
+    private static final String DUE = """
+            SELECT next.topic_id, next.publication_id, next.subscription_id, next.due_at, next.failures,
+                   (SELECT octet_length(body) + coalesce(octet_length(attributes), 0) FROM publication
+                    WHERE (:anyQueue OR topic_id = :queueId OR topic_id = ANY (:queueIds))
+                      AND topic_id = next.topic_id AND id = next.publication_id)
+            FROM unnest(:topicId::int8[], :subscriptionId::int8[], :limit::int4[], :now::int8[])
+                 AS wanted(topic_id, subscription_id, number, now)
+            CROSS JOIN LATERAL (
+              SELECT topic_id, publication_id, subscription_id, due_at, failures FROM push
+              WHERE (:anyQueue OR topic_id = :queueId OR topic_id = ANY (:queueIds))
+                AND topic_id = wanted.topic_id AND subscription_id = wanted.subscription_id AND due_at <= wanted.now
+              ORDER BY due_at, publication_id LIMIT wanted.number) AS next
+            ORDER BY next.due_at, next.publication_id
+            """;
+
     // Here and below, the keys have the condition on the topic too. A node of Citus believes that few rows meet it, and
-    // would otherwise
-    // go through all keys for each row of the table.
+    // would otherwise go through all keys for each row of the table.
     private static final String LEASE = """
             WITH due AS (
-              SELECT next.topic_id, next.publication_id, next.subscription_id, next.due_at, wanted.leased_until
-              FROM unnest(:topicId::int8[], :subscriptionId::int8[], :limit::int4[], :now::int8[], :leasedUntil::int8[])
-                   AS wanted(topic_id, subscription_id, number, now, leased_until)
+              SELECT next.topic_id, next.publication_id, next.subscription_id, wanted.leased_until
+              FROM unnest(:topicId::int8[], :publicationId::int8[], :subscriptionId::int8[], :dueAt::int8[], :leasedUntil::int8[])
+                   AS wanted(topic_id, publication_id, subscription_id, due_at, leased_until)
               CROSS JOIN LATERAL (
-                SELECT topic_id, publication_id, subscription_id, due_at FROM push
+                SELECT topic_id, publication_id, subscription_id FROM push
                 WHERE (:anyQueue OR topic_id = :queueId OR topic_id = ANY (:queueIds))
-                  AND topic_id = wanted.topic_id AND subscription_id = wanted.subscription_id AND due_at <= wanted.now
-                ORDER BY due_at, publication_id LIMIT wanted.number FOR UPDATE SKIP LOCKED) AS next)
+                  AND topic_id = wanted.topic_id AND publication_id = wanted.publication_id
+                  AND subscription_id = wanted.subscription_id AND due_at = wanted.due_at
+                LIMIT 1 FOR UPDATE SKIP LOCKED) AS next)
             UPDATE push SET due_at = due.leased_until
-            FROM due, publication
+            FROM due
             WHERE (:anyQueue OR push.topic_id = :queueId OR push.topic_id = ANY (:queueIds))
-              AND (:anyQueue OR publication.topic_id = :queueId OR publication.topic_id = ANY (:queueIds))
               AND (:anyQueue OR due.topic_id = :queueId OR due.topic_id = ANY (:queueIds))
               AND push.topic_id = due.topic_id AND push.publication_id = due.publication_id
               AND push.subscription_id = due.subscription_id
-              AND publication.topic_id = due.topic_id AND publication.id = due.publication_id
-            RETURNING push.topic_id, push.publication_id, push.subscription_id, push.due_at, push.failures,
-                      publication.published_at, publication.expires_at, publication.tag, publication.origin,
-                      publication.attributes, publication.body, due.due_at, publication.confirmation
+            RETURNING push.topic_id, push.publication_id, push.subscription_id, push.due_at
+            """;
+
+    private static final String READ = """
+            SELECT message.* FROM unnest(:topicId::int8[], :publicationId::int8[]) AS wanted(topic_id, publication_id)
+            CROSS JOIN LATERAL (
+              SELECT id, published_at, expires_at, body, attributes, tag, origin, confirmation FROM publication
+              WHERE (:anyQueue OR topic_id = :queueId OR topic_id = ANY (:queueIds))
+                AND topic_id = wanted.topic_id AND id = wanted.publication_id
+              LIMIT 1) AS message
             """;
 
     private static final String WAITING = """
@@ -214,31 +238,49 @@ class PushRepository {
                 .list();
     }
 
-    List<Leased> lease(List<LeaseRequest> requests) {
-        return byTopic(requests, LeaseRequest::topicId)
+    List<DuePush> due(List<Search> searches) {
+        return byTopic(searches, Search::topicId)
                 .flatMap(shard -> shard
-                        .sql(jdbc, LEASE)
-                        .param("topicId", longs(shard.rows(), LeaseRequest::topicId))
-                        .param("subscriptionId", longs(shard.rows(), LeaseRequest::subscriptionId))
-                        .param("limit", ints(shard.rows(), LeaseRequest::limit))
-                        .param("now", longs(shard.rows(), LeaseRequest::now))
-                        .param("leasedUntil", longs(shard.rows(), LeaseRequest::until))
-                        .query((row, n) -> leased(row))
+                        .sql(jdbc, DUE)
+                        .param("topicId", longs(shard.rows(), Search::topicId))
+                        .param("subscriptionId", longs(shard.rows(), Search::subscriptionId))
+                        .param("limit", ints(shard.rows(), Search::limit))
+                        .param("now", longs(shard.rows(), Search::now))
+                        .query((row, n) -> new DuePush(leaseOf(row), row.getLong(4), row.getInt(5), row.getLong(6)))
                         .list()
                         .stream())
                 .toList();
     }
 
-    private static Leased leased(ResultSet row) throws SQLException {
-        Lease lease = leaseOf(row);
+    /** Gives the pushes their leases if they still have their due times, and returns those. */
+    List<DuePush> lease(List<DuePush> wanted) {
+        Set<Lease> granted = byTopic(wanted, push -> push.lease().topicId())
+                .flatMap(shard -> leases(withLeases(
+                                shard.sql(jdbc, LEASE),
+                                shard.rows().stream().map(DuePush::lease).toList())
+                        .param("dueAt", longs(shard.rows(), DuePush::dueAt))
+                        .param(
+                                "leasedUntil",
+                                longs(shard.rows(), push -> push.lease().until()))))
+                .collect(Collectors.toSet());
+        return wanted.stream().filter(push -> granted.contains(push.lease())).toList();
+    }
+
+    /** Reads the messages of pushes, each once, by ID. */
+    Map<Long, Publication> read(List<DuePush> pushes) {
+        return byTopic(publicationsOf(pushes.stream().map(DuePush::lease)), PublicationKey::topicId)
+                .flatMap(shard -> withPublications(READ, shard).query((row, n) -> publication(row)).list().stream())
+                .collect(Collectors.toMap(Publication::id, publication -> publication));
+    }
+
+    private static Publication publication(ResultSet row) throws SQLException {
         Publication.Draft draft = new Publication.Draft(
-                row.getBytes(11),
-                PackedAttributes.unpack(row.getBytes(10)),
-                row.getString(8),
-                row.getString(9),
-                row.getBoolean(13));
-        Publication publication = new Publication(lease.publicationId(), row.getLong(6), row.getLong(7), draft);
-        return new Leased(lease, publication, row.getLong(12), row.getInt(5));
+                row.getBytes(4),
+                PackedAttributes.unpack(row.getBytes(5)),
+                row.getString(6),
+                row.getString(7),
+                row.getBoolean(8));
+        return new Publication(row.getLong(1), row.getLong(2), row.getLong(3), draft);
     }
 
     /** Deletes the pushes that still have the given leases, and returns them. */
@@ -289,15 +331,17 @@ class PushRepository {
 
     /** Deletes the messages that had one of the pushes, which are gone, and have no others. Returns its argument. */
     private List<Lease> forgetPublications(List<Lease> ended) {
-        List<PublicationKey> publications = ended.stream()
-                .map(key -> new PublicationKey(key.topicId(), key.publicationId()))
-                .distinct()
-                .toList();
-        byTopic(publications, PublicationKey::topicId).forEach(shard -> {
+        byTopic(publicationsOf(ended.stream()), PublicationKey::topicId).forEach(shard -> {
             withPublications(LOCK, shard).query(row -> {});
             withPublications(FORGET, shard).update();
         });
         return ended;
+    }
+
+    private static List<PublicationKey> publicationsOf(Stream<Lease> pushes) {
+        return pushes.map(push -> new PublicationKey(push.topicId(), push.publicationId()))
+                .distinct()
+                .toList();
     }
 
     private <R> Stream<Shard<R>> byTopic(List<R> rows, ToLongFunction<R> topicId) {

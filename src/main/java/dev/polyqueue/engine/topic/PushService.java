@@ -15,7 +15,12 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Service;
 
 /**
@@ -25,6 +30,9 @@ import org.springframework.stereotype.Service;
  */
 @Service
 class PushService implements MeterBinder, AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger(PushService.class);
+    private static final long TOO_LARGE_PAUSE_MILLIS = 60_000;
 
     private final PushRepository repository;
     private final PushBatchService service;
@@ -69,9 +77,43 @@ class PushService implements MeterBinder, AutoCloseable {
         });
     }
 
-    /** Leases due pushes; for each subscription, those that have waited longest. */
-    CompletableFuture<List<Leased>> lease(List<LeaseRequest> requests) {
-        return shortTransactions.submit(() -> repository.lease(requests));
+    /** Finds due pushes without reading their messages; for each subscription, those that have waited longest. */
+    CompletableFuture<List<DuePush>> due(List<DuePush.Search> searches) {
+        return submitUnlessEmpty(searches, repository::due, List.of());
+    }
+
+    /** Stores the new leases of due pushes. Completes with those that no other server has taken meanwhile. */
+    CompletableFuture<List<DuePush>> lease(List<DuePush> pushes) {
+        return submitUnlessEmpty(pushes, repository::lease, List.of());
+    }
+
+    /** Reads the messages of pushes by ID, for which the caller has reserved memory. Deleted ones are missing. */
+    CompletableFuture<Map<Long, Publication>> read(List<DuePush> pushes) {
+        return submitUnlessEmpty(pushes, repository::read, Map.of());
+    }
+
+    /** Leases pushes and reads their messages in one transaction, see {@link #lease} and {@link #read}. */
+    CompletableFuture<Map<Lease, Publication>> leaseAndRead(List<DuePush> pushes) {
+        return submitUnlessEmpty(
+                pushes,
+                wanted -> {
+                    List<DuePush> leased = repository.lease(wanted);
+                    Map<Long, Publication> read = repository.read(leased);
+                    return leased.stream()
+                            .map(DuePush::lease)
+                            .collect(Collectors.toMap(
+                                    lease -> lease, lease -> Objects.requireNonNull(read.get(lease.publicationId()))));
+                },
+                Map.of());
+    }
+
+    /** Leaves a push whose message is too large for this server to other servers, for a minute after the given time. */
+    CompletableFuture<Boolean> postponeTooLarge(DuePush push, Topic topic, long now) {
+        log.warn(
+                "Cannot push a message of {} bytes of topic {}, which waits for a server with more memory. Raise -Xmx",
+                push.bytes(),
+                topic.key().name());
+        return postpone(push.lease(), push.failures(), now + TOO_LARGE_PAUSE_MILLIS);
     }
 
     /**
@@ -105,6 +147,12 @@ class PushService implements MeterBinder, AutoCloseable {
     /** How many messages of each topic are still to be pushed; a topic without any may be missing. */
     CompletableFuture<Map<Long, Long>> count(List<Long> topicIds) {
         return shortTransactions.submit(() -> repository.count(topicIds));
+    }
+
+    private <R, T> CompletableFuture<T> submitUnlessEmpty(List<R> rows, Function<List<R>, T> statements, T nothing) {
+        return rows.isEmpty()
+                ? CompletableFuture.completedFuture(nothing)
+                : shortTransactions.submit(() -> statements.apply(rows));
     }
 
     private JointWrite<PushChange> jointly(PushChange change, Runnable committed) {

@@ -1,7 +1,10 @@
 package dev.polyqueue.engine.topic;
 
 import dev.polyqueue.engine.queue.QueueKey;
+import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,6 +113,8 @@ public record Subscription(
             @Nullable String queue,
             @Nullable Location location) {
 
+        private static final Pattern URL_HOST = Pattern.compile("[^:/]+://(?:[^/?#]*@)?(\\[[^]]*]|[^:/?#]*)");
+
         /** A queue in the account and region of the topic, or an external endpoint if null. */
         public Endpoint(String address, @Nullable String queue) {
             this(address, queue, null);
@@ -123,6 +128,12 @@ public record Subscription(
         /** An external endpoint, reached through a {@link dev.polyqueue.engine.topic.PushSender}. */
         public static Endpoint outside(String address) {
             return new Endpoint(address, null);
+        }
+
+        /** The host of a URL in lower case, without the port; any other address as it is. */
+        String host() {
+            Matcher url = URL_HOST.matcher(address);
+            return url.lookingAt() ? url.group(1).toLowerCase(Locale.ROOT) : address;
         }
     }
 }

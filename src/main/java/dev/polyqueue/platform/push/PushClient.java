@@ -9,6 +9,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.RequestConfig;
@@ -35,6 +36,7 @@ import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.reactor.IOReactorConfig;
 import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
@@ -104,10 +106,16 @@ public class PushClient implements AutoCloseable {
     public CompletableFuture<PushResult> post(Duration defaultTimeout, Supplier<PushRequest> request) {
         Duration timeout = Objects.requireNonNullElse(settings.timeout(), defaultTimeout);
         CompletableFuture<Integer> answered = new CompletableFuture<>();
+        // A task that is still queued after the timeout must not keep the message, whose memory is then released.
+        AtomicReference<@Nullable Supplier<PushRequest>> pending = new AtomicReference<>(request);
+        var unused = answered.whenComplete((status, failure) -> pending.set(null));
         try {
             executor.execute(() -> {
+                Supplier<PushRequest> wanted = pending.getAndSet(null);
                 try {
-                    send(request.get(), answered);
+                    if (wanted != null) {
+                        send(wanted.get(), answered);
+                    }
                 } catch (UnknownHostException | RuntimeException refused) {
                     answered.completeExceptionally(refused);
                 }

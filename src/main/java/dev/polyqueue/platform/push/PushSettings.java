@@ -18,7 +18,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param timeout how long to wait for an endpoint to respond. By default as long as the real service: 15 seconds for
  *     SNS, 5 for MNS. The maximum is shorter than the lease on a push, so no other server retries it
  *     in the meantime
- * @param inFlight the maximum number of messages that one server posts concurrently
+ * @param inFlight the maximum number of messages that one server posts concurrently. One host gets at most half of
+ *     the free places, or three quarters if each push is to a different endpoint
  * @param inFlightPerEndpoint the maximum number of messages that one server posts concurrently to the same endpoint
  */
 @ConfigurationProperties(prefix = "polyqueue.push")

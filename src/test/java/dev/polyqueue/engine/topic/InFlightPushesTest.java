@@ -4,40 +4,104 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.polyqueue.engine.message.Attributes;
+import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.topic.InFlightPushes.InFlightPush;
+import dev.polyqueue.engine.topic.InFlightPushes.Room;
 import dev.polyqueue.engine.topic.Subscription.Endpoint;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class InFlightPushesTest {
 
-    private final InFlightPushes inFlight = new InFlightPushes(new PushLimits(5, 3));
+    private static final int MIB = 1 << 20;
+
+    private final MemoryBudget memory = new MemoryBudget(32 * MIB);
+    private final InFlightPushes inFlight = new InFlightPushes(PushLimits.DEFAULT, memory);
 
     @Test
     void pushesInFlightAreLimitedPerEndpoint() {
-        assertThat(inFlight.reserve("a", 2)).isEqualTo(2);
-        assertThat(inFlight.reserve("a", 2)).isEqualTo(1);
-        assertThat(inFlight.reserve("a", 2)).isZero();
-        inFlight.release("a", 2);
-        assertThat(inFlight.reserve("a", Integer.MAX_VALUE)).isEqualTo(2);
+        List<Room> rooms = fill("http://a/", 1);
+        assertThat(rooms).hasSize(16);
+
+        rooms.get(0).close();
+        rooms.get(0).close();
+        assertThat(fill("http://a/", 1)).hasSize(1);
     }
 
     @Test
-    void pushesInFlightAreLimitedPerNode() {
-        assertThat(inFlight.reserve("a", 3)).isEqualTo(3);
-        assertThat(inFlight.reserve("b", 3)).isEqualTo(2);
-        assertThat(inFlight.reserve("c", 1)).isZero();
-        inFlight.release("b", 2);
-        assertThat(inFlight.reserve("c", 3)).isEqualTo(2);
-        inFlight.release("a", 3);
-        inFlight.release("c", 2);
-        assertThat(inFlight.reserve("d", 9)).isEqualTo(3);
-        assertThat(inFlight.reserve("e", 9)).isEqualTo(2);
+    void pushesInFlightAreLimitedPerServer() {
+        assertThat(IntStream.range(0, 300)
+                        .map(i -> fill("http://host" + i, 1).size())
+                        .sum())
+                .isEqualTo(256);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"http://a/%d", "http://A:%d", "https://user%d:secret@a?x", "http://[::1]:%d/"})
+    void noHostTakesAllPlaces(String addresses) {
+        assertThat(IntStream.range(1, 300)
+                        .map(i -> fill(addresses.formatted(i), 1).size())
+                        .sum())
+                .isEqualTo(192);
+        assertThat(fill("http://b/", 1)).hasSize(16);
+    }
+
+    @Test
+    void busyEndpointsLeaveAPlaceForAnotherOnTheirHost() {
+        IntStream.range(0, 20).forEach(i -> fill("http://a/" + i, 1));
+
+        assertThat(fill("http://a/other", 1)).hasSize(1);
+    }
+
+    @Test
+    void noHostTakesAllMemory() {
+        IntStream.range(0, 20).forEach(i -> fill("http://a/" + i, MIB));
+
+        assertThat(fill("http://b/", MIB)).isNotEmpty();
+    }
+
+    @Test
+    void endpointsTakeAQuarterOfTheBudgetAndLeaveRoomForQueues() {
+        List<Room> rooms = IntStream.range(0, 20)
+                .mapToObj(i -> fill("http://host" + i, MIB))
+                .flatMap(List::stream)
+                .toList();
+        assertThat(memory.used()).isBetween(2L * MIB, 8L * MIB);
+
+        inFlight.reserve(new Endpoint("queue", "queue"), MIB).orElseThrow().close();
+        rooms.forEach(Room::close);
+        assertThat(memory.used()).isZero();
+    }
+
+    @Test
+    void theLargestMessageHasRoomInTheSmallestBudgetUnlessThatIsUsedUp() {
+        MemoryBudget smallest = new MemoryBudget(MemoryBudget.MIN_BYTES);
+        InFlightPushes pushes = new InFlightPushes(new PushLimits(1, 1), smallest);
+        Reservation others = smallest.reserve(MemoryBudget.MIN_BYTES);
+        assertThat(pushes.reserve(Endpoint.outside("a"), smallest.maxForBackground()))
+                .isEmpty();
+
+        others.close();
+        assertThat(pushes.reserve(Endpoint.outside("a"), smallest.maxForBackground()))
+                .isPresent();
+    }
+
+    private List<Room> fill(String address, long bytes) {
+        return Stream.generate(() -> inFlight.reserve(Endpoint.outside(address), bytes))
+                .takeWhile(Optional::isPresent)
+                .map(Optional::orElseThrow)
+                .toList();
     }
 
     @Test
@@ -59,7 +123,7 @@ class InFlightPushesTest {
         assertThatThrownBy(() -> new PushLimits(1, 0)).isInstanceOf(IllegalArgumentException.class);
     }
 
-    private static InFlightPush push(long until) {
+    private InFlightPush push(long until) {
         Subscription subscription = new Subscription(
                 7, "s", Endpoint.outside("a"), "PLAIN", new Subscription.Definition(RetrySchedule.BACKOFF, null), 0, 0);
         Topic topic = new Topic(
@@ -71,6 +135,9 @@ class InFlightPushesTest {
                 0);
         Publication publication =
                 new Publication(5, 0, 1, new Publication.Draft(new byte[0], Attributes.NONE, null, ""));
-        return new InFlightPush(new Push(topic, subscription, publication, 0), new Lease(3, 5, 7, until));
+        return new InFlightPush(
+                new Push(topic, subscription, publication, 0),
+                new Lease(3, 5, 7, until),
+                inFlight.reserve(subscription.endpoint(), 0).orElseThrow());
     }
 }

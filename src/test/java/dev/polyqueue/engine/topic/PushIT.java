@@ -50,7 +50,7 @@ class PushIT {
                 TestPostgres.newDatabase(),
                 "polyqueue.memory-budget=8MB",
                 "polyqueue.database.writers=2",
-                "polyqueue.push.in-flight=6",
+                "polyqueue.push.in-flight=8",
                 "polyqueue.push.in-flight-per-endpoint=4");
         engine = new TopicFixture(server);
     }
@@ -194,6 +194,30 @@ class PushIT {
         await().until(() -> PUSH_SENDER.outcomes(TestPushSender.ENVELOPED).size() == 20);
         assertThat(PUSH_SENDER.outcomes(TestPushSender.ENVELOPED)).containsOnly(Outcome.DELIVERED);
         assertThat(writers(topic, enveloped)).hasSize(20);
+    }
+
+    @Test
+    void aStoredMessageThatIsTooLargeForThisServerWaitsAndBlocksNoOther() {
+        PUSH_SENDER.answer("oversized", true);
+        Topic topic = engine.createFor("oversized", RetrySchedule.BACKOFF);
+        engine.clock.freeze();
+        long now = engine.clock.now();
+        for (String body : List.of("x".repeat(3 << 20), "small")) {
+            Publication publication =
+                    new Publication(server.bean(UniqueIds.class).next(), now, now + 600_000, draft(body));
+            Lease due = new Lease(
+                    topic.id(), publication.id(), topic.subscriptions().get(0).id(), now);
+            TopicFixture.store(server.bean(PushService.class), publication, due);
+        }
+
+        await().until(() -> engine.stored(topic).equals(List.of(new StoredPush(now + 60_000, 0))));
+        TopicFixture.get(server.bean(Dispatcher.class).fastForward(TopicFixture.ACCOUNT, now + 90_000, Runnable::run));
+
+        assertThat(engine.stored(topic)).hasSize(1);
+        assertThat(PUSH_SENDER.tries("oversized"))
+                .extracting(TestPushSender::body)
+                .containsExactly("small");
+        engine.topics.delete(topic.key());
     }
 
     @Test

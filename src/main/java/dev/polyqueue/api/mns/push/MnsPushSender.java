@@ -36,6 +36,9 @@ class MnsPushSender implements PushSender {
 
     private static final Logger log = LoggerFactory.getLogger(MnsPushSender.class);
     private static final int MAX_KEPT_RETRIES = 100;
+    /** Kept requests are outside the memory budget. */
+    private static final int MAX_KEPT_BYTES = 4 << 10;
+
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /** A retry in some second. */
@@ -109,7 +112,7 @@ class MnsPushSender implements PushSender {
      */
     private PushRequest request(Push push) {
         long now = clock.millis();
-        if (push.failures() == 0) {
+        if (push.failures() == 0 || push.publication().draft().body().length > MAX_KEPT_BYTES) {
             return MnsPushRequests.of(push, keys.key(), now);
         }
         Retry retry = new Retry(push.publication().id(), push.subscription(), TimeUnit.MILLISECONDS.toSeconds(now));
