@@ -59,7 +59,7 @@ final class Client {
                 sends.add(new Send(
                         exchange.request,
                         queue,
-                        message.body(),
+                        message.name(),
                         sent.outcome(),
                         i,
                         message.messageGroup(),
@@ -79,7 +79,7 @@ final class Client {
         for (Received message : exchange.results) {
             Delivery delivery = new Delivery(
                     exchange.request,
-                    message.body(),
+                    Padding.remove(message.body()),
                     receipts.size(),
                     message.receiveCount(),
                     timeout,

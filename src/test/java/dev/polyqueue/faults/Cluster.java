@@ -11,10 +11,19 @@ import java.util.Map;
 /** Server processes on a new database. Each reaches it through proxies of its own. */
 final class Cluster implements AutoCloseable {
 
-    /** Short enough for faults to outlast them. {@code -Dfaults.defaultTimeouts} is for jars that lack these settings. */
-    private static final Map<String, String> TIMEOUTS = Boolean.getBoolean("faults.defaultTimeouts")
+    /**
+     * Timeouts that faults outlast, and the smallest memory budget. {@code -Dfaults.defaultTimeouts} is for jars that lack
+     * these settings.
+     */
+    private static final Map<String, String> SETTINGS = Boolean.getBoolean("faults.defaultTimeouts")
             ? Map.of()
-            : Map.of("POLYQUEUE_DATABASE_TIMEOUT", "4s", "POLYQUEUE_DATABASE_IDLE_TRANSACTION_TIMEOUT", "3s");
+            : Map.of(
+                    "POLYQUEUE_DATABASE_TIMEOUT",
+                    "4s",
+                    "POLYQUEUE_DATABASE_IDLE_TRANSACTION_TIMEOUT",
+                    "3s",
+                    "POLYQUEUE_MEMORY_BUDGET",
+                    "8MB");
 
     private final Storage storage;
     private final List<Node> nodes = new ArrayList<>();
@@ -28,13 +37,15 @@ final class Cluster implements AutoCloseable {
         TestDatabase database = storage.database();
         TcpProxy toDatabase = TcpProxy.to(database);
         List<TcpProxy> network = new ArrayList<>(List.of(toDatabase));
-        Map<String, String> environment = new HashMap<>(TIMEOUTS);
+        Map<String, String> environment = new HashMap<>(SETTINGS);
         storage.nextNode().map(TcpProxy::to).ifPresent(toNode -> {
             network.add(toNode);
             environment.put("POLYQUEUE_DATABASE_NODES", "127.0.0.1:" + toNode.port());
         });
         Node node = new Node(
-                nodes.size() + 1, ServerProcess.launch(toDatabase.route(database), environment), List.copyOf(network));
+                nodes.size() + 1,
+                ServerProcess.launch(toDatabase.route(database), environment, "-Xmx256m"),
+                List.copyOf(network));
         nodes.add(node);
         node.process().awaitReady();
         return node;

@@ -46,6 +46,7 @@ final class FaultRuns {
             System.out.println(summary);
         }
         assertThat(summary.actionsThatNeverSucceeded()).isEmpty();
+        assertThat(summary.heavyQueuesWithoutLargeMessages()).isEmpty();
         if (!LONG_RUN.isZero()) {
             assertThat(summary.faultsThatHitNothing())
                     .as("faults that hit no request")
@@ -65,7 +66,7 @@ final class FaultRuns {
             Nemesis nemesis = new Nemesis(cluster, workload, history);
             nemesis.run(schedule);
             workload.drain(nemesis.running());
-            violations = new Checker(history, workload.queues()).violations();
+            violations = workload.violations();
             assertThat(violations.stream().limit(VIOLATIONS_SHOWN))
                     .as("the first of %d violations with seed %d, see %s", violations.size(), schedule.seed(), evidence)
                     .isEmpty();

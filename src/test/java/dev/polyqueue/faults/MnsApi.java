@@ -46,6 +46,21 @@ record MnsApi(Queue queue, @Nullable Topic topic) implements QueueApi {
         return topic.queues().stream().map(queue -> new MnsApi(queue, topic)).toList();
     }
 
+    /** Creates a queue whose messages move to this one when their first visibility timeout ends. */
+    MnsApi createSource(Http http) throws IOException {
+        Queue source = new Queue("to-" + queue.name(), queue.type());
+        String policy =
+                "{\"Enabled\":true,\"DeadLetterTargetQueue\":\"%s\",\"MaxReceiveCount\":1}".formatted(queue.name());
+        http.send(http.request("GET", "/")
+                        .setHeader("x-acs-version", "2022-01-19")
+                        .setHeader("x-acs-action", "CreateQueue")
+                        .addParameter("QueueName", source.name())
+                        .addParameter("VisibilityTimeout", "1")
+                        .addParameter("DlqPolicy", policy))
+                .success();
+        return new MnsApi(source, null);
+    }
+
     @Override
     public List<Queue> recipients(Message message) {
         return topic == null ? List.of(queue) : topic.queues();

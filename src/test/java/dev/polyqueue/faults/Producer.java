@@ -11,11 +11,13 @@ final class Producer implements Runnable {
 
     private static final int MAX_BATCH = 4;
     private static final int MESSAGE_GROUPS = 20;
+    private static final int LARGE_ONE_IN = 4;
 
     private final Client client;
     private final AtomicLong numbers;
     private final Random random;
     private List<Message> failed = List.of();
+    private int sends;
 
     /** @param numbers shared by all producers of the queue */
     Producer(Client client, AtomicLong numbers, Random random) {
@@ -31,13 +33,18 @@ final class Producer implements Runnable {
             failed = List.of();
             return;
         }
-        boolean fifo = client.api().queue().type() == QueueType.SQS_FIFO;
+        Queue queue = client.api().queue();
+        boolean fifo = queue.type() == QueueType.SQS_FIFO;
         int firstMessageGroup = random.nextInt(MESSAGE_GROUPS);
         List<Message> messages = new ArrayList<>();
-        for (int left = client.api().sendsBatches() ? random.nextInt(MAX_BATCH) : 0; left >= 0; left--) {
+        int count = client.api().sendsBatches() ? 1 + random.nextInt(MAX_BATCH) : 1;
+        boolean large = queue.heavy() && sends++ % LARGE_ONE_IN == 0;
+        int bytes = queue.largeBytes() / count;
+        for (int i = 0; i < count; i++) {
             long number = numbers.incrementAndGet();
             String messageGroup = fifo ? "message-group-" + (firstMessageGroup + random.nextInt(2)) : null;
-            messages.add(new Message("message-" + number, number, messageGroup));
+            messages.add(
+                    new Message(large ? Padding.largeName(number, bytes) : "message-" + number, number, messageGroup));
         }
         if (!client.send(messages) && fifo) {
             failed = messages;

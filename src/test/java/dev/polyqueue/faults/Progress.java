@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Defines progress: each server has acknowledged a send, delivered a message and acknowledged a deletion on each queue. */
+/** Defines progress: each server has acknowledged a send, delivered a message and acknowledged a deletion on each queue that is not {@link Queue#heavy}. */
 final class Progress {
 
     private static final List<Action> ACTIONS = List.of(Action.SEND, Action.RECEIVE, Action.DELETE);
@@ -26,7 +26,7 @@ final class Progress {
                 .collect(Collectors.toSet());
         List<String> missing = new ArrayList<>();
         for (int server : servers) {
-            for (Queue queue : queues) {
+            for (Queue queue : queues.stream().filter(each -> !each.heavy()).toList()) {
                 ACTIONS.stream()
                         .filter(action -> !successes.contains(new Success(server, queue, action)))
                         .forEach(action -> missing.add(action + " on " + queue + " by server " + server));

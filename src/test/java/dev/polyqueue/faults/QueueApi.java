@@ -16,7 +16,12 @@ interface QueueApi {
      * @param number unique in its queue
      * @param messageGroup on FIFO queues, else null
      */
-    record Message(String body, long number, @Nullable String messageGroup) {}
+    record Message(String name, long number, @Nullable String messageGroup) {
+
+        String body() {
+            return Padding.add(name);
+        }
+    }
 
     record Sent(Outcome outcome, @Nullable BigInteger sequenceNumber) {}
 

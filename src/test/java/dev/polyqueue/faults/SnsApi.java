@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.apache.hc.core5.http.io.support.ClassicRequestBuilder;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -22,6 +22,10 @@ import tools.jackson.databind.json.JsonMapper;
  */
 record SnsApi(SqsApi subscribed, String topicArn, List<Queue> recipients, boolean raw) implements QueueApi {
 
+    private static final int FAN_OUT = 10;
+    private static final String RAW = "RawMessageDelivery";
+    private static final String RETRIES =
+            "{\"healthyRetryPolicy\":{\"minDelayTarget\":1,\"maxDelayTarget\":1,\"numRetries\":%d}}";
     private static final Pattern TOPIC_ARN = Pattern.compile("<TopicArn>([^<]+)");
     private static final Pattern RESULT = Pattern.compile("<MessageId>[^<]+</MessageId>(?:<SequenceNumber>(\\d+))?");
 
@@ -31,39 +35,83 @@ record SnsApi(SqsApi subscribed, String topicArn, List<Queue> recipients, boolea
      */
     static List<SnsApi> create(Http http, QueueType type) throws IOException {
         String suffix = type == QueueType.SQS_FIFO ? ".fifo" : "";
-        Matcher arn = TOPIC_ARN.matcher(call(
-                http,
-                "CreateTopic",
-                Map.of(
-                        "Name",
-                        "topic" + suffix,
-                        "Attributes.entry.1.key",
-                        "FifoTopic",
-                        "Attributes.entry.1.value",
-                        Boolean.toString(type == QueueType.SQS_FIFO))));
-        String topicArn = arn.results().findFirst().orElseThrow().group(1);
-        String queueArns = topicArn.substring(0, topicArn.lastIndexOf(':') + 1).replace(":sns:", ":sqs:");
+        String topicArn =
+                createTopic(http, "topic" + suffix, "FifoTopic", Boolean.toString(type == QueueType.SQS_FIFO));
         List<Queue> queues = List.of(new Queue("sns-a" + suffix, type), new Queue("sns-b" + suffix, type));
+        return List.of(
+                subscribeQueue(http, topicArn, queues.get(0), queues, type != QueueType.SQS_FIFO),
+                subscribeQueue(http, topicArn, queues.get(1), queues, true));
+    }
+
+    /** Creates a topic with so many queues that the envelopes of a large publish exceed a server's memory budget. */
+    static List<SnsApi> createFanOut(Http http) throws IOException {
+        String topicArn = createTopic(http, "fan-out", "MaximumMessageSize", Integer.toString(1 << 20));
+        List<Queue> queues = IntStream.range(0, FAN_OUT)
+                .mapToObj(i -> new Queue("fan-out-" + i, QueueType.SQS_STANDARD, Queue.LARGEST_SEND))
+                .toList();
         List<SnsApi> apis = new ArrayList<>();
         for (Queue queue : queues) {
-            boolean raw = type != QueueType.SQS_FIFO || !apis.isEmpty();
-            apis.add(new SnsApi(SqsApi.create(http, queue), topicArn, queues, raw));
-            call(
-                    http,
-                    "Subscribe",
-                    Map.of(
-                            "TopicArn",
-                            topicArn,
-                            "Protocol",
-                            "sqs",
-                            "Endpoint",
-                            queueArns + queue.name(),
-                            "Attributes.entry.1.key",
-                            "RawMessageDelivery",
-                            "Attributes.entry.1.value",
-                            Boolean.toString(raw)));
+            apis.add(subscribeQueue(http, topicArn, queue, queues, false));
         }
         return apis;
+    }
+
+    /**
+     * Creates a topic with both endpoints of {@link PushEndpoints}. The queue is the dead-letter queue of the one that
+     * always fails, so it must get every message, after two retries.
+     */
+    static SnsApi createRetried(Http http, PushEndpoints endpoints) throws IOException {
+        String topicArn = createTopic(http, "retried", "FifoTopic", "false");
+        SqsApi deadLetters = SqsApi.create(http, PushEndpoints.DEAD_LETTERS);
+        String redrive = "{\"deadLetterTargetArn\":\"%s\"}".formatted(deadLetters.arn(http));
+        subscribe(
+                http,
+                topicArn,
+                "http",
+                endpoints.failingUrl(),
+                Map.of(RAW, "true", "DeliveryPolicy", RETRIES.formatted(2), "RedrivePolicy", redrive));
+        subscribe(
+                http,
+                topicArn,
+                "http",
+                endpoints.flakyUrl(),
+                Map.of(RAW, "true", "DeliveryPolicy", RETRIES.formatted(100)));
+        for (String token : endpoints.awaitTokens()) {
+            call(http, "ConfirmSubscription", Map.of("TopicArn", topicArn, "Token", token));
+        }
+        return new SnsApi(deadLetters, topicArn, List.of(deadLetters.queue()), true);
+    }
+
+    private static String createTopic(Http http, String name, String attribute, String value) throws IOException {
+        String response = call(http, "CreateTopic", withAttributes(Map.of("Name", name), Map.of(attribute, value)));
+        return TOPIC_ARN.matcher(response).results().findFirst().orElseThrow().group(1);
+    }
+
+    private static SnsApi subscribeQueue(Http http, String topicArn, Queue queue, List<Queue> all, boolean raw)
+            throws IOException {
+        SqsApi subscribed = SqsApi.create(http, queue);
+        subscribe(http, topicArn, "sqs", subscribed.arn(http), Map.of(RAW, Boolean.toString(raw)));
+        return new SnsApi(subscribed, topicArn, all, raw);
+    }
+
+    private static void subscribe(
+            Http http, String topicArn, String protocol, String endpoint, Map<String, String> attributes)
+            throws IOException {
+        call(
+                http,
+                "Subscribe",
+                withAttributes(Map.of("TopicArn", topicArn, "Protocol", protocol, "Endpoint", endpoint), attributes));
+    }
+
+    private static Map<String, String> withAttributes(Map<String, String> parameters, Map<String, String> attributes) {
+        Map<String, String> form = new HashMap<>(parameters);
+        int number = 1;
+        for (Map.Entry<String, String> attribute : attributes.entrySet()) {
+            String entry = "Attributes.entry." + number++;
+            form.put(entry + ".key", attribute.getKey());
+            form.put(entry + ".value", attribute.getValue());
+        }
+        return form;
     }
 
     @Override
@@ -89,7 +137,7 @@ record SnsApi(SqsApi subscribed, String topicArn, List<Queue> recipients, boolea
             form.put(prefix + "Message", message.body());
             if (message.messageGroup() != null) {
                 form.put(prefix + "MessageGroupId", message.messageGroup());
-                form.put(prefix + "MessageDeduplicationId", message.body());
+                form.put(prefix + "MessageDeduplicationId", message.name());
             }
         }
         return RESULT.matcher(call(http, batch ? "PublishBatch" : "Publish", form))

@@ -29,10 +29,35 @@ record SqsApi(Queue queue, String path) implements QueueApi {
     private static final String REFUSAL = "InvalidParameterValueException";
 
     static SqsApi create(Http http, Queue queue) throws IOException {
-        ObjectNode request = JSON.createObjectNode().put("QueueName", queue.name());
+        return create(http, queue, JSON.createObjectNode());
+    }
+
+    /** Creates a queue whose messages move to this one after their first receive. */
+    SqsApi createSource(Http http) throws IOException {
+        String policy = JSON.createObjectNode()
+                .put("deadLetterTargetArn", arn(http))
+                .put("maxReceiveCount", 1)
+                .toString();
+        return create(
+                http,
+                new Queue("to-" + queue.name(), queue.type()),
+                JSON.createObjectNode().put("RedrivePolicy", policy));
+    }
+
+    String arn(Http http) throws IOException {
+        ObjectNode request = request(http);
+        request.putArray("AttributeNames").add("QueueArn");
+        return read(call(http, "GetQueueAttributes", request))
+                .at("/Attributes/QueueArn")
+                .asString();
+    }
+
+    private static SqsApi create(Http http, Queue queue, ObjectNode attributes) throws IOException {
         if (queue.type() == QueueType.SQS_FIFO) {
-            request.putObject("Attributes").put("FifoQueue", "true");
+            attributes.put("FifoQueue", "true");
         }
+        ObjectNode request = JSON.createObjectNode().put("QueueName", queue.name());
+        request.set("Attributes", attributes);
         String url = read(call(http, "CreateQueue", request)).get("QueueUrl").asString();
         return new SqsApi(queue, URI.create(url).getPath());
     }
@@ -104,7 +129,7 @@ record SqsApi(Queue queue, String path) implements QueueApi {
 
     private static ObjectNode write(Message message, ObjectNode target) {
         if (message.messageGroup() != null) {
-            target.put("MessageGroupId", message.messageGroup()).put("MessageDeduplicationId", message.body());
+            target.put("MessageGroupId", message.messageGroup()).put("MessageDeduplicationId", message.name());
         } else if (message.number() % 2 == 0) { // a fair queue, with messages of two groups and without any
             target.put("MessageGroupId", message.number() % 8 == 0 ? "small" : "large");
         }

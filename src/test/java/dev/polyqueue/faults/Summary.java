@@ -27,6 +27,7 @@ final class Summary {
 
     private final List<Long> seeds = new ArrayList<>();
     private final Map<String, Map<Action, Traffic>> traffic = new TreeMap<>();
+    private final Map<String, Long> largeDeliveriesByHeavyQueue = new TreeMap<>();
     private final Map<Fault, Impact> impacts = new EnumMap<>(Fault.class);
     private final Map<String, Long> errors = new TreeMap<>();
     private final Map<Rule, Long> violations = new EnumMap<>(Rule.class);
@@ -41,6 +42,9 @@ final class Summary {
         for (Request request : requests) {
             Traffic counts = traffic(request.queue(), request.action());
             counts.requests++;
+            if (request.queue().heavy()) {
+                largeDeliveriesByHeavyQueue.putIfAbsent(request.queue().name(), 0L);
+            }
             if (request.failed()) {
                 counts.failed++;
                 errors.merge(request.error(), 1L, Long::sum);
@@ -48,6 +52,9 @@ final class Summary {
         }
         for (Operation operation : history.operations()) {
             traffic(operation.queue(), operation.request().action()).messages.merge(operation.outcome(), 1L, Long::sum);
+            if (operation instanceof Operation.Delivery && Padding.isLarge(operation.message())) {
+                largeDeliveriesByHeavyQueue.merge(operation.queue().name(), 1L, Long::sum);
+            }
         }
         for (Injection injection : history.injections()) {
             Impact impact = impacts.get(injection.fault());
@@ -68,9 +75,16 @@ final class Summary {
                 .toList();
     }
 
-    /** The actions that were never acknowledged on a queue, so that the rules about them had nothing to check. */
+    List<String> heavyQueuesWithoutLargeMessages() {
+        return largeDeliveriesByHeavyQueue.keySet().stream()
+                .filter(queue -> largeDeliveriesByHeavyQueue.get(queue) == 0)
+                .toList();
+    }
+
+    /** The actions that were never acknowledged on a queue that is not heavy, so that the rules about them had nothing to check. */
     List<String> actionsThatNeverSucceeded() {
         return traffic.keySet().stream()
+                .filter(queue -> !largeDeliveriesByHeavyQueue.containsKey(queue))
                 .flatMap(queue -> Arrays.stream(Action.values())
                         .filter(action -> !traffic.get(queue)
                                 .getOrDefault(action, new Traffic())
@@ -98,6 +112,7 @@ final class Summary {
         text.append(faultRow.formatted("fault", "times", "requests hit", "of them failed", "longest until progress"));
         impacts.forEach((fault, impact) -> text.append(faultRow.formatted(
                 fault, impact.times, impact.hit, impact.failed, impact.longestRecovery / 1_000_000 + " ms")));
+        text.append("  deliveries of large messages: %s%n".formatted(largeDeliveriesByHeavyQueue));
         return text.append(
                         "  errors: %s%n  violations: %s".formatted(errors, violations.isEmpty() ? "none" : violations))
                 .toString();

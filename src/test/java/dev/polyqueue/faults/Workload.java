@@ -27,6 +27,8 @@ final class Workload implements AutoCloseable {
 
     private static final int CONSUMERS = 2;
     private static final int MAX_PAUSE_MILLIS = 120;
+    private static final int MAX_HEAVY_SEND_PAUSE_MILLIS = 4_000;
+    private static final int MAX_HEAVY_RECEIVE_PAUSE_MILLIS = 1_000;
     private static final Duration PATIENT = Duration.ofMinutes(1);
 
     /** Shorter than many faults, so that some requests take effect after their clients have hung up. */
@@ -43,6 +45,7 @@ final class Workload implements AutoCloseable {
     private final Map<Node, CountDownLatch> stops = new HashMap<>();
     private final AtomicLong messageNumbers = new AtomicLong();
     private final Map<Queue, Agenda> agendas = new HashMap<>();
+    private final PushEndpoints endpoints = new PushEndpoints();
     private final List<QueueApi> producedTo;
     private final List<QueueApi> consumedFrom;
 
@@ -59,11 +62,32 @@ final class Workload implements AutoCloseable {
         List<MnsApi> subscribed = MnsApi.create(http, new MnsApi.Topic("topic", queues));
         List<SnsApi> sns = SnsApi.create(http, QueueType.SQS_STANDARD);
         List<SnsApi> snsFifo = SnsApi.create(http, QueueType.SQS_FIFO);
-        producedTo = List.of(standard, fifo, oci.get(0), mns, subscribed.get(0), sns.get(0), snsFifo.get(0));
-        consumedFrom = Stream.of(List.of(standard, fifo, mns), oci, subscribed, sns, snsFifo)
-                .<QueueApi>flatMap(List::stream)
+        List<List<? extends QueueApi>> destinations =
+                new ArrayList<>(List.of(oci, subscribed, sns, snsFifo, SnsApi.createFanOut(http)));
+        Stream.concat(Stream.of(standard, fifo, mns), deadLetterQueues(http).stream())
+                .forEach(api -> destinations.add(List.of(api)));
+        producedTo = destinations.stream()
+                .<QueueApi>map(recipients -> recipients.get(0))
                 .toList();
+        consumedFrom = destinations.stream().<QueueApi>flatMap(List::stream).toList();
         use(first);
+    }
+
+    private List<QueueApi> deadLetterQueues(Http http) throws IOException {
+        SqsApi standard = SqsApi.create(http, new Queue("sqs-dead", QueueType.SQS_STANDARD, Queue.LARGEST_SEND));
+        SqsApi fifo = SqsApi.create(http, new Queue("sqs-dead.fifo", QueueType.SQS_FIFO, Queue.LARGEST_SEND));
+        MnsApi mns = MnsApi.create(http, new Queue("mns-dead", QueueType.MNS, 60_000));
+        return List.of(
+                new DeadLetterApi(standard.createSource(http), standard),
+                new DeadLetterApi(fifo.createSource(http), fifo),
+                new DeadLetterApi(mns.createSource(http), mns),
+                SnsApi.createRetried(http, endpoints));
+    }
+
+    /** The violations of all rules. Call it after {@link #drain}. */
+    List<Violation> violations() {
+        return Stream.concat(endpoints.lost(history).stream(), new Checker(history, queues()).violations().stream())
+                .toList();
     }
 
     List<Queue> queues() {
@@ -74,13 +98,22 @@ final class Workload implements AutoCloseable {
         stops.put(node, new CountDownLatch(1));
         for (QueueApi api : producedTo) {
             Random random = new Random(seeds.nextLong());
-            repeat(new Producer(client(api, node, random), messageNumbers, random), node, random);
+            repeat(
+                    new Producer(client(api, node, random), messageNumbers, random),
+                    node,
+                    random,
+                    api.queue().heavy() ? MAX_HEAVY_SEND_PAUSE_MILLIS : MAX_PAUSE_MILLIS);
         }
         for (QueueApi api : consumedFrom) {
             Agenda agenda = agendas.computeIfAbsent(api.queue(), queue -> new Agenda(history));
-            for (int i = 0; i < CONSUMERS; i++) {
+            boolean heavy = api.queue().heavy();
+            for (int i = 0; i < (heavy ? 1 : CONSUMERS); i++) {
                 Random random = new Random(seeds.nextLong());
-                repeat(new Consumer(client(api, node, random), agenda, random), node, random);
+                repeat(
+                        new Consumer(client(api, node, random), agenda, random),
+                        node,
+                        random,
+                        heavy ? MAX_HEAVY_RECEIVE_PAUSE_MILLIS : MAX_PAUSE_MILLIS);
             }
         }
     }
@@ -105,7 +138,9 @@ final class Workload implements AutoCloseable {
                 boolean last = history.now() > timeoutsOver;
                 long deadline = history.now() + MAX_DRAIN.toNanos();
                 clients.forEach(client -> empty(client, deadline));
-                return last && new Checker(history, queues()).lost().isEmpty();
+                return last
+                        && endpoints.lost(history).isEmpty()
+                        && new Checker(history, queues()).lost().isEmpty();
             });
         } catch (ConditionTimeoutException lost) {
             // the checker says which
@@ -117,6 +152,7 @@ final class Workload implements AutoCloseable {
         stops.values().forEach(CountDownLatch::countDown);
         httpClient.close(); // ends the requests to a server that is still paused
         threads.shutdownNow();
+        endpoints.close();
     }
 
     private void empty(Client client, long deadline) {
@@ -133,12 +169,12 @@ final class Workload implements AutoCloseable {
         CompletableFuture.allOf(workers.toArray(CompletableFuture[]::new)).join();
     }
 
-    private void repeat(Runnable worker, Node node, Random random) {
+    private void repeat(Runnable worker, Node node, Random random, int maxPauseMillis) {
         CountDownLatch stop = stops.get(node);
         workers.add(CompletableFuture.runAsync(
                 () -> {
                     try {
-                        while (!stop.await(random.nextInt(MAX_PAUSE_MILLIS), TimeUnit.MILLISECONDS)) {
+                        while (!stop.await(random.nextInt(maxPauseMillis), TimeUnit.MILLISECONDS)) {
                             worker.run();
                         }
                     } catch (InterruptedException closed) {

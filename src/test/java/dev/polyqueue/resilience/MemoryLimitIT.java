@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.platform.web.JsonBody;
+import dev.polyqueue.api.mns.conformance.Receiver;
 import dev.polyqueue.testing.DataDirectory;
 import dev.polyqueue.testing.LongRun;
 import dev.polyqueue.testing.ServerProcess;
@@ -28,9 +29,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
@@ -40,10 +43,12 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.services.sns.SnsClient;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
 import software.amazon.awssdk.services.sqs.model.SqsException;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A server with 256 MB of heap and messages of the largest size. The test tools are on, because their history takes memory too. */
 @Order(1)
@@ -64,6 +69,7 @@ class MemoryLimitIT {
     private static TestDatabase database;
     private static ServerProcess server;
     private static SqsClient sqs;
+    private static SnsClient sns;
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<RawConnection> connections = new ArrayList<>();
@@ -73,11 +79,13 @@ class MemoryLimitIT {
         database = TestPostgres.newDatabase();
         server = ServerProcess.start(database, Map.of("POLYQUEUE_TEST_TOOLS", "true"), "-Xmx256m");
         sqs = Clients.sqs(server.url());
+        sns = Clients.sns(server.url());
     }
 
     @AfterAll
     static void stop() {
         sqs.close();
+        sns.close();
         server.close();
     }
 
@@ -174,6 +182,85 @@ class MemoryLimitIT {
                 }
             }
         }
+    }
+
+    @Test
+    void aLargePublishReachesTwoHundredQueues() {
+        String topic = createTopic("fan-out", Map.of("MaximumMessageSize", "" + MIB));
+        List<String> queueUrls = IntStream.range(0, 200)
+                .mapToObj(i -> Clients.createQueue(sqs, "fan-out-" + i))
+                .toList();
+        for (int i = 0; i < queueUrls.size(); i++) {
+            String queueArn = topic.replace(":sns:", ":sqs:") + "-" + i;
+            sns.subscribe(subscribe -> subscribe.topicArn(topic).protocol("sqs").endpoint(queueArn));
+        }
+
+        publish(topic, "x".repeat(1_000_000));
+
+        for (String queueUrl : queueUrls) {
+            await().atMost(MAX_WAIT)
+                    .pollDelay(Duration.ZERO)
+                    .failFast(() -> assertThat(server.output()).doesNotContain("OutOfMemoryError"))
+                    .until(() -> Clients.messagesIn(sqs, queueUrl) == 1);
+        }
+        assertThat(receive(queueUrls.get(199)))
+                .singleElement()
+                .satisfies(message -> assertThat(message.body()).hasSizeGreaterThan(1_000_000));
+    }
+
+    /** With small messages they could take all places, and with large ones all memory. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 250_000})
+    void twentyEndpointsThatHangOnOneHostDelayNoOther(int messageBytes) {
+        String stuck = createTopic("stuck-" + messageBytes, Map.of());
+        String other = createTopic("other-" + messageBytes, Map.of());
+        try (Receiver hanging = new Receiver();
+                Receiver working = new Receiver()) {
+            subscribe(
+                    stuck,
+                    hanging,
+                    IntStream.range(0, 20)
+                            .mapToObj(i -> hanging.url() + "/" + i)
+                            .toList());
+            subscribe(other, working, List.of(working.url()));
+            hanging.answering(post -> {
+                new CountDownLatch(1).await();
+                return 204;
+            });
+            for (int i = 0; i < 16; i++) {
+                publish(stuck, "x".repeat(messageBytes));
+            }
+            await().until(() -> !hanging.posts().isEmpty());
+
+            publish(other, "x".repeat(messageBytes));
+
+            await().until(() -> !working.posts().isEmpty());
+            assertThat(hanging.posts().size()).as("of 256 places").isLessThanOrEqualTo(192);
+            assertThat(usedBytes()).isPositive();
+            sns.deleteTopic(delete -> delete.topicArn(stuck));
+        }
+    }
+
+    private static String createTopic(String name, Map<String, String> attributes) {
+        return sns.createTopic(create -> create.name(name).attributes(attributes))
+                .topicArn();
+    }
+
+    private static void publish(String topic, String message) {
+        sns.publish(publish -> publish.topicArn(topic).message(message));
+    }
+
+    /** Subscribes URLs of a receiver, and confirms them. */
+    private static void subscribe(String topic, Receiver receiver, List<String> urls) {
+        urls.forEach(url -> sns.subscribe(
+                subscribe -> subscribe.topicArn(topic).protocol("http").endpoint(url)));
+        await().until(() -> receiver.posts().size() == urls.size());
+        for (String confirmation : receiver.bodies()) {
+            String token =
+                    JsonMapper.shared().readTree(confirmation).get("Token").stringValue();
+            sns.confirmSubscription(confirm -> confirm.topicArn(topic).token(token));
+        }
+        receiver.posts().clear();
     }
 
     @Test

@@ -104,6 +104,7 @@ record QueueDetails(
                                 case ORIGIN_UNKNOWN ->
                                     "Messages that were never dead-lettered have no queue to return to";
                                 case SOURCE_MISSING -> "The queue was deleted";
+                                case TOO_LARGE -> "Some messages are too large for the memory of this server";
                             });
         }
     }

@@ -27,9 +27,6 @@ import org.springframework.stereotype.Component;
 @Component
 class BulkActions {
 
-    /** Redriven messages pass through this server's memory. */
-    private static final long MAX_BYTES = 4 << 20;
-
     private final SelectedMessageRepository selected;
     private final MessageGroupRepository messageGroups;
     private final MessageTransfer transfer;
@@ -107,14 +104,14 @@ class BulkActions {
         int withoutSource = 0;
         long bytes = 0;
         for (MoveCandidate message : transfer.seen(queue, messages, now)) {
-            if (destinations.find(message.source()).isPresent()) {
+            if (destinations.find(message.source()).isEmpty()) {
+                withoutSource++;
+            } else if (!transfer.isTooLarge(message)) {
                 movable.add(message);
                 bytes += message.bytes();
-            } else {
-                withoutSource++;
             }
         }
-        if (bytes > MAX_BYTES && messages.size() > 1) {
+        if (bytes > transfer.maxStepBytes() && messages.size() > 1) {
             return redrive(queue, messages.subList(0, messages.size() / 2), destinations, now);
         }
         movable.sort(Comparator.comparingLong(message -> message.key().id()));

@@ -4,7 +4,8 @@ package dev.polyqueue.engine.bulk;
  * What became of selected messages.
  *
  * @param done how many were deleted, released or redriven
- * @param changed how many were left alone, because since their selection they were received, released, deleted or moved
+ * @param changed how many were left alone, because since their selection they were received, released, deleted or
+ *     moved, or because they are too large for this server to redrive
  * @param withoutSource how many dead letters were left alone, because there is no queue to return them to
  */
 public record BulkResult(long done, long changed, long withoutSource) {

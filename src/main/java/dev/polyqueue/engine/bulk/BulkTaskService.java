@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.bulk;
 
+import dev.polyqueue.engine.EngineException.Overloaded;
 import dev.polyqueue.engine.EngineException.QueueChanged;
 import dev.polyqueue.engine.EngineException.QueueMissing;
 import dev.polyqueue.engine.EngineException.StoreUnavailable;
@@ -218,12 +219,16 @@ public class BulkTaskService {
             return 0;
         }
         Selection selection = new Selection(queue.orElseThrow(), consumerGroup.get(), task.action());
-        return run(
-                        selection,
-                        (destinations, now) ->
-                                next(task, selection, (int) Math.min(MAX_PER_STEP, allowed), destinations, now))
-                .map(step -> (int) step.result().total())
-                .orElse(0);
+        try {
+            return run(
+                            selection,
+                            (destinations, now) ->
+                                    next(task, selection, (int) Math.min(MAX_PER_STEP, allowed), destinations, now))
+                    .map(step -> (int) step.result().total())
+                    .orElse(0);
+        } catch (Overloaded noMemory) {
+            return 0; // a later step tries again
+        }
     }
 
     /** Empty if another server is working on the task, or it has progressed since it was read. */

@@ -23,7 +23,6 @@ final class MessageMover {
 
     private static final int PAGE = 1_000;
     private static final int MAX_PAGES = 10;
-    private static final long MAX_BYTES = 4 << 20;
     private static final long MAX_CLOCK_SKEW_MILLIS = 1_000;
 
     // Messages that were received before, and those of each priority, are in separate buckets. As a receive also raises
@@ -153,13 +152,21 @@ final class MessageMover {
             if (isExpired(row)) {
                 continue;
             }
-            if (destinations.find(row.source()).isPresent()) {
+            Failure obstacle = whyUnmovable(row);
+            if (obstacle == null) {
                 movable.add(row);
             } else if (failure == null) {
-                failure = row.source() == null ? Failure.ORIGIN_UNKNOWN : Failure.DESTINATION_MISSING;
+                failure = obstacle;
             }
         }
         return new Page(after, end, movable, rows.size() < PAGE);
+    }
+
+    private @Nullable Failure whyUnmovable(MoveCandidate message) {
+        if (destinations.find(message.source()).isEmpty()) {
+            return message.source() == null ? Failure.ORIGIN_UNKNOWN : Failure.DESTINATION_MISSING;
+        }
+        return transfer.isTooLarge(message) ? Failure.TOO_LARGE : null;
     }
 
     /**
@@ -189,7 +196,7 @@ final class MessageMover {
         long bytes = 0;
         for (MoveCandidate message : messages) {
             bytes += message.bytes();
-            if (count == limit || count > 0 && bytes > MAX_BYTES) {
+            if (count == limit || count > 0 && bytes > transfer.maxStepBytes()) {
                 break;
             }
             count++;

@@ -4,9 +4,12 @@ import static dev.polyqueue.engine.database.SqlArrays.ints;
 import static dev.polyqueue.engine.database.SqlArrays.longs;
 import static dev.polyqueue.engine.database.SqlArrays.texts;
 
+import dev.polyqueue.engine.EngineException.Overloaded;
 import dev.polyqueue.engine.EngineException.QueueChanged;
 import dev.polyqueue.engine.database.Part;
 import dev.polyqueue.engine.message.Channel;
+import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.MessageObserver.Moved;
 import dev.polyqueue.engine.message.deadletter.DeadLetterMover;
@@ -34,6 +37,8 @@ import org.springframework.stereotype.Component;
 /** Removes messages from a queue and adds them to others as new messages, in a transaction of the caller. */
 @Component
 public class MessageTransfer {
+
+    private static final long MAX_STEP_BYTES = 4 << 20;
 
     /**
      * Keeps a queue from being purged or deleted until the end of the transaction, because messages moved there in the meantime would be
@@ -98,6 +103,7 @@ public class MessageTransfer {
     private final MessageGroupRepository messageGroups;
     private final DeadLetterMover deadLetters;
     private final UniqueIds ids;
+    private final MemoryBudget memory;
 
     MessageTransfer(
             JdbcClient jdbc,
@@ -105,13 +111,25 @@ public class MessageTransfer {
             FifoDeliveryRepository fifo,
             MessageGroupRepository messageGroups,
             DeadLetterMover deadLetters,
-            UniqueIds ids) {
+            UniqueIds ids,
+            MemoryBudget memory) {
         this.jdbc = jdbc;
         this.standard = standard;
         this.fifo = fifo;
         this.messageGroups = messageGroups;
         this.deadLetters = deadLetters;
         this.ids = ids;
+        this.memory = memory;
+    }
+
+    /** The most bytes of messages to {@link #move} at once, unless a single one is larger. */
+    public long maxStepBytes() {
+        return Math.min(MAX_STEP_BYTES, memory.maxForBackground());
+    }
+
+    /** Whether this server can never move the message, which would have to pass through its memory. */
+    public boolean isTooLarge(MoveCandidate message) {
+        return message.bytes() > memory.maxForBackground();
     }
 
     /** The messages that are still where somebody has seen them and can be moved. */
@@ -142,17 +160,21 @@ public class MessageTransfer {
      * queue that others are receiving.
      *
      * @throws QueueChanged if one of the queues is outdated
+     * @throws Overloaded if the memory budget has no room for the messages now
      */
     public List<Moved> move(Queue source, List<MoveCandidate> messages, Destinations destinations, long now) {
         List<Moved> moved;
-        if (messages.isEmpty()) {
-            moved = List.of();
-        } else if (source.key().dialect().deadLettersOnTimeout()) {
-            moved = moveToEitherKind(source, messages, destinations, now);
-        } else if (source.isFifo()) {
-            moved = moveFifo(source, messages, destinations, now);
-        } else {
-            moved = moveStandard(source, messages, destinations, now);
+        long bytes = messages.stream().mapToLong(MoveCandidate::bytes).sum();
+        try (Reservation ignored = memory.tryReserve(bytes).orElseThrow(Overloaded::new)) {
+            if (messages.isEmpty()) {
+                moved = List.of();
+            } else if (source.key().dialect().deadLettersOnTimeout()) {
+                moved = moveToEitherKind(source, messages, destinations, now);
+            } else if (source.isFifo()) {
+                moved = moveFifo(source, messages, destinations, now);
+            } else {
+                moved = moveStandard(source, messages, destinations, now);
+            }
         }
         Set<Queue> queues = new TreeSet<>(Comparator.comparingLong(Queue::id).thenComparingLong(Queue::version));
         queues.add(source);

@@ -45,6 +45,8 @@ public record MoveTask(
         /** The messages were never dead-lettered, so there is no queue to return them to. */
         ORIGIN_UNKNOWN,
         /** The queue to move messages out of no longer exists. */
-        SOURCE_MISSING
+        SOURCE_MISSING,
+        /** The messages are too large for the memory budget of the server that came to them. */
+        TOO_LARGE
     }
 }

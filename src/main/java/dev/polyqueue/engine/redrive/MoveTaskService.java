@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.redrive;
 
+import dev.polyqueue.engine.EngineException.Overloaded;
 import dev.polyqueue.engine.EngineException.QueueChanged;
 import dev.polyqueue.engine.database.CommitOrder;
 import dev.polyqueue.engine.database.Pacing;
@@ -154,6 +155,8 @@ public class MoveTaskService {
             queues.invalidate(source);
             destinations.found().forEach(queues::invalidate);
             return 0;
+        } catch (Overloaded noMemory) {
+            return 0; // a later step tries again
         }
     }
 

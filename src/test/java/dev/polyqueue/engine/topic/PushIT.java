@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.message.Attributes;
+import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.SendRequest;
 import dev.polyqueue.engine.queue.Queue;
@@ -396,6 +397,29 @@ class PushIT {
         assertThat(times).isSorted().hasSize(10).contains(start + 1_000, start + 3_000, start + 7_000, start + 15_000);
         assertThat(engine.stored(decay)).containsExactly(new StoredPush(start + 63_000, 6));
         assertThat(engine.stored(backoff)).isEmpty();
+    }
+
+    @Test
+    void pushesStayWithinTheMemoryBudgetWhileTheClockIsMovedForward() {
+        MemoryBudget memory = server.bean(MemoryBudget.class);
+        List<Long> used = new CopyOnWriteArrayList<>();
+        PUSH_SENDER.answer("heavy", push -> {
+            used.add(memory.used());
+            return CompletableFuture.completedFuture(false);
+        });
+        Topic topic = engine.createFor("heavy", RetrySchedule.BACKOFF);
+        engine.clock.freeze();
+        for (int i = 0; i < 20; i++) {
+            engine.publish(topic, "x".repeat(500_000), null);
+        }
+        await().until(() -> PUSH_SENDER.outcomes("heavy").size() == 20);
+
+        TopicFixture.get(server.bean(Dispatcher.class)
+                .fastForward(TopicFixture.ACCOUNT, engine.clock.now() + 600_000, Runnable::run));
+
+        assertThat(used).hasSize(80).allSatisfy(bytes -> assertThat(bytes).isBetween(500_000L, memory.limit() / 2));
+        assertThat(engine.stored(topic)).isEmpty();
+        await().until(() -> memory.used() == 0);
     }
 
     /** Moves the clock from one attempt to the next until the push is dropped. Returns the pauses. */

@@ -131,9 +131,7 @@ class DueDeadLetters {
                         receivers.getObject().wake(route.source().primary().id(), startedAt);
                     }
                     int total = before + moved.ids().size();
-                    return untilDone && moved.more()
-                            ? moveOn(route, total, true)
-                            : CompletableFuture.completedFuture(total);
+                    return untilDone ? moveOn(route, total, true) : CompletableFuture.completedFuture(total);
                 });
     }
 

@@ -3,6 +3,8 @@ package dev.polyqueue.engine.message.deadletter;
 import dev.polyqueue.engine.database.Shard;
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.LockResult;
+import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.MessageObserver.Moved;
 import dev.polyqueue.engine.message.NewMessage;
@@ -33,8 +35,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class DeadLetterMover {
 
-    /** They pass through this server's memory, and have up to 64 KB each. */
-    static final int MAX_PER_STEP = 64;
+    private static final int MAX_PER_STEP = 64;
 
     /** As many as a claim on a FIFO queue looks at. */
     private static final int MESSAGE_GROUPS_OF_A_CLAIM = 256;
@@ -44,6 +45,7 @@ public class DeadLetterMover {
     private final FifoDeliveryRepository fifo;
     private final MessageGroupRepository messageGroups;
     private final UniqueIds ids;
+    private final MemoryBudget memory;
     private final Map<Dialect, DeadLetterFormat> formats;
 
     DeadLetterMover(
@@ -52,12 +54,14 @@ public class DeadLetterMover {
             FifoDeliveryRepository fifo,
             MessageGroupRepository messageGroups,
             UniqueIds ids,
+            MemoryBudget memory,
             List<DeadLetterFormat> formats) {
         this.repository = repository;
         this.standard = standard;
         this.fifo = fifo;
         this.messageGroups = messageGroups;
         this.ids = ids;
+        this.memory = memory;
         this.formats = formats.stream().collect(Collectors.toMap(DeadLetterFormat::dialect, format -> format));
     }
 
@@ -68,16 +72,25 @@ public class DeadLetterMover {
 
     /** Moves some of the dead letters that are due. It waits for no lock, and moves none while another transaction has the target. */
     public MovedDeadLetters moveSome(DeadLetterRoute route, long now) {
-        return route.source().isFifo() ? moveHeads(route, now, Integer.MAX_VALUE) : moveDeliveries(route, now);
+        return move(route, now, Integer.MAX_VALUE);
     }
 
     /** Like {@link #moveSome}, but may leave those that the next claim would not reach. */
     public MovedDeadLetters moveBeforeClaim(DeadLetterRoute route, long now) {
-        return route.source().isFifo() ? moveHeads(route, now, MESSAGE_GROUPS_OF_A_CLAIM) : moveDeliveries(route, now);
+        return move(route, now, MESSAGE_GROUPS_OF_A_CLAIM);
     }
 
-    private MovedDeadLetters moveDeliveries(DeadLetterRoute route, long now) {
-        List<DeliveryRow> due = repository.lockDue(route, now, MAX_PER_STEP).stream()
+    /** The messages pass through this server's memory, so a step reads no more than a claim may. */
+    private MovedDeadLetters move(DeadLetterRoute route, long now, int lookAhead) {
+        try (Reservation readable = memory.reserveForClaims()) {
+            return route.source().isFifo()
+                    ? moveHeads(route, now, readable.bytes(), lookAhead)
+                    : moveDeliveries(route, now, readable.bytes());
+        }
+    }
+
+    private MovedDeadLetters moveDeliveries(DeadLetterRoute route, long now, long maxBytes) {
+        List<DeliveryRow> due = repository.lockDue(route, now, MAX_PER_STEP, maxBytes).stream()
                 .sorted(Comparator.comparingLong(DeliveryRow::visibleAt).thenComparingLong(DeliveryRow::id))
                 .toList();
         MovedDeadLetters moved =
@@ -92,8 +105,8 @@ public class DeadLetterMover {
         return moved;
     }
 
-    private MovedDeadLetters moveHeads(DeadLetterRoute route, long now, int lookAhead) {
-        List<FifoRow> due = repository.lockDueHeads(route, now, MAX_PER_STEP, lookAhead);
+    private MovedDeadLetters moveHeads(DeadLetterRoute route, long now, long maxBytes, int lookAhead) {
+        List<FifoRow> due = repository.lockDueHeads(route, now, MAX_PER_STEP, maxBytes, lookAhead);
         MovedDeadLetters moved =
                 addToTarget(route, due.stream().map(FifoRow::message).toList(), now);
         if (!moved.ids().isEmpty()) {

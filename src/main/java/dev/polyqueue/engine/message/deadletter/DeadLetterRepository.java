@@ -50,11 +50,16 @@ class DeadLetterRepository {
     // Here and in the next statement: if the consumer group is not active, its messages were purged or deleted.
     private static final String LOCK_DUE = Part.HOLD_SHARD + """
             SELECT bucket, visible_at, id, receive_count, first_received_at, sent_at, source, channel, attributes, body
-            FROM delivery
-            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND receive_count > 0 AND bucket > 0 AND channel IS NULL
-              AND receive_count >= :receives AND visible_at <= :now AND visible_at < sent_at + :retention
-              AND EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
-            ORDER BY receive_count, visible_at LIMIT :limit FOR UPDATE SKIP LOCKED
+            FROM (
+              SELECT *, sum(octet_length(body) + coalesce(octet_length(attributes), 0)) OVER (ROWS UNBOUNDED PRECEDING) AS bytes
+              FROM (
+                SELECT * FROM delivery
+                WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND receive_count > 0 AND bucket > 0 AND channel IS NULL
+                  AND receive_count >= :receives AND visible_at <= :now AND visible_at < sent_at + :retention
+                  AND octet_length(body) + coalesce(octet_length(attributes), 0) <= :maxBytes
+                  AND EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
+                ORDER BY receive_count, visible_at LIMIT :limit FOR UPDATE SKIP LOCKED) AS due) AS measured
+            WHERE bytes <= :maxBytes
             """;
 
     private static final String LOCK_DUE_GROUPS = Part.HOLD_SHARD + """
@@ -73,14 +78,18 @@ class DeadLetterRepository {
             """;
 
     private static final String DUE_HEADS = """
-            SELECT head.* FROM unnest(:messageGroup::text[], :sequence::int8[]) AS locked(message_group, sequence)
-            CROSS JOIN LATERAL (
-              SELECT message_group, sequence, id, receive_count, first_received_at, sent_at, source, attributes, body
-              FROM fifo_delivery
-              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
-                AND message_group = locked.message_group AND sequence = locked.sequence
-                AND receive_count >= :receives AND visible_at <= :now AND visible_at < sent_at + :retention
-              LIMIT 1) AS head
+            SELECT * FROM (
+              SELECT head.*, sum(octet_length(body) + coalesce(octet_length(attributes), 0)) OVER (ROWS UNBOUNDED PRECEDING) AS bytes
+              FROM unnest(:messageGroup::text[], :sequence::int8[]) AS locked(message_group, sequence)
+              CROSS JOIN LATERAL (
+                SELECT message_group, sequence, id, receive_count, first_received_at, sent_at, source, attributes, body
+                FROM fifo_delivery
+                WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                  AND message_group = locked.message_group AND sequence = locked.sequence
+                  AND receive_count >= :receives AND visible_at <= :now AND visible_at < sent_at + :retention
+                  AND octet_length(body) + coalesce(octet_length(attributes), 0) <= :maxBytes
+                LIMIT 1) AS head) AS measured
+            WHERE bytes <= :maxBytes
             """;
 
     private static final String INSERT = """
@@ -114,20 +123,21 @@ class DeadLetterRepository {
                 .list();
     }
 
-    /** Locks and reads dead letters of a standard queue that nobody else has locked. */
-    List<DeliveryRow> lockDue(DeadLetterRoute route, long now, int limit) {
+    /** Locks and reads dead letters of a standard queue that nobody else has locked, as many as fit into the bytes. */
+    List<DeliveryRow> lockDue(DeadLetterRoute route, long now, int limit, long maxBytes) {
         return on(route, LOCK_DUE, now)
+                .param("maxBytes", maxBytes)
                 .param("limit", limit)
                 .query(DeliveryRow::read)
                 .list();
     }
 
     /**
-     * Reads dead letters of a FIFO queue, and locks their message groups.
+     * Reads dead letters of a FIFO queue, as many as fit into the bytes, and locks their message groups.
      *
      * @param lookAhead how many of the message groups to look at that have been ready for longest
      */
-    List<FifoRow> lockDueHeads(DeadLetterRoute route, long now, int limit, int lookAhead) {
+    List<FifoRow> lockDueHeads(DeadLetterRoute route, long now, int limit, long maxBytes, int lookAhead) {
         List<Head> heads = on(route, LOCK_DUE_GROUPS, now)
                 .param("limit", limit)
                 .param("lookAhead", lookAhead)
@@ -136,6 +146,7 @@ class DeadLetterRepository {
         return heads.isEmpty()
                 ? List.of()
                 : on(route, DUE_HEADS, now)
+                        .param("maxBytes", maxBytes)
                         .param("messageGroup", texts(heads, Head::messageGroup))
                         .param("sequence", longs(heads, Head::sequence))
                         .query(FifoRow::read)

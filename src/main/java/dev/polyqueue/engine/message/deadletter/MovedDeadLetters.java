@@ -15,11 +15,6 @@ public record MovedDeadLetters(DeadLetterRoute route, List<Long> ids, List<Long>
         return new MovedDeadLetters(route, List.of(), List.of());
     }
 
-    /** Whether the step was full, so that more may be due. */
-    public boolean more() {
-        return ids.size() == DeadLetterMover.MAX_PER_STEP;
-    }
-
     /** To be called after the commit, in the order of commits. */
     public void report(MessageObserver observer) {
         if (!ids.isEmpty()) {

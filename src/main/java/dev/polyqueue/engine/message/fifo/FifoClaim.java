@@ -80,7 +80,7 @@ final class FifoClaim {
         if (!plan.exhausted.isEmpty()) {
             deadLetter(plan.exhausted);
         }
-        deliveries.remove(keys(plan.expired));
+        deliveries.delete(keys(plan.expired));
         List<List<Delivery>> shares = claim(plan);
         messageGroups.updateHeads(plan.shortened, now);
         while (!plan.stopped() && shares.size() < request.limits().length) {

@@ -116,12 +116,15 @@ public class FifoDeliveryRepository {
             RETURNING message.queue_id, message.consumer_group_id, message.message_group, message.sequence, message.receive_count, key.visible_at
             """;
 
-    private static final String REMOVE = """
+    private static final String DELETE = """
             DELETE FROM fifo_delivery AS message
             USING unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[])
                  AS key(queue_id, consumer_group_id, message_group, sequence)
             WHERE (:anyQueue OR message.queue_id = :queueId) AND message.queue_id = key.queue_id
               AND message.consumer_group_id = key.consumer_group_id AND message.message_group = key.message_group AND message.sequence = key.sequence
+            """;
+
+    private static final String REMOVE = DELETE + """
             RETURNING message.message_group, message.sequence, message.id, message.receive_count,
                       message.first_received_at, message.sent_at, message.source, message.attributes, message.body
             """;
@@ -310,6 +313,11 @@ public class FifoDeliveryRepository {
                 .map(part -> withReceipts(HIDE_IN_FLIGHT, part, hidden)
                         .param("hiddenUntil", longs(part.rows(), hiddenUntil)))
                 .toList();
+    }
+
+    /** Deletes messages, in flight or not, without reading them. */
+    void delete(List<FifoKey> keys) {
+        pipeline.run(withKeys(DELETE, keys).toList());
     }
 
     /** Deletes messages, in flight or not, and returns them in the order of their sequence numbers. */

@@ -42,6 +42,7 @@ record ListMessageMoveTasksResultEntry(
         return switch (failure) {
             case DESTINATION_MISSING, SOURCE_MISSING -> SqsErrorShape.QUEUE_DOES_NOT_EXIST.code();
             case ORIGIN_UNKNOWN -> "CouldNotDetermineMessageSource";
+            case TOO_LARGE -> "MessageTooLargeForServerMemory"; // SQS has no such reason
         };
     }
 }

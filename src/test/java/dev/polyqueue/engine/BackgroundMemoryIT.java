@@ -1,0 +1,158 @@
+package dev.polyqueue.engine;
+
+import static dev.polyqueue.engine.EngineFixture.bodies;
+import static dev.polyqueue.engine.EngineFixture.bytes;
+import static dev.polyqueue.engine.EngineFixture.get;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.polyqueue.engine.EngineException.Overloaded;
+import dev.polyqueue.engine.bulk.BulkAction;
+import dev.polyqueue.engine.bulk.BulkTaskService;
+import dev.polyqueue.engine.message.Attributes;
+import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.engine.message.MemoryBudget.Reservation;
+import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.search.FoundMessage;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessageSearchService;
+import dev.polyqueue.engine.message.search.MessageState;
+import dev.polyqueue.engine.message.search.SearchCriteria;
+import dev.polyqueue.engine.message.search.SearchOrder;
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.Queue.QueueKind;
+import dev.polyqueue.engine.queue.QueueSettings;
+import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
+import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import dev.polyqueue.engine.redrive.MoveTask;
+import dev.polyqueue.engine.redrive.MoveTask.Failure;
+import dev.polyqueue.engine.redrive.MoveTask.Status;
+import dev.polyqueue.engine.redrive.MoveTaskService;
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.testing.AccountClock;
+import dev.polyqueue.testing.TestServer;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Redrives and dead letters whose messages pass through the server, with the smallest memory budget. */
+class BackgroundMemoryIT {
+
+    private static TestServer server;
+    private static EngineFixture engine;
+    private static MoveTaskService tasks;
+    private static MemoryBudget memory;
+
+    @BeforeAll
+    static void start() {
+        server = TestServer.start("polyqueue.memory-budget=8MB");
+        engine = new EngineFixture(server);
+        tasks = server.bean(MoveTaskService.class);
+        memory = server.bean(MemoryBudget.class);
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    @Test
+    void aMoveTaskWaitsForMemory() {
+        Queue source = engine.standard();
+        engine.send(source, "waits");
+        MoveTask task;
+
+        try (Reservation ignored = memory.reserve(memory.limit())) {
+            task = tasks.start(source, engine.standard(), null, 1).orElseThrow();
+            assertThat(tasks.step()).isZero();
+            assertThat(engine.counts(source).visible()).isOne();
+        }
+
+        assertThat(ended(task)).returns(Status.COMPLETED, MoveTask::status).returns(1L, MoveTask::moved);
+    }
+
+    @Test
+    void aMoveTaskLeavesAMessageThatIsTooLargeAndMovesTheOthers() {
+        Queue source = engine.standard();
+        Queue target = engine.standard();
+        engine.send(source, "x".repeat(3 << 20), "small");
+
+        MoveTask task = tasks.start(source, target, null, 2).orElseThrow();
+
+        assertThat(ended(task).failure()).isEqualTo(Failure.TOO_LARGE);
+        assertThat(bodies(engine.receive(target, 10))).containsExactly("small");
+        assertThat(engine.counts(source).visible()).isOne();
+    }
+
+    @Test
+    void aBulkRedriveIsThrottledWithoutMemory() {
+        Queue dead = engine.standard();
+        Queue origin = engine.create(
+                Dialect.SQS,
+                QueueKind.STANDARD,
+                plain -> plain.withRedrive(new Redrive(dead.key().name(), 1)));
+        engine.send(origin, "waits");
+        assertThat(get(engine.receiving(origin, 1, 0, 0))).hasSize(1);
+        assertThat(engine.receive(origin, 1)).isEmpty();
+        SearchCriteria all = new SearchCriteria(
+                MessageState.ANY, SearchOrder.OLDEST_FIRST, "", List.of(), "", "", "", "", 0, Long.MAX_VALUE, 0);
+        List<MessagePosition> seen =
+                get(server.bean(MessageSearchService.class).next(dead, dead.primary(), all, null, 1))
+                        .messages()
+                        .stream()
+                        .map(FoundMessage::position)
+                        .toList();
+        BulkTaskService bulk = server.bean(BulkTaskService.class);
+
+        try (Reservation ignored = memory.reserve(memory.limit())) {
+            assertThatThrownBy(() -> bulk.apply(dead, dead.primary(), BulkAction.REDRIVE, seen))
+                    .isInstanceOf(Overloaded.class);
+        }
+
+        assertThat(bulk.apply(dead, dead.primary(), BulkAction.REDRIVE, seen).done())
+                .isOne();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void deadLettersOfMnsWaitForMemory(QueueKind kind) {
+        Queue dead = engine.create(Dialect.MNS, kind, UnaryOperator.identity());
+        boolean fifo = dead.isFifo();
+        Queue source = engine.create(
+                Dialect.MNS,
+                kind,
+                plain -> new QueueSettings(
+                        plain.delay(),
+                        plain.visibilityTimeout(),
+                        plain.retention(),
+                        plain.receiveWait(),
+                        plain.maximumMessageSize(),
+                        new Redrive(dead.key().name(), 1),
+                        plain.deduplicationScope(),
+                        fifo ? Bucketing.NONE : Bucketing.PRIORITY));
+        get(engine.messages.send(
+                source,
+                List.of(new NewMessage(
+                        bytes("waits"), Attributes.NONE, 0, fifo ? 0 : 8, null, fifo ? "g" : null, null))));
+        assertThat(get(engine.receiving(source, 1, 3_600_000, 0))).hasSize(1);
+        AccountClock clock = new AccountClock(server.bean(Clocks.class), source.account());
+
+        try (Reservation ignored = memory.reserve(memory.limit())) {
+            clock.advance(Duration.ofHours(2));
+            assertThat(engine.counts(dead).visible()).isZero();
+        }
+
+        assertThat(engine.counts(dead).visible()).isOne();
+    }
+
+    private static MoveTask ended(MoveTask task) {
+        return await().until(() -> tasks.find(task.id()).orElseThrow(), found -> found.status() != Status.RUNNING);
+    }
+}
