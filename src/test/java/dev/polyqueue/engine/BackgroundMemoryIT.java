@@ -120,6 +120,24 @@ class BackgroundMemoryIT {
                 .isOne();
     }
 
+    @Test
+    void aFifoDeadLetterWaitsForMemory() {
+        Queue dead = engine.fifo();
+        Redrive redrive = new Redrive(dead.key().name(), 1);
+        Queue source = engine.create(Dialect.SQS, QueueKind.FIFO, plain -> plain.withRedrive(redrive));
+        engine.sendFifo(source, "large", "1", "x".repeat(500_000));
+        assertThat(get(engine.receiving(source, 1, 0, 0))).hasSize(1);
+        engine.sendFifo(source, "small", "2", "passes");
+
+        try (Reservation ignored = memory.reserve(memory.limit() / 8 * 7)) {
+            assertThat(bodies(engine.receive(source, 1))).containsExactly("passes");
+            assertThat(engine.counts(dead).visible()).isZero();
+        }
+
+        assertThat(engine.receive(source, 1)).isEmpty();
+        assertThat(engine.counts(dead).visible()).isOne();
+    }
+
     @ParameterizedTest
     @EnumSource
     void deadLettersOfMnsWaitForMemory(QueueKind kind) {

@@ -208,7 +208,8 @@ final class FifoClaim {
         private void take(List<Head> group, List<Head> share, int limit) {
             for (int i = 0; i < group.size() && share.size() < limit && !full; i++) {
                 Head head = group.get(i);
-                if (isExpired(head) || isExhausted(head) && !targetBusy) {
+                // A dead letter passes through memory, so it stays until the budget has room for it.
+                if (isExpired(head) || isExhausted(head) && !targetBusy && removedBytes + head.bytes() <= maxBytes) {
                     (isExpired(head) ? expired : exhausted).add(head);
                     removedBytes += head.bytes();
                     full = removedBytes >= ClaimResult.MAX_REMOVED_BYTES;
