@@ -3,8 +3,8 @@ package dev.polyqueue.resilience;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.platform.web.JsonBody;
 import dev.polyqueue.api.mns.conformance.Receiver;
+import dev.polyqueue.platform.web.JsonBody;
 import dev.polyqueue.testing.DataDirectory;
 import dev.polyqueue.testing.LongRun;
 import dev.polyqueue.testing.ServerProcess;
