@@ -127,6 +127,14 @@ class ArchitectureTest {
             .because("the dialects get parsed values, whatever the format of the file");
 
     @ArchTest
+    static final ArchRule THE_CACHE_USES_ONLY_THE_JDK = classes()
+            .that()
+            .resideInAPackage("dev.polyqueue.cache")
+            .should()
+            .onlyDependOnClassesThat()
+            .resideInAnyPackage("dev.polyqueue.cache", "java..", "org.jspecify..");
+
+    @ArchTest
     static final ArchRule PACKAGES_HAVE_NO_CYCLES =
             slices().matching("dev.(**)").should().beFreeOfCycles();
 
@@ -141,7 +149,7 @@ class ArchitectureTest {
             .and(
                     not(
                             nameMatching(
-                                    ".*\\.(ApiDocument|FilterVisitor|Limits|LingeringSocketFactory|LoginPaths|FilterExpressionValidator|OciResource|CapabilityDetails|MessageGroupLocks|MessageMaintenanceService|MnsPushRequests|ServerProtocol|OpenApiConfiguration|QueueLoader|TestToolsPaths)")))
+                                    ".*\\.(ApiDocument|CachedJar|UserCache|FilterVisitor|Limits|LingeringSocketFactory|LoginPaths|FilterExpressionValidator|OciResource|CapabilityDetails|MessageGroupLocks|MessageMaintenanceService|MnsPushRequests|ServerProtocol|OpenApiConfiguration|QueueLoader|TestToolsPaths)")))
             .should(new ArchCondition<JavaClass>("be used by another package") {
                 @Override
                 public void check(JavaClass type, ConditionEvents events) {
@@ -195,7 +203,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule ONLY_THE_CLOCK_READS_THE_TIME = noClasses()
             .that()
-            .resideOutsideOfPackage("dev.polyqueue.engine.time..")
+            .resideOutsideOfPackages("dev.polyqueue.engine.time..", "dev.polyqueue.cache") // for the dates of files
             .should()
             .callMethod(System.class, "currentTimeMillis")
             .orShould()

@@ -1,0 +1,143 @@
+package dev.polyqueue.cache;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.ZipFile;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The server's executable jar, and the two cache entries with which this Java starts it sooner: the extracted jar, and
+ * a class archive (an AOT cache from Java 25 on). See "Efficient Deployments" in Spring Boot's documentation.
+ */
+public final class CachedJar {
+
+    static final String JAVA =
+            Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    static final String JAR = "polyqueue.jar";
+    static final boolean HAS_AOT_CACHE = Runtime.version().feature() >= 25;
+    static final String ARCHIVE = HAS_AOT_CACHE ? "polyqueue.aot" : "polyqueue.jsa";
+
+    private final Path jar;
+    private final String checksum;
+    private final @Nullable UserCache cache;
+
+    CachedJar(Path jar, @Nullable UserCache cache) {
+        this.jar = jar.toAbsolutePath();
+        this.checksum = checksumOf(jar);
+        this.cache = cache;
+    }
+
+    /** @throws UncheckedIOException if the file is missing or is not a jar */
+    public static CachedJar of(Path jar) {
+        return new CachedJar(jar, UserCache.open().orElse(null));
+    }
+
+    /** 32 hexadecimal digits that depend on the jar's content, and not on its path or its dates. */
+    public String checksum() {
+        return checksum;
+    }
+
+    /**
+     * Returns the command that starts the server on this JVM's Java, up to the server's own arguments: {@code java
+     * <options> -jar <file>}. It uses the cache entries that are ready and intact, and otherwise the jar itself. The list
+     * can be modified.
+     */
+    public List<String> command(List<String> jvmOptions) {
+        List<String> command = new ArrayList<>(List.of(JAVA));
+        Optional<Path> extracted = find(extractedEntry(), JAR);
+        if (extracted.isPresent()) {
+            find(archiveEntry(extracted.get()), ARCHIVE).ifPresent(archive -> command.addAll(optionsToUse(archive)));
+        }
+        command.addAll(jvmOptions);
+        command.addAll(List.of("-jar", extracted.orElse(jar).toString()));
+        return command;
+    }
+
+    /**
+     * Starts a process of low priority that creates the missing entries, and returns at once. That process shares no
+     * pipe with this one. It may outlive this one, unless the variable {@code CI} is set.
+     *
+     * <p>Call this on every run, since it also marks the entries as used, and preferably once the server is ready, so that
+     * the two do not compete for processors.
+     */
+    public void prepareInBackground() {
+        String ci = System.getenv("CI");
+        prepare(ci != null && !ci.isEmpty());
+    }
+
+    /** Like {@link #prepareInBackground}, but the preparation is always given up when this process ends. */
+    public void prepareUntilExit() {
+        prepare(true);
+    }
+
+    private void prepare(boolean untilExit) {
+        if (cache == null) {
+            return;
+        }
+        Path extracted = cache.path(extractedEntry()).resolve(JAR);
+        if (cache.contains(extractedEntry()) && cache.contains(archiveEntry(extracted))) {
+            cache.removeUnused();
+            return;
+        }
+        try {
+            Preparation.start(jar, cache, untilExit);
+        } catch (IOException e) {
+            UserCache.failed(e);
+        }
+    }
+
+    String extractedEntry() {
+        return "jar-" + checksum;
+    }
+
+    /** An archive fits only the build of Java that has made it, and only jars with the same path and date. */
+    static String archiveEntry(Path extracted) {
+        File modules =
+                Path.of(System.getProperty("java.home"), "lib", "modules").toFile();
+        return "classes-"
+                + UserCache.key(String.join(
+                        "\n",
+                        JAVA,
+                        System.getProperty("java.vm.version"),
+                        Long.toString(modules.length()),
+                        extracted.toString(),
+                        Long.toString(extracted.toFile().lastModified() / 1000)));
+    }
+
+    /** Reads only the jar's directory, which has the CRC-32 of each file. */
+    static String checksumOf(Path jar) {
+        StringBuilder files = new StringBuilder();
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            zip.stream()
+                    .forEach(file -> files.append(file.getName())
+                            .append(' ')
+                            .append(file.getSize())
+                            .append(' ')
+                            .append(file.getCrc())
+                            .append('\n'));
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot read " + jar + ": " + e, e);
+        }
+        return UserCache.key(files.toString());
+    }
+
+    private Optional<Path> find(String entry, String file) {
+        return Optional.ofNullable(cache)
+                .flatMap(present -> present.find(entry))
+                .map(directory -> directory.resolve(file))
+                .filter(Files::exists);
+    }
+
+    /** Java ignores an archive that does not fit its other options. It would say so on standard output. */
+    private static List<String> optionsToUse(Path archive) {
+        return HAS_AOT_CACHE
+                ? List.of("-XX:AOTCache=" + archive, "-Xlog:aot*=off", "-Xlog:cds*=off")
+                : List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:cds*=off");
+    }
+}

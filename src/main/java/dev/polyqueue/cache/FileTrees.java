@@ -1,0 +1,55 @@
+package dev.polyqueue.cache;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+
+/** Operations on a directory and everything in it. None of them follows a link to a directory. */
+final class FileTrees {
+
+    private static final int BUFFER_SIZE = 1 << 16;
+
+    private FileTrees() {}
+
+    /** Returns a line with the CRC-32, size and path of each file, except for the one with the given path. */
+    static String checksums(Path top, String except) throws IOException {
+        StringBuilder lines = new StringBuilder();
+        byte[] buffer = new byte[BUFFER_SIZE];
+        for (Path file : childrenFirst(top)) {
+            if (Files.isDirectory(file) || file.equals(top.resolve(except))) {
+                continue;
+            }
+            CRC32 crc = new CRC32();
+            try (InputStream in = Files.newInputStream(file)) {
+                for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+                    crc.update(buffer, 0, count);
+                }
+            }
+            lines.append(crc.getValue() + " " + Files.size(file) + " " + top.relativize(file) + "\n");
+        }
+        return lines.toString();
+    }
+
+    static void delete(Path top) throws IOException {
+        if (Files.exists(top, LinkOption.NOFOLLOW_LINKS)) {
+            for (Path path : childrenFirst(top)) {
+                Files.deleteIfExists(path);
+            }
+        }
+    }
+
+    private static List<Path> childrenFirst(Path top) throws IOException {
+        try (Stream<Path> tree = Files.walk(top)) {
+            return tree.sorted(Comparator.reverseOrder()).toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+}

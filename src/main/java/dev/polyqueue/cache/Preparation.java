@@ -1,0 +1,237 @@
+package dev.polyqueue.cache;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.lang.ProcessBuilder.Redirect;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The background process that extracts a jar into the cache, and makes its class archive in a training run. */
+final class Preparation {
+
+    private static final String UNTIL_END_OF_INPUT = "--until-end-of-input";
+    private static final String READY = "POLYQUEUE_URL=";
+    private static final Path NICE = Path.of("/usr/bin/nice");
+    private static final List<String> QUICK_START = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+    private static final Duration MAX_DURATION = Duration.ofMinutes(20);
+    private static final Duration MAX_STOP = Duration.ofSeconds(5);
+
+    /** Variables that are meant for the tests or for their server, and that would configure the training run too. */
+    private static final Pattern NOT_INHERITED = Pattern.compile(
+            "(POLYQUEUE|SPRING|SERVER|MANAGEMENT|LOGGING|OTEL|LOADER)_.*|(JAVA_TOOL|JDK_JAVA|_JAVA)_OPTIONS");
+
+    private final Path jar;
+    private final UserCache cache;
+    private @Nullable Path temporary;
+    private boolean ending;
+
+    Preparation(Path jar, UserCache cache) {
+        this.jar = jar;
+        this.cache = cache;
+    }
+
+    /** @param untilExit whether the process must end with this one */
+    static void start(Path jar, UserCache cache, boolean untilExit) throws IOException {
+        List<String> command = new ArrayList<>();
+        if (Files.isExecutable(NICE)) {
+            command.add(NICE.toString());
+        }
+        command.add(CachedJar.JAVA);
+        command.addAll(QUICK_START);
+        command.addAll(List.of("-Dloader.main=" + Preparation.class.getName(), "-cp", jar.toString()));
+        command.add("org.springframework.boot.loader.launch.PropertiesLauncher");
+        command.addAll(List.of(jar.toString(), cache.directory().toString()));
+        if (untilExit) {
+            command.add(UNTIL_END_OF_INPUT);
+        }
+        Process process = builder(command, cache).start();
+        if (untilExit) {
+            // If this process is killed, the operating system closes the pipe instead
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                process.destroy();
+                awaitEnd(List.of(process.toHandle()), MAX_STOP.multipliedBy(2));
+            }));
+        }
+    }
+
+    /** Takes the jar, the cache directory, and optionally {@value #UNTIL_END_OF_INPUT}. */
+    public static void main(String[] args) {
+        Preparation preparation = new Preparation(
+                Path.of(args[0]), UserCache.open(Path.of(args[1])).orElseThrow());
+        Runtime.getRuntime().addShutdownHook(new Thread(preparation::cleanUp));
+        CompletableFuture.delayedExecutor(MAX_DURATION.toSeconds(), TimeUnit.SECONDS)
+                .execute(() -> System.exit(1));
+        if (List.of(args).contains(UNTIL_END_OF_INPUT)) {
+            Thread watcher = new Thread(Preparation::exitAtEndOfInput, "standard-input");
+            watcher.setDaemon(true);
+            watcher.start();
+        }
+        preparation.run();
+        System.exit(0);
+    }
+
+    /** Creates the missing entries, unless another process is doing so. */
+    void run() {
+        CachedJar cached = new CachedJar(jar, cache);
+        cache.findOrCreate(cached.extractedEntry(), directory -> extract(directory, cached.checksum()))
+                .map(directory -> directory.resolve(CachedJar.JAR))
+                .ifPresent(extracted -> cache.findOrCreate(
+                        CachedJar.archiveEntry(extracted),
+                        directory -> train(extracted, directory.resolve(CachedJar.ARCHIVE))));
+    }
+
+    private void extract(Path directory, String checksum) throws IOException {
+        List<String> command = java(List.of("-Djarmode=tools", "-jar", jar.toString(), "extract"));
+        command.addAll(List.of("--destination", directory.toString(), "--application-filename", CachedJar.JAR));
+        awaitSuccess(launch(builder(command, cache)));
+        if (!CachedJar.checksumOf(jar).equals(checksum)) {
+            throw new IOException(jar + " has been replaced in the meantime");
+        }
+    }
+
+    /** A Java that ignores the options leaves the entry empty, so the training is not repeated on every run. */
+    private void train(Path extracted, Path archive) throws IOException {
+        List<String> command = java(optionsToCreate(archive));
+        Path files = createTemporaryDirectory();
+        command.addAll(List.of("-Djava.io.tmpdir=" + files, "-jar", extracted.toString()));
+        command.addAll(List.of("--polyqueue.ephemeral=true", "--spring.config.location=classpath:/"));
+        Process server = launch(builder(command, cache).redirectOutput(Redirect.PIPE));
+        try (BufferedReader output = server.inputReader()) {
+            for (String line = output.readLine(); line != null; line = output.readLine()) {
+                if (line.startsWith(READY)) {
+                    exercise(line.substring(READY.length()));
+                    server.getOutputStream().close(); // ends the server, whose JVM then writes the archive
+                }
+            }
+        }
+        awaitSuccess(server);
+        FileTrees.delete(files);
+    }
+
+    /** The AOT cache gets no machine code, because a build service may restore it on another processor model. */
+    private static List<String> optionsToCreate(Path archive) {
+        return CachedJar.HAS_AOT_CACHE
+                ? List.of(
+                        "-XX:AOTCacheOutput=" + archive,
+                        "-XX:+IgnoreUnrecognizedVMOptions",
+                        "-XX:+UnlockDiagnosticVMOptions",
+                        "-XX:-AOTAdapterCaching")
+                : List.of("-XX:ArchiveClassesAtExit=" + archive);
+    }
+
+    /** Makes the server load the classes that the first requests of a test need. */
+    private static void exercise(String url) {
+        String queue = "\"QueueUrl\": \"" + url + "/000000000000/training\"";
+        callSqs(url, "CreateQueue", "\"QueueName\": \"training\"");
+        callSqs(url, "SendMessage", queue + ", \"MessageBody\": \"training\"");
+        callSqs(url, "ReceiveMessage", queue);
+        callSqs(url, "DeleteQueue", queue);
+    }
+
+    private static void callSqs(String url, String action, String members) {
+        try {
+            HttpURLConnection call = (HttpURLConnection) URI.create(url).toURL().openConnection(Proxy.NO_PROXY);
+            call.setRequestProperty("Content-Type", "application/x-amz-json-1.0");
+            call.setRequestProperty("X-Amz-Target", "AmazonSQS." + action);
+            call.setDoOutput(true);
+            call.getOutputStream().write(("{" + members + "}").getBytes(StandardCharsets.UTF_8));
+            call.getInputStream().close();
+        } catch (IOException e) {
+            UserCache.failed(e); // the archive is useful without these classes too
+        }
+    }
+
+    private synchronized Process launch(ProcessBuilder builder) throws IOException {
+        checkNotEnding();
+        return builder.start();
+    }
+
+    private synchronized Path createTemporaryDirectory() throws IOException {
+        checkNotEnding();
+        Path directory = Files.createTempDirectory("polyqueue-training-");
+        temporary = directory;
+        if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            // Started by root, PostgreSQL may run as another user
+            Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+        return directory;
+    }
+
+    private void checkNotEnding() throws IOException {
+        if (ending) {
+            throw new IOException("The preparation has been given up");
+        }
+    }
+
+    /** Kills the training run, which would otherwise write its archive first, and lets its PostgreSQL shut down. */
+    private synchronized void cleanUp() {
+        ending = true;
+        List<ProcessHandle> all = ProcessHandle.current().descendants().toList();
+        ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly);
+        all.forEach(ProcessHandle::destroy);
+        awaitEnd(all, MAX_STOP);
+        all.forEach(ProcessHandle::destroyForcibly);
+        try {
+            if (temporary != null) {
+                FileTrees.delete(temporary);
+            }
+        } catch (IOException e) {
+            UserCache.failed(e);
+        }
+    }
+
+    private static void exitAtEndOfInput() {
+        try {
+            System.in.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+            UserCache.failed(e);
+        }
+        System.exit(1);
+    }
+
+    private static List<String> java(List<String> arguments) {
+        return new ArrayList<>(Stream.of(List.of(CachedJar.JAVA), QUICK_START, arguments)
+                .flatMap(List::stream)
+                .toList());
+    }
+
+    private static ProcessBuilder builder(List<String> command, UserCache cache) {
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .directory(cache.directory().toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(Redirect.DISCARD);
+        builder.environment()
+                .keySet()
+                .removeIf(name ->
+                        NOT_INHERITED.matcher(name.toUpperCase(Locale.ROOT)).matches());
+        return builder;
+    }
+
+    private static void awaitSuccess(Process process) throws IOException {
+        int status = process.onExit().join().exitValue();
+        if (status != 0) {
+            throw new IOException("Java has ended with the status " + status);
+        }
+    }
+
+    private static void awaitEnd(List<ProcessHandle> processes, Duration limit) {
+        CompletableFuture.allOf(processes.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
+                .completeOnTimeout(null, limit.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+    }
+}

@@ -1,0 +1,263 @@
+package dev.polyqueue.cache;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.System.Logger.Level;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The directory {@code polyqueue} in {@code $XDG_CACHE_HOME}, {@code ~/.cache} or {@code %LOCALAPPDATA%}.
+ *
+ * <p>An entry is a directory in its subdirectory {@code entries}. It gets its name when it is complete, and never
+ * changes. It is removed after 30 days without use, unless a process that has looked it up is still running. No method
+ * waits for another process, and none fails because of the cache: the caller then does without the entry.
+ */
+public final class UserCache {
+
+    private static final Duration KEEP_UNUSED = Duration.ofDays(30);
+    private static final String CHECKSUMS = "checksums";
+    private static final String INCOMPLETE = ".new";
+    private static final int KEY_BYTES = 16;
+
+    /** One instance for each directory, because closing a second channel to a file releases all locks on it. */
+    private static final Map<Path, UserCache> OPEN = new HashMap<>();
+
+    private final Path directory;
+    private final Path entries;
+    private final FileChannel locks;
+    private final Map<String, FileLock> inUse = new HashMap<>();
+
+    /** Writes the files of a new entry. */
+    @FunctionalInterface
+    public interface Content {
+        /** @param directory an empty directory, which is renamed afterwards */
+        void writeTo(Path directory) throws IOException;
+    }
+
+    /** Each entry has one byte of the lock file for each of these purposes. */
+    private enum Purpose {
+        USE,
+        CHANGE
+    }
+
+    private UserCache(Path directory) throws IOException {
+        this.directory = directory;
+        entries = Files.createDirectories(directory.resolve("entries"));
+        locks = FileChannel.open(
+                directory.resolve("entries.lock"),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE);
+    }
+
+    /** Opens or creates the cache. Empty if the user has no home, cannot write there, or does not own the directory. */
+    public static Optional<UserCache> open() {
+        boolean windows = System.getProperty("os.name").startsWith("Windows");
+        String configured = variable(windows ? "LOCALAPPDATA" : "XDG_CACHE_HOME");
+        String home = windows ? null : variable("HOME");
+        try {
+            Path caches = configured != null
+                    ? Path.of(configured)
+                    : Path.of(home != null ? home : System.getProperty("user.home"), ".cache");
+            return caches.isAbsolute() ? open(caches.resolve("polyqueue")) : Optional.empty();
+        } catch (InvalidPathException e) {
+            return failed(e);
+        }
+    }
+
+    /** Opens or creates a cache in the given directory. Empty if the user cannot write there or does not own it. */
+    public static synchronized Optional<UserCache> open(Path directory) {
+        try {
+            Path real = Files.createDirectories(directory).toRealPath();
+            UserCache cache = OPEN.get(real);
+            if (cache == null || !Files.isDirectory(cache.entries)) {
+                makePrivate(real);
+                cache = new UserCache(real);
+                OPEN.put(real, cache);
+            }
+            return Optional.of(cache);
+        } catch (IOException e) {
+            return failed(e);
+        }
+    }
+
+    /** Returns 32 hexadecimal digits for an entry's name, from a description of everything that it depends on. */
+    public static String key(String description) {
+        try {
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(description.getBytes(StandardCharsets.UTF_8));
+            return HexFormat.of().formatHex(hash, 0, KEY_BYTES);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** The directory, which only the user can enter. Files outside {@code entries} are never removed from it. */
+    public Path directory() {
+        return directory;
+    }
+
+    /** Returns the directory of an entry after reading all of it. Empty if the entry is missing or damaged. */
+    public Optional<Path> find(String name) {
+        if (!contains(name)) {
+            return Optional.empty();
+        }
+        Path entry = path(name);
+        Path checksums = entry.resolve(CHECKSUMS);
+        try {
+            if (isIntact(entry)) {
+                return Optional.of(entry);
+            }
+            Files.deleteIfExists(checksums);
+            return Optional.empty();
+        } catch (IOException e) {
+            return failed(e);
+        }
+    }
+
+    /**
+     * Returns an entry, and creates it first if it is missing or damaged. Empty if that fails with an {@link
+     * IOException}, or if another process is creating it now.
+     */
+    public Optional<Path> findOrCreate(String name, Content content) {
+        Optional<Path> found = find(name);
+        if (found.isPresent()) {
+            return found;
+        }
+        try (FileLock change = tryLock(name, Purpose.CHANGE, false)) {
+            if (change == null) {
+                return Optional.empty();
+            }
+            if (!contains(name)) {
+                removeUnused(); // first, because it may free the space that is needed
+                create(name, content);
+            }
+            return contains(name) ? Optional.of(path(name)) : Optional.empty();
+        } catch (IOException | UncheckedIOException e) {
+            return failed(e);
+        }
+    }
+
+    /** Whether the entry exists and is not known to be damaged. This counts as a use, but reads none of its files. */
+    synchronized boolean contains(String name) {
+        try {
+            if (!inUse.containsKey(name)) {
+                FileLock use = tryLock(name, Purpose.USE, true);
+                if (use == null) {
+                    return false; // it is being removed
+                }
+                inUse.put(name, use);
+            }
+            if (!Files.exists(path(name).resolve(CHECKSUMS))) {
+                return false;
+            }
+            Files.setLastModifiedTime(path(name), FileTime.from(Instant.now()));
+            return true;
+        } catch (IOException e) {
+            return failed(e).isPresent();
+        }
+    }
+
+    Path path(String name) {
+        return entries.resolve(name);
+    }
+
+    /** Removes the entries that nobody has used for 30 days, and the remains of interrupted attempts of that age. */
+    void removeUnused() {
+        Instant limit = Instant.now().minus(KEEP_UNUSED);
+        try (Stream<Path> all = Files.list(entries)) {
+            all.filter(entry -> entry.toFile().lastModified() < limit.toEpochMilli())
+                    .forEach(this::removeUnlessInUse);
+        } catch (IOException | UncheckedIOException e) {
+            failed(e);
+        }
+    }
+
+    private void removeUnlessInUse(Path entry) {
+        try (FileLock unused = tryLock(entry.getFileName().toString(), Purpose.USE, false)) {
+            if (unused != null) {
+                FileTrees.delete(entry);
+            }
+        } catch (IOException e) {
+            failed(e);
+        }
+    }
+
+    private void create(String name, Content content) throws IOException {
+        Path incomplete = path(name + INCOMPLETE);
+        FileTrees.delete(incomplete);
+        try {
+            content.writeTo(Files.createDirectories(incomplete));
+            Files.writeString(incomplete.resolve(CHECKSUMS), FileTrees.checksums(incomplete, CHECKSUMS));
+            FileTrees.delete(path(name));
+            Files.move(incomplete, path(name), StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            FileTrees.delete(incomplete);
+        }
+    }
+
+    private static boolean isIntact(Path entry) {
+        try {
+            return Files.readString(entry.resolve(CHECKSUMS)).equals(FileTrees.checksums(entry, CHECKSUMS));
+        } catch (IOException e) {
+            return failed(e).isPresent();
+        }
+    }
+
+    /** Returns null if the lock is taken. The operating system releases it however the process ends. */
+    private @Nullable FileLock tryLock(String name, Purpose purpose, boolean shared) throws IOException {
+        long position = Integer.toUnsignedLong(name.hashCode()) * Purpose.values().length;
+        try {
+            return locks.tryLock(purpose == Purpose.USE ? position : position + 1, 1, shared);
+        } catch (OverlappingFileLockException e) {
+            return null; // taken by this JVM
+        }
+    }
+
+    /** The cache holds programs, so nobody else may write to it. On Windows, the user's profile is private already. */
+    private static void makePrivate(Path directory) throws IOException {
+        if (!directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            return;
+        }
+        // A new file shows who this user is, even if the user has no name
+        Path probe = directory.resolve("owner-" + ProcessHandle.current().pid() + "-" + System.nanoTime());
+        Files.createFile(probe);
+        try {
+            if (!Files.getOwner(probe).equals(Files.getOwner(directory))) {
+                throw new IOException(directory + " belongs to another user");
+            }
+        } finally {
+            Files.delete(probe);
+        }
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+    }
+
+    private static @Nullable String variable(String name) {
+        String value = System.getenv(name);
+        return value == null || value.isBlank() ? null : value;
+    }
+
+    static <T> Optional<T> failed(Exception failure) {
+        System.getLogger(UserCache.class.getName()).log(Level.DEBUG, "Cannot use the cache", failure);
+        return Optional.empty();
+    }
+}
