@@ -4,8 +4,7 @@
 #   docker build -t polyqueue-awscli --target awscli .
 # To use a Maven mirror, add: --secret id=maven-settings,src=$HOME/.m2/settings.xml
 
-# These stages run on the platform of the build machine, whatever that of the image. Goals are called one by one because
-# "package" would also download everything that only tests need, which is many times the size.
+# These stages run on the platform of the build machine, whatever that of the image. The images of all processors share the first.
 FROM --platform=$BUILDPLATFORM maven:3-eclipse-temurin-25 AS classes
 WORKDIR /build
 COPY pom.xml ./
@@ -15,14 +14,14 @@ COPY openapi openapi
 COPY src/main src/main
 RUN --mount=type=cache,target=/root/.m2/repository,sharing=locked \
     --mount=type=secret,id=maven-settings,target=/root/.m2/settings.xml \
-    mvn -q -B -P image antlr4:antlr4 resources:resources compiler:compile
+    mvn -q -B -Dmaven.test.skip compile
 
 # Includes the PostgreSQL for the image's processor. Fixed file dates keep a layer identical until its content changes.
 FROM classes AS layers
 ARG TARGETARCH
 RUN --mount=type=cache,target=/root/.m2/repository,sharing=locked \
     --mount=type=secret,id=maven-settings,target=/root/.m2/settings.xml \
-    mvn -q -B -P "image,postgres-linux-$TARGETARCH" jar:jar spring-boot:repackage \
+    mvn -q -B -Dmaven.test.skip -P "postgres-linux-$TARGETARCH" jar:jar spring-boot:repackage \
     && java -Djarmode=tools -jar target/polyqueue.jar extract --layers --destination layers \
     && find layers -exec touch -d 2026-01-01T00:00:00Z {} +
 

@@ -87,6 +87,8 @@
     <!-- Surefire runs the classes named *Test, which need no database, and Failsafe those named *IT -->
     <test>*Test</test>
     <it.test>*IT</it.test>
+    <!-- Failsafe leaves out the tests marked @Slow, except in the profile "ci" -->
+    <it.excluded-tags>slow</it.excluded-tags>
     <!-- the tests that are named on the command line may all be in one of the two executions -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
@@ -280,205 +282,6 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-
-    <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-test</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- the OpenID provider of the login tests -->
-    <dependency>
-      <groupId>org.springframework.security</groupId>
-      <artifactId>spring-security-oauth2-authorization-server</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>sqs</artifactId>
-      <version>${aws.sdk.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>sns</artifactId>
-      <version>${aws.sdk.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>sts</artifactId>
-      <version>${aws.sdk.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>url-connection-client</artifactId>
-      <version>${aws.sdk.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <!-- the previous generation of AWS clients. Its older version, which speaks the query protocol, is loaded separately
-         from this one -->
-    <dependency>
-      <groupId>com.amazonaws</groupId>
-      <artifactId>aws-java-sdk-sqs</artifactId>
-      <version>${aws.sdk.v1.json.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <!-- OCI's SDK in two forms with the same class names. The bundle is newer and supports consumer groups, so it comes
-         first and tests are compiled against it. The tests of each run with only one of them on the class path, see
-         the properties above -->
-    <dependency>
-      <groupId>com.oracle.oci.sdk</groupId>
-      <artifactId>oci-java-sdk-shaded-full</artifactId>
-      <version>${oci.sdk.bundle.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.oracle.oci.sdk</groupId>
-      <artifactId>oci-java-sdk-queue</artifactId>
-      <version>${oci.sdk.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.oracle.oci.sdk</groupId>
-      <artifactId>oci-java-sdk-common-httpclient-jersey3</artifactId>
-      <version>${oci.sdk.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <!-- check the OpenAPI documents, and the server's answers against them -->
-    <dependency>
-      <groupId>io.swagger.parser.v3</groupId>
-      <artifactId>swagger-parser-v3</artifactId>
-      <version>${swagger-parser.version}</version>
-      <scope>test</scope>
-      <exclusions>
-        <!-- springdoc contains the same classes -->
-        <exclusion>
-          <groupId>io.swagger.core.v3</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>com.networknt</groupId>
-      <artifactId>json-schema-validator</artifactId>
-      <version>${json-schema-validator.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <!-- parses the traces that the server exports -->
-    <dependency>
-      <groupId>io.opentelemetry.proto</groupId>
-      <artifactId>opentelemetry-proto</artifactId>
-      <version>${opentelemetry-proto.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.seleniumhq.selenium</groupId>
-      <artifactId>selenium-chrome-driver</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.seleniumhq.selenium</groupId>
-      <artifactId>selenium-support</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- only for its axe.min.js, which checks the accessibility of pages -->
-    <dependency>
-      <groupId>com.deque.html.axe-core</groupId>
-      <artifactId>selenium</artifactId>
-      <version>${axe-core.version}</version>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>com.aliyun.mns</groupId>
-      <artifactId>aliyun-sdk-mns</artifactId>
-      <version>${mns.sdk.version}</version>
-      <scope>test</scope>
-      <exclusions>
-        <!-- would conflict with the agent that measures coverage -->
-        <exclusion>
-          <groupId>org.jacoco</groupId>
-          <artifactId>org.jacoco.agent</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <!-- what Alibaba's generated SDKs for the management API of MNS are built on -->
-    <dependency>
-      <groupId>com.aliyun</groupId>
-      <artifactId>tea-openapi</artifactId>
-      <version>${tea-openapi.version}</version>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>org.jacoco</groupId>
-          <artifactId>org.jacoco.agent</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <!-- Alibaba's SDK parses errors with this. These coordinates are the old ones: under the usual ones the server has a
-         newer version -->
-    <dependency>
-      <groupId>com.sun.xml.bind</groupId>
-      <artifactId>jaxb-impl</artifactId>
-      <version>${mns.sdk.jaxb.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
-      <version>${jqwik.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit6</artifactId>
-      <version>${archunit.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.testcontainers</groupId>
-      <artifactId>testcontainers-postgresql</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.testcontainers</groupId>
-      <artifactId>testcontainers-localstack</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.testcontainers</groupId>
-      <artifactId>testcontainers-junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- for clients/java -->
-    <dependency>
-      <groupId>com.grack</groupId>
-      <artifactId>nanojson</artifactId>
-      <version>${nanojson.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-testcontainers</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.awspring.cloud</groupId>
-      <artifactId>spring-cloud-aws-starter-sqs</artifactId>
-      <version>${spring-cloud-aws.version}</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -554,23 +357,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <compilerArgs>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedClassAnnotations=jakarta.persistence.Entity,jakarta.persistence.Embeddable</arg>
-          </compilerArgs>
           <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
             <!-- keeps Javadoc for Springdoc -->
             <path>
               <groupId>com.github.therapi</groupId>
@@ -583,211 +370,7 @@
           <execution>
             <id>default-testCompile</id>
             <configuration>
-              <!-- no null checks in tests: a test that dereferences null fails anyway -->
-              <compilerArgs combine.self="override">
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF</arg>
-                <arg>-proc:none</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-test</id>
-            <configuration>
-              <test>${test},${default-sdks.test-filter}</test>
-              <classpathDependencyExcludes>${default-sdks.excludes}</classpathDependencyExcludes>
-            </configuration>
-          </execution>
-          <execution>
-            <id>other-sdks</id>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <test>${test},${other-sdks.test-filter}</test>
-              <classpathDependencyExcludes>${other-sdks.excludes}</classpathDependencyExcludes>
-              <additionalClasspathElements>${other-sdks.jar}</additionalClasspathElements>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default</id>
-            <configuration>
-              <test>${it.test},${default-sdks.test-filter}</test>
-              <classpathDependencyExcludes>${default-sdks.excludes}</classpathDependencyExcludes>
-            </configuration>
-          </execution>
-          <execution>
-            <id>other-sdks</id>
-            <goals>
-              <goal>integration-test</goal>
-            </goals>
-            <configuration>
-              <test>${it.test},${other-sdks.test-filter}</test>
-              <classpathDependencyExcludes>${other-sdks.excludes}</classpathDependencyExcludes>
-              <additionalClasspathElements>${other-sdks.jar}</additionalClasspathElements>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- the report is target/site/jacoco/index.html -->
-      <plugin>
-        <groupId>org.jacoco</groupId>
-        <artifactId>jacoco-maven-plugin</artifactId>
-        <version>${jacoco.version}</version>
-        <executions>
-          <execution>
-            <id>agent</id>
-            <goals>
-              <goal>prepare-agent</goal>
-            </goals>
-            <configuration>
-              <includes>dev.polyqueue.*</includes>
-            </configuration>
-          </execution>
-          <execution>
-            <id>report</id>
-            <goals>
-              <goal>report</goal>
-            </goals>
-            <configuration>
-              <excludes>**/filter/grammar/**</excludes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <!-- for tests that run the server in a process of its own -->
-          <execution>
-            <id>server-class-path</id>
-            <phase>process-test-resources</phase>
-            <goals>
-              <goal>build-classpath</goal>
-            </goals>
-            <configuration>
-              <includeScope>runtime</includeScope>
-              <outputFile>${project.build.directory}/server.classpath</outputFile>
-            </configuration>
-          </execution>
-          <execution>
-            <id>older-mns-sdk</id>
-            <phase>process-test-resources</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/mns-sdk-older</outputDirectory>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>com.aliyun.mns</groupId>
-                  <artifactId>aliyun-sdk-mns</artifactId>
-                  <version>${mns.sdk.older.version}</version>
-                </artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-          <!-- for the parser that checks the OpenAPI documents, which does not work with Springdoc's version -->
-          <execution>
-            <id>older-swagger-core</id>
-            <phase>process-test-resources</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/swagger-core-2</outputDirectory>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>io.swagger.core.v3</groupId>
-                  <artifactId>swagger-core-jakarta</artifactId>
-                  <version>${swagger-parser.core.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.swagger.core.v3</groupId>
-                  <artifactId>swagger-models-jakarta</artifactId>
-                  <version>${swagger-parser.core.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.swagger.core.v3</groupId>
-                  <artifactId>swagger-annotations-jakarta</artifactId>
-                  <version>${swagger-parser.core.version}</version>
-                </artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-          <execution>
-            <id>older-aws-sdk</id>
-            <phase>process-test-resources</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/aws-sdk-v1-query</outputDirectory>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>com.amazonaws</groupId>
-                  <artifactId>aws-java-sdk-sqs</artifactId>
-                  <version>${aws.sdk.v1.query.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>com.amazonaws</groupId>
-                  <artifactId>aws-java-sdk-core</artifactId>
-                  <version>${aws.sdk.v1.query.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>com.amazonaws</groupId>
-                  <artifactId>jmespath-java</artifactId>
-                  <version>${aws.sdk.v1.query.version}</version>
-                </artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- The client for JUnit has its own pom.xml. It is compiled with these tests too, which try it against a server -->
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>junit-client</id>
-            <phase>generate-test-sources</phase>
-            <goals>
-              <goal>add-test-source</goal>
-            </goals>
-            <configuration>
-              <sources>
-                <source>clients/java/src/main/java</source>
-              </sources>
-            </configuration>
-          </execution>
-          <execution>
-            <id>junit-client-resources</id>
-            <phase>generate-test-resources</phase>
-            <goals>
-              <goal>add-test-resource</goal>
-            </goals>
-            <configuration>
-              <resources>
-                <resource>
-                  <directory>clients/java/src/main/resources</directory>
-                </resource>
-              </resources>
+              <proc>none</proc>
             </configuration>
           </execution>
         </executions>
@@ -808,14 +391,6 @@
             </palantirJavaFormat>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.springframework.boot</groupId>
@@ -851,24 +426,478 @@
   </build>
 
   <profiles>
-    <!-- for the Dockerfile: without the static checks, which every other build runs -->
+    <!-- Everything that only tests need. It is a profile because Maven would otherwise download it for a build that
+         skips the tests, too -->
     <profile>
-      <id>image</id>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>!true</value>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-starter-test</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <!-- the OpenID provider of the login tests -->
+        <dependency>
+          <groupId>org.springframework.security</groupId>
+          <artifactId>spring-security-oauth2-authorization-server</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>sqs</artifactId>
+          <version>${aws.sdk.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>sns</artifactId>
+          <version>${aws.sdk.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>sts</artifactId>
+          <version>${aws.sdk.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>url-connection-client</artifactId>
+          <version>${aws.sdk.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <!-- the previous generation of AWS clients. Its older version, which speaks the query protocol, is loaded separately
+             from this one -->
+        <dependency>
+          <groupId>com.amazonaws</groupId>
+          <artifactId>aws-java-sdk-sqs</artifactId>
+          <version>${aws.sdk.v1.json.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <!-- OCI's SDK in two forms with the same class names. The bundle is newer and supports consumer groups, so it comes
+             first and tests are compiled against it. The tests of each run with only one of them on the class path, see
+             the properties above -->
+        <dependency>
+          <groupId>com.oracle.oci.sdk</groupId>
+          <artifactId>oci-java-sdk-shaded-full</artifactId>
+          <version>${oci.sdk.bundle.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.oracle.oci.sdk</groupId>
+          <artifactId>oci-java-sdk-queue</artifactId>
+          <version>${oci.sdk.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.oracle.oci.sdk</groupId>
+          <artifactId>oci-java-sdk-common-httpclient-jersey3</artifactId>
+          <version>${oci.sdk.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <!-- check the OpenAPI documents, and the server's answers against them -->
+        <dependency>
+          <groupId>io.swagger.parser.v3</groupId>
+          <artifactId>swagger-parser-v3</artifactId>
+          <version>${swagger-parser.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <!-- springdoc contains the same classes -->
+            <exclusion>
+              <groupId>io.swagger.core.v3</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>com.networknt</groupId>
+          <artifactId>json-schema-validator</artifactId>
+          <version>${json-schema-validator.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <!-- parses the traces that the server exports -->
+        <dependency>
+          <groupId>io.opentelemetry.proto</groupId>
+          <artifactId>opentelemetry-proto</artifactId>
+          <version>${opentelemetry-proto.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.seleniumhq.selenium</groupId>
+          <artifactId>selenium-chrome-driver</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.seleniumhq.selenium</groupId>
+          <artifactId>selenium-support</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <!-- only for its axe.min.js, which checks the accessibility of pages -->
+        <dependency>
+          <groupId>com.deque.html.axe-core</groupId>
+          <artifactId>selenium</artifactId>
+          <version>${axe-core.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>com.aliyun.mns</groupId>
+          <artifactId>aliyun-sdk-mns</artifactId>
+          <version>${mns.sdk.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <!-- would conflict with the agent that measures coverage -->
+            <exclusion>
+              <groupId>org.jacoco</groupId>
+              <artifactId>org.jacoco.agent</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <!-- what Alibaba's generated SDKs for the management API of MNS are built on -->
+        <dependency>
+          <groupId>com.aliyun</groupId>
+          <artifactId>tea-openapi</artifactId>
+          <version>${tea-openapi.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>org.jacoco</groupId>
+              <artifactId>org.jacoco.agent</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <!-- Alibaba's SDK parses errors with this. These coordinates are the old ones: under the usual ones the server has a
+             newer version -->
+        <dependency>
+          <groupId>com.sun.xml.bind</groupId>
+          <artifactId>jaxb-impl</artifactId>
+          <version>${mns.sdk.jaxb.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.junit.platform</groupId>
+          <artifactId>junit-platform-launcher</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>net.jqwik</groupId>
+          <artifactId>jqwik</artifactId>
+          <version>${jqwik.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.tngtech.archunit</groupId>
+          <artifactId>archunit-junit6</artifactId>
+          <version>${archunit.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.testcontainers</groupId>
+          <artifactId>testcontainers-postgresql</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.testcontainers</groupId>
+          <artifactId>testcontainers-localstack</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.testcontainers</groupId>
+          <artifactId>testcontainers-junit-jupiter</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <!-- for clients/java -->
+        <dependency>
+          <groupId>com.grack</groupId>
+          <artifactId>nanojson</artifactId>
+          <version>${nanojson.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-testcontainers</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.awspring.cloud</groupId>
+          <artifactId>spring-cloud-aws-starter-sqs</artifactId>
+          <version>${spring-cloud-aws.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <configuration>
+                  <test>${test},${default-sdks.test-filter}</test>
+                  <classpathDependencyExcludes>${default-sdks.excludes}</classpathDependencyExcludes>
+                </configuration>
+              </execution>
+              <execution>
+                <id>other-sdks</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <test>${test},${other-sdks.test-filter}</test>
+                  <classpathDependencyExcludes>${other-sdks.excludes}</classpathDependencyExcludes>
+                  <additionalClasspathElements>${other-sdks.jar}</additionalClasspathElements>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <excludedGroups>${it.excluded-tags}</excludedGroups>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default</id>
+                <configuration>
+                  <test>${it.test},${default-sdks.test-filter}</test>
+                  <classpathDependencyExcludes>${default-sdks.excludes}</classpathDependencyExcludes>
+                </configuration>
+              </execution>
+              <execution>
+                <id>other-sdks</id>
+                <goals>
+                  <goal>integration-test</goal>
+                </goals>
+                <configuration>
+                  <test>${it.test},${other-sdks.test-filter}</test>
+                  <classpathDependencyExcludes>${other-sdks.excludes}</classpathDependencyExcludes>
+                  <additionalClasspathElements>${other-sdks.jar}</additionalClasspathElements>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <!-- for tests that run the server in a process of its own -->
+              <execution>
+                <id>server-class-path</id>
+                <phase>process-test-resources</phase>
+                <goals>
+                  <goal>build-classpath</goal>
+                </goals>
+                <configuration>
+                  <includeScope>runtime</includeScope>
+                  <outputFile>${project.build.directory}/server.classpath</outputFile>
+                </configuration>
+              </execution>
+              <execution>
+                <id>older-mns-sdk</id>
+                <phase>process-test-resources</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/mns-sdk-older</outputDirectory>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>com.aliyun.mns</groupId>
+                      <artifactId>aliyun-sdk-mns</artifactId>
+                      <version>${mns.sdk.older.version}</version>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+              <!-- for the parser that checks the OpenAPI documents, which does not work with Springdoc's version -->
+              <execution>
+                <id>older-swagger-core</id>
+                <phase>process-test-resources</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/swagger-core-2</outputDirectory>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>io.swagger.core.v3</groupId>
+                      <artifactId>swagger-core-jakarta</artifactId>
+                      <version>${swagger-parser.core.version}</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>io.swagger.core.v3</groupId>
+                      <artifactId>swagger-models-jakarta</artifactId>
+                      <version>${swagger-parser.core.version}</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>io.swagger.core.v3</groupId>
+                      <artifactId>swagger-annotations-jakarta</artifactId>
+                      <version>${swagger-parser.core.version}</version>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+              <execution>
+                <id>older-aws-sdk</id>
+                <phase>process-test-resources</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/aws-sdk-v1-query</outputDirectory>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>com.amazonaws</groupId>
+                      <artifactId>aws-java-sdk-sqs</artifactId>
+                      <version>${aws.sdk.v1.query.version}</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>com.amazonaws</groupId>
+                      <artifactId>aws-java-sdk-core</artifactId>
+                      <version>${aws.sdk.v1.query.version}</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>com.amazonaws</groupId>
+                      <artifactId>jmespath-java</artifactId>
+                      <version>${aws.sdk.v1.query.version}</version>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- The client for JUnit has its own pom.xml. It is compiled with these tests too, which try it against a server -->
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>junit-client</id>
+                <phase>generate-test-sources</phase>
+                <goals>
+                  <goal>add-test-source</goal>
+                </goals>
+                <configuration>
+                  <sources>
+                    <source>clients/java/src/main/java</source>
+                  </sources>
+                </configuration>
+              </execution>
+              <execution>
+                <id>junit-client-resources</id>
+                <phase>generate-test-resources</phase>
+                <goals>
+                  <goal>add-test-resource</goal>
+                </goals>
+                <configuration>
+                  <resources>
+                    <resource>
+                      <directory>clients/java/src/main/resources</directory>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Adds the tests marked @Slow, Error Prone with NullAway, the coverage report and the formatting check -->
+    <profile>
+      <id>ci</id>
+      <properties>
+        <it.excluded-tags/>
+      </properties>
       <build>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <compilerArgs combine.self="override"/>
-              <annotationProcessorPaths combine.self="override">
+              <compilerArgs>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedClassAnnotations=jakarta.persistence.Entity,jakarta.persistence.Embeddable</arg>
+              </compilerArgs>
+              <annotationProcessorPaths combine.children="append">
                 <path>
-                  <groupId>com.github.therapi</groupId>
-                  <artifactId>therapi-runtime-javadoc-scribe</artifactId>
-                  <version>${therapi.version}</version>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
                 </path>
               </annotationProcessorPaths>
             </configuration>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <!-- no null checks in tests: a test that dereferences null fails anyway -->
+                  <compilerArgs combine.self="override">
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                    <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- the report is target/site/jacoco/index.html -->
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco.version}</version>
+            <executions>
+              <execution>
+                <id>agent</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <includes>dev.polyqueue.*</includes>
+                </configuration>
+              </execution>
+              <execution>
+                <id>report</id>
+                <goals>
+                  <goal>report</goal>
+                </goals>
+                <configuration>
+                  <excludes>**/filter/grammar/**</excludes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>verify</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Builds both images and tests them the way users run them, printing one line per check:
 #   scripts/containers.sh [--all]
-# With --all, it also runs the slowest checks, as GitHub does every night.
+# With --all, it also runs the slowest checks, as GitHub does.
 # Uses the running Docker engine. If there is none and this runs as root, installs Debian's packages and starts an engine for
 # the duration of the script. Images that cannot be pulled are replaced by stand-ins built from what is on this machine.
 # Exits with 0 if no engine is available, after saying why, and with 1 if a check fails. POLYQUEUE_TEST_IMAGE_KEEP=1 keeps
@@ -95,7 +95,7 @@ tests() {
   local classes=$1 class report
   shift
   rm -f target/failsafe-reports/*
-  mvn -q -B failsafe:integration-test@default failsafe:verify "-Dit.test=$classes" "$@"
+  mvn -q -B -P ci failsafe:integration-test@default failsafe:verify "-Dit.test=$classes" "$@"
   for class in ${classes//,/ }; do
     class=${class%%#*}
     for report in target/failsafe-reports/TEST-*."$class".xml; do

@@ -20,7 +20,7 @@ if [[ $* == --no-build ]]; then
   mvn -q -B jar:jar@embedded install:install-file -Dfile=target/polyqueue-embedded.jar -Dclassifier=embedded -DpomFile=pom.xml
 else
   echo 'Building the server, which takes a minute or two...'
-  mvn -q -B -P image -Dmaven.test.skip=true -Dspotless.check.skip -Djacoco.skip -Dmdep.skip install
+  mvn -q -B -Dmaven.test.skip install
 fi
 mvn -q -B -f clients/java install
 version=$(sed -n 's/^version=//p' target/maven-archiver/pom.properties | tr -d '\r')

@@ -11,7 +11,7 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
@@ -51,7 +51,7 @@ jobs:
 
   containers:
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
@@ -59,7 +59,14 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
-      - run: scripts/containers.sh
+      - run: scripts/containers.sh --all
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: reports-of-containers
+          path: |
+            target/failsafe-reports/
+            target/*.log
 
   # on a machine of each architecture: emulation takes ten times as long and proves less
   image:
@@ -84,3 +91,19 @@ jobs:
           docker run --detach --name awscli polyqueue-awscli
           timeout 180 sh -c 'until docker logs awscli | grep -qx "Ready\."; do sleep 1; done'
           docker exec awscli awslocal sqs create-queue --queue-name orders
+
+  # Only that it runs, and that it accounts for every message. Its figures mean nothing here
+  benchmark:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: >-
+          bench/run.sh --warm-up 1 --max-warm-up 1 --repetitions 2 --seconds 1 --rest 0
+          --cases send,cycle,tens,fifo,wake,queues,fifo-queues,sns-raw,sns-envelope,sns-filters,oci,oci-groups,mns,in-flight
+      - run: grep -q '<rect class="own"' target/bench/results.svg

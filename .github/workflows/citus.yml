@@ -19,7 +19,7 @@ jobs:
           - name: plans
             options: -Dit.test=PlansIT,UnreachableWorkerIT
           - name: faults
-            options: -Dit.test=Citus*IT -DlongRuns -Dfaults.minutes=15
+            options: -Dit.test=Citus*IT -Dfaults.minutes=15
     name: ${{ matrix.name }}
     steps:
       - uses: actions/checkout@v4
@@ -32,7 +32,7 @@ jobs:
       - name: Run the tests
         run: |
           set -f
-          mvn -B -ntp -Dpolyqueue.test.postgres=citus -Dfaults.seed=$((GITHUB_RUN_NUMBER * 1000)) \
+          mvn -B -ntp -P ci -Dpolyqueue.test.postgres=citus -Dfaults.seed=$((GITHUB_RUN_NUMBER * 1000)) \
             test-compile failsafe:integration-test@default ${{ matrix.options }} failsafe:verify
       - uses: actions/upload-artifact@v4
         if: failure()

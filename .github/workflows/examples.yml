@@ -1,4 +1,4 @@
-# Checks that the tests of the examples are not flaky on a busy machine, and that they notice bugs.
+# A soak run: checks that the tests of the examples are not flaky on a busy machine, and that they notice bugs.
 name: examples
 on:
   schedule:

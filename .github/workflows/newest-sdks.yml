@@ -2,8 +2,8 @@
 # the permanent updates.
 name: newest-sdks
 on:
-  schedule:
-    - cron: '23 4 * * 1'
+  push:
+    branches: [main]
   workflow_dispatch:
 permissions:
   contents: read

@@ -52,7 +52,7 @@ jobs:
         run: |
           sudo apt-get update -q && sudo apt-get install -y -q --no-install-recommends pgbouncer nginx
           npm ci --ignore-scripts --prefix clients/node
-      - run: mvn -B -ntp -P release -Drepository.url="$REPOSITORY_URL" -Dgpg.skip install
+      - run: mvn -B -ntp -P ci,release -Drepository.url="$REPOSITORY_URL" -Dgpg.skip install
       - name: Run the examples with this jar
         run: scripts/install.sh --no-build && scripts/examples.sh
       - run: mvn -B -ntp -P release -Drepository.url="$REPOSITORY_URL" -Dgpg.skip -f clients/java install

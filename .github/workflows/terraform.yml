@@ -4,8 +4,6 @@ on:
   push:
     branches: [main]
   pull_request:
-  schedule:
-    - cron: '41 4 * * 1'
   workflow_dispatch:
 permissions:
   contents: read

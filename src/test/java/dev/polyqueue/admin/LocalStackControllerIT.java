@@ -2,6 +2,7 @@ package dev.polyqueue.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -15,6 +16,7 @@ import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 
 /** The LocalStack endpoints while the server is not ready. */
+@Slow
 class LocalStackControllerIT {
 
     private final HttpClient http = HttpClient.newHttpClient();

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.PolyqueueApplication;
+import dev.polyqueue.testing.Slow;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * when the JVM exits.
  */
 @Order(1)
+@Slow
 class JUnitExtensionIT {
 
     private static final Path LOG = Path.of("target", "extension-samples.log");

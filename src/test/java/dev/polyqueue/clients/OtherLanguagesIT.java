@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.polyqueue.junit.Polyqueue;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.net.URI;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the tests of the clients for pytest and Node, and compares their texts with those of the Java client. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Slow
 class OtherLanguagesIT {
 
     private static final String HAS_PYTEST =

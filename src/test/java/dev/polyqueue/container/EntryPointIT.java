@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestPostgres;
 import java.io.IOException;
 import java.net.URI;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The image's entry point, ports and init scripts as plain processes, for machines without Docker. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the entry point is for the image")
+@Slow
 class EntryPointIT {
 
     private final HttpClient http = HttpClient.newHttpClient();

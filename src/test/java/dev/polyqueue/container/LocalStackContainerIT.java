@@ -2,6 +2,7 @@ package dev.polyqueue.container;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.testing.Slow;
 import java.net.URI;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -11,6 +12,7 @@ import org.testcontainers.utility.DockerImageName;
 
 /** Testcontainers' module for LocalStack, with only the image changed. */
 @Image.Needed
+@Slow
 class LocalStackContainerIT {
 
     /** For a busy machine. */

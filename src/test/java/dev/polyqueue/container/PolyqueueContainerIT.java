@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.polyqueue.testcontainers.PolyqueueContainer;
+import dev.polyqueue.testing.Slow;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Uses {@link PolyqueueContainer} as other projects would. */
 @Image.Needed
+@Slow
 class PolyqueueContainerIT {
 
     @Test

@@ -3,6 +3,7 @@ package dev.polyqueue.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.Snippet;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.Walkthrough;
@@ -96,6 +97,7 @@ class PagesIT {
 
     @ParameterizedTest
     @MethodSource("pagesWithCommands")
+    @Slow
     void commandsDoWhatThePageSays(Path page) {
         Map<Snippet, String> printed =
                 new Walkthrough(page.toString(), TestServer.shared().url()).run();
@@ -108,6 +110,7 @@ class PagesIT {
 
     @ParameterizedTest
     @MethodSource("pages")
+    @Slow
     void javaDoesWhatThePageSays(Path page) throws Exception {
         String url = TestServer.shared().url();
         for (Snippet snippet : in(page, "java").toList()) {

@@ -10,6 +10,7 @@ import dev.polyqueue.engine.message.Browse;
 import dev.polyqueue.engine.message.Browse.Browsed;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Browsing a queue shows its messages and does not change them. */
+@Slow
 class BrowseIT {
 
     private static final long MUCH = 1 << 20;

@@ -12,7 +12,7 @@ import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.standard.StandardMessages;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.testing.LongRun;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -80,7 +80,7 @@ class FairQueueCostIT {
     }
 
     @Test
-    @LongRun
+    @Slow
     void noClaimReadsABacklogOfAMillion() {
         try (TestServer own = TestServer.start()) {
             server = own;
@@ -89,7 +89,7 @@ class FairQueueCostIT {
     }
 
     @Test
-    @LongRun
+    @Slow
     void anOldSnapshotDoesNotMakeClaimsReadDeletedMessages() throws SQLException {
         try (TestServer own = TestServer.start();
                 Connection snapshot = own.database().connect();
@@ -117,7 +117,7 @@ class FairQueueCostIT {
     }
 
     @Test
-    @LongRun
+    @Slow
     void aGroupIsNoisyOnAllServers() {
         try (TestServer first = TestServer.start();
                 TestServer second = TestServer.on(first.database())) {

@@ -16,6 +16,7 @@ import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.Settled.Outcome;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
  * Receipts of standard queues that are valid only until the next receive or visibility change. The clock stands still
  * unless a test moves it.
  */
+@Slow
 class InFlightReceiptIT {
 
     private static TestServer server;

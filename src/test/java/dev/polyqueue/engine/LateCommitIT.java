@@ -11,6 +11,7 @@ import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.resilience.Breakpoint;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A change may have to wait for a lock of another server, while time passes. The next receive after its commit must find the message. */
+@Slow
 class LateCommitIT {
 
     private static TestDatabase database;

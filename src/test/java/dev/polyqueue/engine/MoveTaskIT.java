@@ -21,6 +21,7 @@ import dev.polyqueue.engine.redrive.MoveTask.Failure;
 import dev.polyqueue.engine.redrive.MoveTask.Status;
 import dev.polyqueue.engine.redrive.MoveTaskService;
 import dev.polyqueue.testing.PlainQueue;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Moving messages out of a dead-letter queue (SQS contract 5.8). */
+@Slow
 class MoveTaskIT {
 
     private static TestServer server;

@@ -12,6 +12,7 @@ import dev.polyqueue.engine.database.Shards;
 import dev.polyqueue.engine.database.TransactionExecutor;
 import dev.polyqueue.testing.CitusCluster;
 import dev.polyqueue.testing.PostgresChoice;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.lang.reflect.Field;
 import java.sql.Connection;
@@ -40,6 +41,7 @@ import org.springframework.util.ReflectionUtils;
  * How PostgreSQL executes the statements on messages. A request must cost the same however many messages there are, so hot
  * statements find their rows by the primary key, and none reads a whole table.
  */
+@Slow
 class PlansIT {
 
     private static TestServer server;

@@ -12,6 +12,7 @@ import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Settled.Outcome;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.sns.model.Subscription;
 
 /** Two nodes on one database: what one does, the other sees. */
+@Slow
 class TwoNodesIT {
 
     private static TestServer serverA;

@@ -13,6 +13,7 @@ import dev.polyqueue.engine.message.search.MessageQueryService;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.testing.CitusCluster;
 import dev.polyqueue.testing.CitusCluster.Node;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** What a server does for all queues at once goes on for the other workers of Citus while one cannot be reached. */
+@Slow
 class UnreachableWorkerIT {
 
     @Test

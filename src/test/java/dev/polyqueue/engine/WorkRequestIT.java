@@ -8,6 +8,7 @@ import dev.polyqueue.engine.workrequest.WorkRequest.Retry;
 import dev.polyqueue.engine.workrequest.WorkRequestListing;
 import dev.polyqueue.engine.workrequest.WorkRequestListing.Position;
 import dev.polyqueue.engine.workrequest.WorkRequestService;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,6 +101,7 @@ class WorkRequestIT {
 
     /** Uses its own database, because it removes the work requests of other tests. */
     @Test
+    @Slow
     void retryTokensAreRemovedBeforeTheirWorkRequests() {
         try (TestServer server = TestServer.start()) {
             WorkRequestService own = server.bean(WorkRequestService.class);

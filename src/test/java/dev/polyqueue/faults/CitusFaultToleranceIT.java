@@ -1,7 +1,7 @@
 package dev.polyqueue.faults;
 
 import dev.polyqueue.testing.CitusCluster;
-import dev.polyqueue.testing.LongRun;
+import dev.polyqueue.testing.Slow;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -10,7 +10,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** The fault test with servers on different nodes of a Citus cluster, and with the faults of its workers too. */
-@LongRun
+@Slow
 @Isolated("it crashes the nodes of the cluster that all tests use")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGSTOP")
 class CitusFaultToleranceIT {

@@ -2,6 +2,7 @@ package dev.polyqueue.faults;
 
 import dev.polyqueue.platform.postgres.EmbeddedPostgres;
 import dev.polyqueue.testing.DataDirectory;
+import dev.polyqueue.testing.Slow;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.condition.OS;
 /** The fault test on one PostgreSQL server. {@link FaultRuns} says how to choose its seeds and its length. */
 @Order(1)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGSTOP")
+@Slow
 class FaultToleranceIT {
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.testing.DataDirectory;
 import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.Slow;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.URI;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class EphemeralServerIT {
 
     @Test

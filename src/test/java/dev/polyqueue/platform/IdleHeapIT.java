@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.lang.management.ManagementFactory;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,7 @@ class IdleHeapIT {
 
     @Test
     @EnabledOnOs(OS.LINUX)
+    @Slow
     void theNativeHeapCanBeTrimmed() {
         assertThat(new IdleHeap().trimNativeHeap()).isTrue();
     }

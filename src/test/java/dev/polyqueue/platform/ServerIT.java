@@ -3,6 +3,7 @@ package dev.polyqueue.platform;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -48,6 +49,7 @@ class ServerIT {
      */
     @Test
     @EnabledOnOs(OS.LINUX)
+    @Slow
     void theServerListensOnlyOnTheConfiguredAddress() throws Exception {
         try (TestServer server = TestServer.start("server.address=127.0.0.2")) {
             try (Socket there = new Socket("127.0.0.2", server.port())) {
@@ -61,6 +63,7 @@ class ServerIT {
     /** Clients take either address for localhost. 127.0.0.2 stands for the machine's other addresses. */
     @Test
     @EnabledOnOs(OS.LINUX)
+    @Slow
     void withoutKeysTheServerListensOnlyOnTheAddressesOfLocalhost() throws Exception {
         int port = TestServer.shared().port();
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.testing.DataDirectory;
-import dev.polyqueue.testing.LongRun;
 import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.Slow;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Order(1)
+@Slow
 class ServerProcessIT {
 
     private static final Duration SOON = Duration.ofSeconds(30);
@@ -23,7 +24,6 @@ class ServerProcessIT {
     private final Path directory = DataDirectory.fresh();
 
     @Test
-    @LongRun
     void aServerAloneUsesItsPostgresEndsItAndRestartsIt(@TempDir Path temporary) {
         Map<String, String> watched = Map.of("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + temporary);
         try (ServerProcess server = ServerProcess.start(directory, watched)) {

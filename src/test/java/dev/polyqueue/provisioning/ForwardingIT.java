@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +28,7 @@ import software.amazon.awssdk.services.sqs.model.SendMessageResponse;
 /**
  * Where messages arrive that are sent to queues with {@code copyTo} and {@code moveTo}. Each test uses other queues.
  */
+@Slow
 class ForwardingIT {
 
     private static final String FILE = """

@@ -3,7 +3,7 @@ package dev.polyqueue.provisioning;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.polyqueue.testing.LongRun;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
@@ -26,6 +26,7 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 @ExtendWith(OutputCaptureExtension.class)
 @ResourceLock(Resources.SYSTEM_OUT)
 @Order(1)
+@Slow
 class ForwardingStartIT {
 
     private static final Path ELASTICMQ = Path.of("src", "test", "resources", "queuefile", "elasticmq.conf");
@@ -95,7 +96,6 @@ class ForwardingStartIT {
 
     /** A queue belongs to the region in which it was created, and an ElasticMQ file sets one region for all clients. */
     @Test
-    @LongRun
     void queuesThatTheRegionOfAnElasticMqFileHidesAreLogged(CapturedOutput output) {
         try (TestServer server = TestServer.on(database);
                 SqsClient sqs = client(server)) {
@@ -108,7 +108,6 @@ class ForwardingStartIT {
     }
 
     @Test
-    @LongRun
     void queuesThatAreHiddenWithoutTheElasticMqFileAreLogged(CapturedOutput output) {
         start(ELASTICMQ).close();
         assertThat(output).doesNotContain("All SQS queues are in elasticmq");
@@ -127,7 +126,6 @@ class ForwardingStartIT {
     }
 
     @Test
-    @LongRun
     void copyToAndMoveToChangeOnlyIfTheQueueFileNamesThem(CapturedOutput output) {
         try (TestServer server = start("{name: a}, {name: b}, {name: c}");
                 SqsClient sqs = client(server)) {
@@ -183,7 +181,6 @@ class ForwardingStartIT {
     }
 
     @Test
-    @LongRun
     void copyToAndMoveToAreCheckedAgainstExistingQueues() {
         assertThatThrownBy(() ->
                         start("{name: a, copyTo: b}, {name: c, moveTo: d}").close())

@@ -17,6 +17,7 @@ import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.platform.yaml.YamlFile;
 import dev.polyqueue.provisioning.DialectSection.Declarations;
 import dev.polyqueue.provisioning.DialectSection.EngineServices;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.core.env.StandardEnvironment;
 
 /** Several nodes that start at the same time with the same file. */
+@Slow
 class StartsTogetherIT {
 
     private static final int NODES = 2;

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.platform.postgres.EmbeddedPostgres;
 import dev.polyqueue.testing.DataDirectory;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
@@ -31,6 +32,7 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
  * A single backend process of PostgreSQL crashes. PostgreSQL keeps running, but restarts all its backends and forgets what
  * was not on disk.
  */
+@Slow
 class BackendCrashIT {
 
     private static final int MESSAGES = 10;

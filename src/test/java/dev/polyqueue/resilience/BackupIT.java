@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.platform.postgres.EmbeddedPostgres;
 import dev.polyqueue.testing.DataDirectory;
-import dev.polyqueue.testing.LongRun;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
@@ -29,7 +29,7 @@ import software.amazon.awssdk.services.sqs.model.Message;
 
 /** A base backup is taken under load, in the steps of {@code pg_basebackup}, and restored. */
 @Order(1)
-@LongRun
+@Slow
 class BackupIT {
 
     private static final int MESSAGES = 100;

@@ -8,6 +8,7 @@ import dev.polyqueue.engine.database.Distribution;
 import dev.polyqueue.engine.database.Transactions;
 import dev.polyqueue.testing.CitusCluster;
 import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestServer;
 import java.sql.Connection;
@@ -23,6 +24,7 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import software.amazon.awssdk.services.sqs.model.Message;
 
 /** The ways in which operators set up a Citus cluster, right and wrong. */
+@Slow
 class CitusSetupIT {
 
     private CitusCluster citus;

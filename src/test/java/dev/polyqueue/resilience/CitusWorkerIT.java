@@ -9,7 +9,7 @@ import dev.polyqueue.api.mns.conformance.TestQueue;
 import dev.polyqueue.api.mns.conformance.TestTopic;
 import dev.polyqueue.testing.CitusCluster;
 import dev.polyqueue.testing.HaltedNode;
-import dev.polyqueue.testing.LongRun;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -31,7 +31,7 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 import software.amazon.awssdk.services.sqs.model.SqsException;
 
 /** A worker of a Citus cluster dies or goes silent. */
-@LongRun
+@Slow
 @Isolated("it crashes the nodes of the cluster that all tests use")
 class CitusWorkerIT {
 

@@ -2,7 +2,7 @@ package dev.polyqueue.resilience;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.testing.LongRun;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.List;
@@ -13,7 +13,7 @@ import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 
 /** Sets the database's clock back. Messages that were sent before or after that can still be received at once. */
-@LongRun
+@Slow
 class ClockSetBackIT {
 
     private static final List<String> QUEUES = List.of("set-back", "set-back.fifo");

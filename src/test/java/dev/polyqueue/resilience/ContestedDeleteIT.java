@@ -2,6 +2,7 @@ package dev.polyqueue.resilience;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import software.amazon.awssdk.services.sqs.model.Message;
  * Consumers receive the same messages over and over with a visibility timeout of 0, while others delete them with receipt
  * handles that are outdated by then. A standard queue accepts these handles, and a confirmed delete is final.
  */
+@Slow
 class ContestedDeleteIT {
 
     private static final int RECEIVERS = 6;

@@ -2,7 +2,7 @@ package dev.polyqueue.resilience;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.testing.LongRun;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TcpProxy;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** No default of the database or the role changes what the server does. The defaults are set before its first start. */
-@LongRun
+@Slow
 class DatabaseDefaultsIT {
 
     /** Short, but not so short that a busy machine exceeds it with the statement that overrides it. */

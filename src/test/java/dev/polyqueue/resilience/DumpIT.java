@@ -3,8 +3,8 @@ package dev.polyqueue.resilience;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.polyqueue.testing.LongRun;
 import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
@@ -25,7 +25,7 @@ import software.amazon.awssdk.services.sqs.SqsClient;
  * {@code pg_dump} under load, and the dump in another database. Skipped without an installed PostgreSQL, because the bundled one has no
  * {@code pg_dump}.
  */
-@LongRun
+@Slow
 class DumpIT {
 
     private static final int MESSAGES = 100;

@@ -2,8 +2,8 @@ package dev.polyqueue.resilience;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.testing.LongRun;
 import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TcpProxy;
 import dev.polyqueue.testing.TestDatabase;
 import java.util.HashMap;
@@ -24,6 +24,7 @@ import software.amazon.awssdk.services.sqs.model.Message;
 /** What a response says is on disk before it is sent: a receive as well as a send. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows cannot pause a process")
 @Order(1)
+@Slow
 class DurabilityIT {
 
     private static CrashablePostgres postgres;
@@ -61,7 +62,6 @@ class DurabilityIT {
     }
 
     @Test
-    @LongRun
     void receivesSurviveAKillOfTheServer() {
         TestDatabase database = postgres.newDatabase();
         Map<SqsQueue, Message> held = new HashMap<>();

@@ -3,6 +3,7 @@ package dev.polyqueue.resilience;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.mns.conformance.TestTopic;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestPostgres;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The history of the test tools is in causal order, also if a waiting consumer gets a message the moment it arrives. */
+@Slow
 class EventOrderIT {
 
     /** A wrong order would be the outcome of a race, so each case is repeated. */

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.testing.LongRun;
 import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TcpProxy;
 import dev.polyqueue.testing.TcpProxy.Direction;
 import dev.polyqueue.testing.TestDatabase;
@@ -33,7 +33,7 @@ import software.amazon.awssdk.services.sqs.model.SqsException;
  */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows cannot pause a process")
 @Order(1)
-@LongRun
+@Slow
 class FrozenServerIT {
 
     /** More than a server has connections. */

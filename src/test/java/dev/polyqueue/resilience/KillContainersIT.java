@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.polyqueue.container.Compose;
 import dev.polyqueue.container.FirstMessages;
 import dev.polyqueue.container.Image;
+import dev.polyqueue.testing.Slow;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +18,7 @@ import software.amazon.awssdk.services.sqs.SqsClient;
 /** Kills all containers of each compose file under load, including the database. */
 @Image.Needed
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
+@Slow
 class KillContainersIT {
 
     private static final int KILLS = 2;

@@ -14,9 +14,9 @@ import com.aliyun.mns.model.TopicMeta;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.mns.conformance.Receiver;
 import dev.polyqueue.testing.DataDirectory;
-import dev.polyqueue.testing.LongRun;
 import dev.polyqueue.testing.PostgresKill;
 import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.Slow;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 
 /** Kills the server while an endpoint refuses its pushes: once alone, once together with its database. */
 @Order(1)
-@LongRun
+@Slow
 class KillPushIT {
 
     private static final int MESSAGES = 20;

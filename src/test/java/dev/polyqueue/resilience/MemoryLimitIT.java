@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import dev.polyqueue.api.mns.conformance.Receiver;
 import dev.polyqueue.platform.web.JsonBody;
 import dev.polyqueue.testing.DataDirectory;
-import dev.polyqueue.testing.LongRun;
 import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import java.io.ByteArrayOutputStream;
@@ -52,6 +52,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** A server with 256 MB of heap and messages of the largest size. The test tools are on, because their history takes memory too. */
 @Order(1)
+@Slow
 class MemoryLimitIT {
 
     private static final int MIB = 1 << 20;
@@ -99,7 +100,6 @@ class MemoryLimitIT {
     }
 
     @Test
-    @LongRun
     void twentySendersAndConsumersOfTheLargestMessagesAreAtMostThrottled() {
         String queueUrl = Clients.createQueue(sqs, "load");
         Set<String> sent = ConcurrentHashMap.newKeySet();
@@ -166,7 +166,6 @@ class MemoryLimitIT {
 
     /** Far more than the heap has room for. The oldest are cut, so that new connections are still accepted. */
     @Test
-    @LongRun
     void sevenThousandRequestsThatAnnounceABodyAndSendNothingDoNoHarm() {
         String queueUrl = Clients.createQueue(sqs, "beside-silent");
         for (int i = 1; i <= 7_000; i++) {
@@ -424,7 +423,6 @@ class MemoryLimitIT {
     }
 
     @Test
-    @LongRun
     void anOutOfMemoryErrorEndsTheProcessAndItsDatabase() {
         Map<String, String> tooGenerous = Map.of("POLYQUEUE_MEMORY_BUDGET", "100GB", "_JAVA_OPTIONS", "-Xmx256m");
         try (ServerProcess doomed = ServerProcess.start(DataDirectory.fresh(), tooGenerous);

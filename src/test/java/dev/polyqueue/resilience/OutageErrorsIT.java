@@ -3,6 +3,7 @@ package dev.polyqueue.resilience;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TcpProxy;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
 /** Without its database, the server responds with an error that SDKs retry, and that reveals nothing about its internals. */
+@Slow
 class OutageErrorsIT {
 
     private final HttpClient http = HttpClient.newHttpClient();

@@ -3,8 +3,8 @@ package dev.polyqueue.resilience;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.testing.LongRun;
 import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import java.io.IOException;
 import java.sql.Connection;
@@ -25,7 +25,7 @@ import software.amazon.awssdk.services.sqs.model.Message;
 /** Two servers use a database through PgBouncer in transaction mode, from its first migration on. */
 @EnabledIf(value = "isInstalled", disabledReason = "PgBouncer is not installed")
 @Order(1)
-@LongRun
+@Slow
 class PgBouncerIT {
 
     private static final int SESSIONS = 8;

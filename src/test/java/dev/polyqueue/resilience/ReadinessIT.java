@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.testing.LongRun;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TcpProxy;
 import dev.polyqueue.testing.TestDatabase;
 import java.net.http.HttpResponse;
@@ -20,6 +20,7 @@ import software.amazon.awssdk.services.sqs.model.SqsException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Ready means that a send would work. Readiness and a metric show a writer that makes no progress. */
+@Slow
 class ReadinessIT {
 
     private static final String WRITER = "polyqueue_batch_stalled_seconds{executor=\"writer-1\"}";
@@ -89,7 +90,6 @@ class ReadinessIT {
 
     /** Only a commit finds this out: a write that is rolled back does not wait for the standby. */
     @Test
-    @LongRun
     void aServerIsNotReadyWhileItsSynchronousStandbyDoesNotAnswer() {
         configure("SET synchronous_standby_names = 'absent'");
         try {

@@ -3,8 +3,8 @@ package dev.polyqueue.resilience;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.testing.LongRun;
 import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ import software.amazon.awssdk.services.sqs.SqsClient;
  * jar that {@code -Dupgrade.from} names.
  */
 @Order(1)
-@LongRun
+@Slow
 class RollingUpgradeIT {
 
     private static final int DELETIONS = 300;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.aliyun.mns.common.ServiceException;
 import com.oracle.bmc.model.BmcException;
-import dev.polyqueue.testing.LongRun;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TcpProxy;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
@@ -22,6 +22,7 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 import software.amazon.awssdk.services.sqs.model.SqsException;
 
 /** Connections to the database go silent: no bytes, no error and no close. */
+@Slow
 class SilentConnectionIT {
 
     private TcpProxy network;
@@ -74,7 +75,6 @@ class SilentConnectionIT {
 
     /** A change of a queue may take minutes, but must not wait that long for a connection that was silent before. */
     @Test
-    @LongRun
     void aLongTransactionDoesNotWaitForASilentConnection() {
         Runnable change = () -> queue.set(QueueAttributeName.DELAY_SECONDS, "0");
         await("a change").pollDelay(Duration.ZERO).ignoreExceptions().untilAsserted(change::run);
@@ -86,7 +86,6 @@ class SilentConnectionIT {
 
     /** A socket's timeout covers only reading. */
     @Test
-    @LongRun
     void sendsWorkAgainAfterASilenceInTheMiddleOfAStatement() {
         CompletableFuture<?> silenced = network.silenceDuringLongTransfer(TcpProxy.Direction.TO_DATABASE);
         await("a send that meets the silence").pollDelay(Duration.ZERO).until(() -> {

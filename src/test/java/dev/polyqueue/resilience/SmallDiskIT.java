@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.SmallDisk;
 import java.io.IOException;
 import java.net.URI;
@@ -33,6 +34,7 @@ import software.amazon.awssdk.services.sqs.model.SqsException;
 
 /** The bundled PostgreSQL on a disk of 200 MB: it refuses sends before the disk is full, and never stops. */
 @Order(1)
+@Slow
 class SmallDiskIT {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);

@@ -3,7 +3,7 @@ package dev.polyqueue.resilience;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.testing.LongRun;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.List;
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
 /** The primary database is killed under load, and a standby that has every commit takes over. */
-@LongRun
+@Slow
 class SynchronousFailoverIT {
 
     private static final int DELETIONS = 300;

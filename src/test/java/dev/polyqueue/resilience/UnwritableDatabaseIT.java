@@ -3,8 +3,8 @@ package dev.polyqueue.resilience;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.testing.LongRun;
 import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.SmallDisk;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
@@ -34,7 +34,7 @@ import software.amazon.awssdk.services.sqs.model.SqsException;
 
 /** A database that responds but stores nothing: the log and the readiness say why, and the server recovers by itself. */
 @Order(1)
-@LongRun
+@Slow
 class UnwritableDatabaseIT {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);

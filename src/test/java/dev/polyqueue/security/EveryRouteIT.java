@@ -7,6 +7,7 @@ import dev.polyqueue.platform.web.ApiCall;
 import dev.polyqueue.platform.web.ApiHandlerMapping;
 import dev.polyqueue.security.RawRequest.Response;
 import dev.polyqueue.testing.PathSpellings;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.TestUsers;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /** Takes every route of a secured server from Spring, and tries to get past Spring Security with it. */
+@Slow
 class EveryRouteIT {
 
     private static final String PASSED = "X-Passed";

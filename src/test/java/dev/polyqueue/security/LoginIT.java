@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.security.RawRequest.Response;
 import dev.polyqueue.security.keys.Users;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.TestUsers;
 import java.io.IOException;
@@ -28,6 +29,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** Logins with passwords and with OpenID Connect, over HTTP and in a browser. */
 @ExtendWith(OutputCaptureExtension.class)
+@Slow
 class LoginIT {
 
     private static final String QUEUES = "/_polyqueue/queues";

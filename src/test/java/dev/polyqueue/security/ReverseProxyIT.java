@@ -25,6 +25,7 @@ import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.oci.conformance.Clients;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.junit.Polyqueue;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.TestUsers;
 import java.io.IOException;
@@ -54,6 +55,7 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
 /** Everything works behind nginx, which removes a prefix from the paths. */
+@Slow
 class ReverseProxyIT {
 
     @TempDir

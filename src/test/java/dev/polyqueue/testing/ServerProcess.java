@@ -159,6 +159,7 @@ public final class ServerProcess implements AutoCloseable {
 
     private static ServerProcess run(
             List<String> command, Path dataDirectory, int port, Map<String, String> environment) {
+        ServerStarts.record(ServerProcess.class);
         Path output = Path.of("target", "server-process-" + NUMBERS.incrementAndGet() + ".log");
         try {
             ProcessBuilder builder =

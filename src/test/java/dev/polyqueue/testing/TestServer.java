@@ -23,7 +23,7 @@ import org.springframework.context.support.GenericApplicationContext;
 /**
  * The complete server within the test's process, on a free port and with its own database.
  *
- * <p>Use {@link #shared()} unless the test needs other properties or does something that would affect other tests.
+ * <p>Use {@link #shared()} or another {@link SharedServer}. A test that starts its own server is {@link Slow}.
  */
 public final class TestServer implements AutoCloseable {
 
@@ -33,6 +33,7 @@ public final class TestServer implements AutoCloseable {
     private final ConfigurableApplicationContext context;
 
     private TestServer(TestDatabase database, Consumer<SpringApplication> more, String... properties) {
+        ServerStarts.record(TestServer.class);
         this.database = database;
         SpringApplication application = new SpringApplication(PolyqueueApplication.class);
         application.setApplicationContextFactory(ApplicationContextFactory.of(CacheKeepingContext::new));
@@ -76,12 +77,7 @@ public final class TestServer implements AutoCloseable {
 
     /** The server that tests share. It runs until all tests have ended. */
     public static TestServer shared() {
-        return Shared.SERVER;
-    }
-
-    /** The shared server on which tests can move the clocks of the only accounts of OCI Queue and MNS. */
-    public static TestServer withClocks() {
-        return WithClocks.SERVER;
+        return SharedServer.DEFAULT.get();
     }
 
     /** Starts a server with an empty database and properties such as {@code polyqueue.data-dir=somewhere}. */
@@ -151,14 +147,6 @@ public final class TestServer implements AutoCloseable {
     private static final class CacheKeepingContext extends AnnotationConfigServletWebServerApplicationContext {
         @Override
         protected void resetCommonCaches() {}
-    }
-
-    private static final class Shared {
-        static final TestServer SERVER = start();
-    }
-
-    private static final class WithClocks {
-        static final TestServer SERVER = start();
     }
 
     /** All beans of the server. */

@@ -1,10 +1,12 @@
 package dev.polyqueue.admin.console;
 
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 
+@Slow
 class ActivityBrowserIT {
 
     @Test

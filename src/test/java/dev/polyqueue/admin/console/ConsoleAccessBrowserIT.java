@@ -2,6 +2,7 @@ package dev.polyqueue.admin.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.TestUsers;
 import java.util.List;
@@ -11,6 +12,7 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 
 /** The console in a browser if it is read-only, or has no test tools. */
+@Slow
 class ConsoleAccessBrowserIT {
 
     @Test

@@ -3,12 +3,14 @@ package dev.polyqueue.admin.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.platform.settings.ConsoleSettings;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.TestUsers;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Who may use the console. */
+@Slow
 class ConsoleAccessIT {
 
     private static final String LIST = "/_polyqueue/queues";

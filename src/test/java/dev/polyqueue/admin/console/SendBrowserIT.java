@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import org.openqa.selenium.By;
 import software.amazon.awssdk.services.sqs.model.Message;
 
 /** Sends messages with the console in a browser. */
+@Slow
 class SendBrowserIT {
 
     private static ConsolePages pages;

@@ -2,6 +2,7 @@ package dev.polyqueue.admin.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -13,6 +14,7 @@ import org.openqa.selenium.By;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
 /** Creates queues and changes their settings in a browser. */
+@Slow
 class SettingsBrowserIT {
 
     private static ConsolePages pages;

@@ -2,6 +2,7 @@ package dev.polyqueue.admin.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.net.URI;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 
 /** Exports and imports messages with the console in a browser. */
+@Slow
 class TransferBrowserIT {
 
     private static ConsolePages pages;

@@ -14,6 +14,7 @@ import com.aliyun.mns.model.Base64TopicMessage;
 import com.aliyun.mns.model.SubscriptionMeta;
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import dev.polyqueue.admin.testtools.journal.RequestJournal;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.net.URI;
 import java.util.List;
@@ -290,6 +291,7 @@ class ChecksIT {
     }
 
     @Test
+    @Slow
     void anExactCheckOutlastsSettleWhileMessagesKeepBeingReceived() {
         String orders = account.createQueue("orders");
         String invoices = account.createQueue("invoices");

@@ -20,6 +20,7 @@ import dev.polyqueue.api.oci.conformance.Clients;
 import dev.polyqueue.api.oci.conformance.Oci;
 import dev.polyqueue.api.oci.conformance.TestQueue;
 import dev.polyqueue.testing.LogCapture;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -115,6 +116,7 @@ class RequestsIT {
     }
 
     @Test
+    @Slow
     void refusalsBeforeRoutingAndAuthenticationAreListedAndOnlyRealOnesAreLogged() throws Exception {
         try (TestServer server = TestServer.start(
                         "polyqueue.sqs.keys[0].id=AKID",

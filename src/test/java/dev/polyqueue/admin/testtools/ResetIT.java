@@ -8,6 +8,7 @@ import com.aliyun.mns.model.Base64TopicMessage;
 import com.aliyun.mns.model.QueueMeta;
 import com.aliyun.mns.model.TopicMessage;
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
 import java.sql.Connection;
@@ -140,6 +141,7 @@ class ResetIT {
     }
 
     @Test
+    @Slow
     void queuesCanBeCreatedAgainAtOnceAlthoughTheServerIsStrict() {
         try (TestServer server = TestServer.on(TestPostgres.newDatabase(), "polyqueue.sqs.strict=true")) {
             TestAccount strict = TestAccount.on(server);

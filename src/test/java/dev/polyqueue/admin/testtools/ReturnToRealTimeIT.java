@@ -12,6 +12,7 @@ import com.oracle.bmc.queue.requests.DeleteMessageRequest;
 import com.oracle.bmc.queue.requests.UpdateMessageRequest;
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import dev.polyqueue.resilience.Breakpoint;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
 import java.sql.SQLException;
@@ -95,6 +96,7 @@ class ReturnToRealTimeIT {
 
     /** On a server of its own, because it halts all writes. */
     @Test
+    @Slow
     void neitherAFailureNorASendAtTheSameMomentHidesAMessage() throws SQLException {
         try (TestServer server = TestServer.on(TestPostgres.newDatabase())) {
             TestAccount account = TestAccount.on(server);

@@ -8,6 +8,7 @@ import com.oracle.bmc.queue.requests.CreateQueueRequest;
 import com.oracle.bmc.queue.requests.GetWorkRequestRequest;
 import dev.polyqueue.engine.account.AccountClockService;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
 /** Accounts on a server that has a queue file and slow work requests, and is restarted. One test, because servers are costly. */
+@Slow
 class ServerQueuesIT {
 
     private static final String QUEUES = """

@@ -12,6 +12,7 @@ import dev.polyqueue.api.oci.conformance.TestQueue;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.message.maintenance.MessageMaintenanceService;
 import dev.polyqueue.engine.message.search.QueueDepths;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.util.List;
 import java.util.Map;
@@ -212,6 +213,7 @@ class SnapshotsIT {
 
     @Test
     @ResourceLock(SoleAccounts.LOCK)
+    @Slow
     void otherServersOnTheSameDatabaseNoticeARestore() {
         TestServer first = SoleAccounts.SERVER;
         TestAccount here = TestAccount.on(first);

@@ -6,6 +6,7 @@ import dev.polyqueue.api.oci.conformance.Http;
 import dev.polyqueue.api.oci.conformance.Http.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 @Contract(
         value = {"2.4", "5.3"},
         evidence = Evidence.ASSUMED)
+@Slow
 class TwoNodesControlIT {
 
     private static TestServer first;

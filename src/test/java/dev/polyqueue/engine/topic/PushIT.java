@@ -17,6 +17,7 @@ import dev.polyqueue.engine.topic.Subscription.Endpoint;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.TopicFixture.StoredPush;
 import dev.polyqueue.testing.Contract;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
 import java.nio.charset.StandardCharsets;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** How messages get from a topic to its subscriptions. On a server of its own, since it moves the clock. */
+@Slow
 class PushIT {
 
     private static final AtomicInteger ROUND = new AtomicInteger();

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.time.UniqueIds;
 import dev.polyqueue.engine.topic.Subscription.Endpoint;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Two nodes on one database, and one after the other. */
+@Slow
 class PushTwoNodesIT {
 
     private static final TestPushSender OF_A = new TestPushSender();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.polyqueue.engine.database.ChangeCounter;
 import dev.polyqueue.platform.postgres.EmbeddedPostgres;
 import dev.polyqueue.testing.DataDirectory;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
@@ -37,6 +38,7 @@ class ClusterRowIT {
     }
 
     @Test
+    @Slow
     void changeNumbersDifferBetweenDatabaseServers() throws SQLException {
         TestDatabase one = TestPostgres.newDatabase();
         try (EmbeddedPostgres other = EmbeddedPostgres.start(DataDirectory.fresh());

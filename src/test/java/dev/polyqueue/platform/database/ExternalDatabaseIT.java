@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.polyqueue.platform.postgres.EmbeddedPostgres;
 import dev.polyqueue.testing.DataDirectory;
 import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import java.time.Duration;
@@ -22,6 +23,7 @@ class ExternalDatabaseIT {
     }
 
     @Test
+    @Slow
     void theServerWaitsForADatabaseThatIsStarting() {
         try (EmbeddedPostgres postgres = EmbeddedPostgres.start(DataDirectory.fresh())) {
             Database starting = new Database(postgres.url(), postgres.username(), postgres.password());

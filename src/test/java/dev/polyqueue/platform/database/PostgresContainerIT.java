@@ -2,6 +2,7 @@ package dev.polyqueue.platform.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestServer;
 import java.net.URI;
@@ -15,6 +16,7 @@ import org.testcontainers.postgresql.PostgreSQLContainer;
 
 /** Runs the server on the official PostgreSQL image, as the compose file does, instead of on the bundled PostgreSQL. */
 @Testcontainers(disabledWithoutDocker = true)
+@Slow
 class PostgresContainerIT {
 
     @Container

@@ -3,6 +3,7 @@ package dev.polyqueue.platform.database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
@@ -188,6 +189,7 @@ class SchemaIT {
 
     /** Its only migration has the same version as the baseline. */
     @Test
+    @Slow
     void aDatabaseFromBeforeTheBaselineIsRefusedAndLeftUntouched() throws SQLException {
         flyway("db/schema-test", target).target("1").load().migrate();
         List<Map<String, Object>> history = database.jdbc().queryForList("TABLE flyway_schema_history");

@@ -2,6 +2,7 @@ package dev.polyqueue.platform.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 class BoundedIT {
 
     @Test
+    @Slow
     void queuesBeyondTheConfiguredNumberShareOneSeries() {
         try (TestServer server = TestServer.start("polyqueue.metrics.queues=2", "polyqueue.metrics.refresh=0s")) {
             Requests requests = new Requests(server.url());

@@ -2,6 +2,7 @@ package dev.polyqueue.platform.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.util.Comparator;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Sends every example in the documents to a server and checks the responses against the documents. */
+@Slow
 class ExamplesIT {
 
     private static final List<String> JSON_NONSENSE =

@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.openapi;
 
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Sends hostile requests like those of {@link RequestFuzzer}. */
+@Slow
 class FuzzedRequestsIT {
 
     private static final Pattern JSON_TEXT = Pattern.compile("\"[^\"\\\\]*\"");

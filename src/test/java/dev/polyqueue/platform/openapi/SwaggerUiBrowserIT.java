@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testing.Browser;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,6 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Uses Swagger UI in a browser as a person would: selects a document, creates a queue and sends a message with "Try it out".
  */
 @Order(1)
+@Slow
 class SwaggerUiBrowserIT {
 
     private static final Pattern QUEUE_OCID = Pattern.compile("ocid1\\.queue\\.oc1\\.[a-z0-9-]+\\.[a-z2-7]{60}");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.polyqueue.testing.DataDirectory;
+import dev.polyqueue.testing.Slow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
@@ -29,6 +30,7 @@ class DirectoryOwnerIT {
     private final Path directory = DataDirectory.fresh();
 
     @Test
+    @Slow
     void rootRunsPostgresAsTheOwnerOfTheDataDirectory() throws IOException {
         assumeTrue(LaunchMode.FileOwner.of(directory).isRoot(), "for root only");
         assumeTrue(othersMayEnter(directory), "only root may enter the build directory");
@@ -46,6 +48,7 @@ class DirectoryOwnerIT {
     }
 
     @Test
+    @Slow
     void filesOfRootAreGivenBackToTheOwnerOfTheDataDirectory() throws IOException {
         assumeTrue(LaunchMode.FileOwner.of(directory).isRoot(), "for root only");
         assumeTrue(othersMayEnter(directory), "only root may enter the build directory");
@@ -58,6 +61,7 @@ class DirectoryOwnerIT {
     }
 
     @Test
+    @Slow
     void rootCanUseADataDirectoryWhoseOwnerHasNoUserName() throws IOException {
         assumeTrue(LaunchMode.FileOwner.of(directory).isRoot(), "for root only");
         own(directory, NAMELESS);
@@ -82,6 +86,7 @@ class DirectoryOwnerIT {
     }
 
     @Test
+    @Slow
     void aFileInPlaceOfTheDataDirectoryIsReported() throws IOException {
         Path file = Files.createFile(directory.resolve("file"));
         assertThatThrownBy(() -> EmbeddedPostgres.start(file))

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import dev.polyqueue.testing.DataDirectory;
-import dev.polyqueue.testing.LongRun;
 import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.Slow;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.io.IOException;
@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests a server with tracing enabled and an OpenTelemetry collector. */
 @Order(1)
+@Slow
 class TracingIT {
 
     private static final String TRACE = "0af7651916cd43dd8448eb211c80319c";
@@ -83,7 +84,6 @@ class TracingIT {
     }
 
     @Test
-    @LongRun
     void invalidOpenTelemetrySettingsPreventTheStart() {
         Map<String, String> wrong =
                 Map.of("POLYQUEUE_TRACING_ENABLED", "true", "OTEL_EXPORTER_OTLP_TIMEOUT", "a while");

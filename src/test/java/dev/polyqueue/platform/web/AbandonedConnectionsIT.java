@@ -3,8 +3,8 @@ package dev.polyqueue.platform.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.testing.LongRun;
 import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestCertificate;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The server keeps no socket for a client that has left or says nothing, however far the client had got. */
+@Slow
 class AbandonedConnectionsIT {
 
     private static final int CONNECTIONS = 30;
@@ -137,7 +138,6 @@ class AbandonedConnectionsIT {
 
     /** Each write to a client that has left fails, while Tomcat is looking for objects to reuse for the next connection. */
     @Test
-    @LongRun
     void aStreamWhoseClientHasLeftBreaksNoOtherConnection() throws Exception {
         HttpClient http = HttpClient.newHttpClient();
         get(http, plain.url() + "/?Action=CreateQueue&QueueName=q");

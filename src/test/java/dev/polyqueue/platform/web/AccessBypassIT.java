@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.polyqueue.testing.DataDirectory;
 import dev.polyqueue.testing.PathSpellings;
 import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestCertificate;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.TestUsers;
@@ -32,6 +33,7 @@ import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 
 /** What is refused stays refused, however its path is spelled and whichever way it takes into the server. */
+@Slow
 class AccessBypassIT {
 
     private static final String BODY = "confidential";

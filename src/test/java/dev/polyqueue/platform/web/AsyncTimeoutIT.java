@@ -3,6 +3,7 @@ package dev.polyqueue.platform.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -24,6 +25,7 @@ import org.springframework.test.util.ReflectionTestUtils;
  * Once a second, Tomcat looks for timeouts among the processors of waiting requests. If that thread is preempted, it reaches a
  * processor which has since gone on to another request. This test does the same, but all the time.
  */
+@Slow
 class AsyncTimeoutIT {
 
     private static final int REQUESTS = 200;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestCertificate;
 import dev.polyqueue.testing.TestServer;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients that hang up, trickle, pipeline or do not read. Pins what {@link Exchange} and {@link ConnectionValve} expect of Tomcat. */
+@Slow
 class MisbehavingClientsIT {
 
     private static final int THREADS = 4;

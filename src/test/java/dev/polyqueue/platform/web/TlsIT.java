@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.polyqueue.platform.settings.BadSetting;
 import dev.polyqueue.platform.settings.TlsSettings;
 import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestCertificate;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
@@ -39,6 +40,7 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
 /** A server with a certificate. */
+@Slow
 class TlsIT {
 
     @TempDir

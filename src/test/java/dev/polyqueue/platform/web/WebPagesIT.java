@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.polyqueue.testing.Browser;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -29,6 +30,7 @@ import org.openqa.selenium.By;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What web pages in a real browser can do to a server without keys. */
+@Slow
 class WebPagesIT {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();

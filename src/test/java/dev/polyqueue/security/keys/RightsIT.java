@@ -27,6 +27,7 @@ import dev.polyqueue.api.aws.sqs.conformance.Http;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.oci.conformance.Clients;
 import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.TestUsers;
 import java.io.IOException;
@@ -65,6 +66,7 @@ import software.amazon.awssdk.services.sts.StsClient;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What callers may do with the queues of their account and of others, in all three APIs. */
+@Slow
 class RightsIT {
 
     private static final String KEYS = """

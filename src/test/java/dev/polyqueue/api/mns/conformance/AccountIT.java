@@ -6,6 +6,7 @@ import com.aliyun.mns.model.AccountAttributes;
 import dev.polyqueue.api.mns.conformance.Http.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import org.junit.jupiter.api.Test;
 
@@ -17,6 +18,7 @@ class AccountIT {
     @Contract(
             value = {"5", "1.3", "1.9", "A63"},
             evidence = Evidence.OBSERVED)
+    @Slow
     void accountAttributesAreKeptOverARestart() {
         TestServer first = TestServer.start();
         Mns mns = Mns.on(first);

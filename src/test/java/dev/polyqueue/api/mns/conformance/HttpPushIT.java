@@ -8,6 +8,7 @@ import com.aliyun.mns.model.TopicMessage;
 import dev.polyqueue.api.mns.conformance.Receiver.Post;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.io.ByteArrayInputStream;
 import java.net.URI;
@@ -224,6 +225,7 @@ class HttpPushIT {
     }
 
     @Test
+    @Slow
     void allServersOnADatabaseHaveTheSamePushCertificate() throws Exception {
         try (TestServer other = TestServer.on(mns.server().database());
                 TestServer alone = TestServer.start()) {
@@ -235,6 +237,7 @@ class HttpPushIT {
 
     @Test
     @Contract(value = "4.5", evidence = Evidence.ASSUMED)
+    @Slow
     void thePushCertificateIsServedWithoutAuthentication() throws Exception {
         try (TestServer strict =
                 TestServer.start("polyqueue.mns.keys[0].id=AKID", "polyqueue.mns.keys[0].secret=SECRET")) {

@@ -7,6 +7,7 @@ import dev.polyqueue.api.mns.conformance.Http.Answer;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Long polls. Uses its own server, because the tests move its clock and count the requests that wait. */
 @Contract("3.5")
+@Slow
 class LongPollIT {
 
     private static Mns mns;

@@ -9,6 +9,7 @@ import com.aliyun.mns.common.auth.SignVersion;
 import com.aliyun.mns.common.http.ClientConfiguration;
 import com.aliyun.mns.model.QueueMeta;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -126,6 +127,6 @@ public final class Mns {
     }
 
     private static final class WithClock {
-        static final Mns MNS = frozen(TestServer.withClocks());
+        static final Mns MNS = frozen(SharedServer.WITH_CLOCKS.get());
     }
 }

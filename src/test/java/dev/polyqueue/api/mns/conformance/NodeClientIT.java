@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 /** Runs {@code scripts/mns-node.sh}, which tests Alibaba's client for Node with signatures if npm can install it. */
+@Slow
 class NodeClientIT {
 
     private static final int NOT_AVAILABLE = 77;

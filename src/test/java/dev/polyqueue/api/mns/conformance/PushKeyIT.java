@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.aliyun.mns.model.SubscriptionMeta.NotifyContentFormat;
 import dev.polyqueue.api.mns.conformance.Receiver.Post;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
@@ -32,6 +33,7 @@ class PushKeyIT {
     }
 
     @Test
+    @Slow
     void aStoredKeyOf1024BitsIsNotUsed() throws Exception {
         try (TestServer server = TestServer.start();
                 Connection database = server.database().connect();

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import com.aliyun.mns.model.SubscriptionMeta.NotifyContentFormat;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /** Log lines about endpoints that accept no messages. Runs in isolation, because all servers write to the same log. */
 @Isolated
+@Slow
 class PushLogIT {
 
     private static final Queue<String> LINES = new ConcurrentLinkedQueue<>();

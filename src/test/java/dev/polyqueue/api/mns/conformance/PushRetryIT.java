@@ -8,6 +8,7 @@ import com.aliyun.mns.model.SubscriptionMeta.NotifyStrategy;
 import dev.polyqueue.api.mns.conformance.Receiver.Post;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Retries of messages that an endpoint did not accept. Uses its own server, because the tests move its clock. */
 @Contract("4.5")
+@Slow
 class PushRetryIT {
 
     /** Longer than any pause between two attempts with backoff. */

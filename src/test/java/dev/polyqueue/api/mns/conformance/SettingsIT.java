@@ -6,6 +6,7 @@ import dev.polyqueue.api.mns.conformance.Http.Answer;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Settings that change how MNS behaves. */
 @ResourceLock("the clock of the other settings of MNS")
+@Slow
 class SettingsIT {
 
     private static Mns mns;

@@ -13,6 +13,7 @@ import dev.polyqueue.api.mns.conformance.Http.Answer;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Signature checks by two servers that know the clients' keys: one accepts any date, and one checks the date. */
 @Contract("1.7")
+@Slow
 class VerificationIT {
 
     private static final String[] KEYS = {

@@ -7,6 +7,7 @@ import dev.polyqueue.api.mns.conformance.Http;
 import dev.polyqueue.api.mns.management.Management.Style;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 
 /** The management API of a server with keys. */
+@Slow
 class ManagementAccessIT {
 
     private static final String KEYS = """

@@ -8,6 +8,7 @@ import com.oracle.bmc.queue.requests.GetMessagesRequest;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Long polls in real time. The tests count the waiting requests, so they have a server of their own. */
 @Contract("3.3")
+@Slow
 class LongPollIT {
 
     private static Oci oci;

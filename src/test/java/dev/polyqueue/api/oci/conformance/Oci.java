@@ -20,6 +20,7 @@ import com.oracle.bmc.waiter.FixedTimeDelayStrategy;
 import com.oracle.bmc.waiter.MaxAttemptsTerminationStrategy;
 import dev.polyqueue.api.oci.Tenancies;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -173,6 +174,6 @@ public final class Oci {
     }
 
     private static final class WithClock {
-        static final Oci OCI = new Oci(TestServer.withClocks());
+        static final Oci OCI = new Oci(SharedServer.WITH_CLOCKS.get());
     }
 }

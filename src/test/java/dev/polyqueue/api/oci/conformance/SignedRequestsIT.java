@@ -12,6 +12,7 @@ import com.oracle.bmc.queue.requests.ListQueuesRequest;
 import dev.polyqueue.api.oci.conformance.Http.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 @Contract(
         value = {"1.5", "5.1"},
         evidence = Evidence.OBSERVED)
+@Slow
 class SignedRequestsIT {
 
     private static final String CREATE = "{\"displayName\":\"q\",\"compartmentId\":\"c\"}";

@@ -6,6 +6,7 @@ import com.oracle.bmc.queue.requests.GetWorkRequestRequest;
 import dev.polyqueue.api.oci.conformance.Http.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 @Contract(
         value = {"2.5", "2.6", "8.4"},
         evidence = Evidence.ASSUMED)
+@Slow
 class SlowWorkIT {
 
     private static final Duration WORK = Duration.ofHours(1);

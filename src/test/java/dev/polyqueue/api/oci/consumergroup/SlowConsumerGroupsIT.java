@@ -10,6 +10,7 @@ import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.HashSet;
@@ -23,6 +24,7 @@ import tools.jackson.databind.JsonNode;
 @Contract(
         value = {"2.5", "5.4"},
         evidence = Evidence.ASSUMED)
+@Slow
 class SlowConsumerGroupsIT {
 
     private static final Duration WORK = Duration.ofHours(1);

@@ -9,6 +9,7 @@ import dev.polyqueue.api.oci.conformance.Clients;
 import dev.polyqueue.api.oci.conformance.Http;
 import dev.polyqueue.api.oci.conformance.Http.Answer;
 import dev.polyqueue.api.oci.web.OciHandlerMapping;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.net.http.HttpRequest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every operation that names a queue or one of its consumer groups checks that the key may use that queue. */
+@Slow
 class QueueRightsIT {
 
     private static final String KEYS = """

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -90,6 +91,7 @@ class FilterPoliciesIT {
 
     @Test
     @Contract(value = "6.3", evidence = Evidence.ASSUMED)
+    @Slow
     void aPublishWhoseFiltersTakeTooLongIsThrottledAndDeliversNothing() {
         try (TestServer server = TestServer.start("polyqueue.sns.filter-timeout=20ms")) {
             Sns own = Sns.on(server, sns.account);

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import dev.polyqueue.api.mns.conformance.Receiver;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestCertificate;
 import dev.polyqueue.testing.TestPostgres;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import software.amazon.awssdk.services.sns.SnsClient;
 
 /** The server has a process of its own, because it takes its trust store from system properties. */
 @Contract("5.5")
+@Slow
 class HttpsDeliveryIT {
 
     @TempDir

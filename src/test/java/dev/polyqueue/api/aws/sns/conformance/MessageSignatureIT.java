@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.io.ByteArrayInputStream;
 import java.net.URI;
@@ -61,6 +62,7 @@ class MessageSignatureIT {
     @Contract(
             value = {"5.4", "10.6"},
             evidence = Evidence.ASSERTED)
+    @Slow
     void envelopesInQueuesVerifyWithTheCertificateOfAServerThatStartsLater() throws Exception {
         String topic = sns.topic();
         String queue = sns.queue();

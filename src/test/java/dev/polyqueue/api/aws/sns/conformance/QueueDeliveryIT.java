@@ -10,7 +10,7 @@ import dev.polyqueue.platform.push.PushLog;
 import dev.polyqueue.provisioning.SdkClients;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
-import dev.polyqueue.testing.LongRun;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.List;
@@ -248,7 +248,7 @@ class QueueDeliveryIT {
     }
 
     @Test
-    @LongRun
+    @Slow
     void aSettingEnforcesQueuePoliciesWithoutKeys() {
         try (TestServer server = TestServer.start("polyqueue.sns.enforce-queue-policies=true")) {
             Sns strict = Sns.on(server, sns.account);

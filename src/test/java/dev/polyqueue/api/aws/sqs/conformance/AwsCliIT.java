@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
-import dev.polyqueue.testing.LongRun;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
         value = {"1.8", "1.9", "2"},
         evidence = Evidence.OBSERVED)
 @Order(1)
-@LongRun
+@Slow
 class AwsCliIT {
 
     private record Outcome(int exit, String output) {}

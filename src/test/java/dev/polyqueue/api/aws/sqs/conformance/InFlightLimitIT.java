@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +18,7 @@ import software.amazon.awssdk.services.sqs.model.Message;
 
 /** Uses a server with an in-flight limit of three messages. */
 @Contract(value = "5.5", evidence = Evidence.DOCUMENTED)
+@Slow
 class InFlightLimitIT {
 
     private static final String TEXT = "Too many messages have been received without being deleted.\n"

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.net.Socket;
@@ -24,6 +25,7 @@ import software.amazon.awssdk.services.sqs.model.Message;
 
 /** Long polls in real time. The tests count the waiting requests, so they have a server of their own. */
 @Contract(value = "5.3", evidence = Evidence.ASSERTED)
+@Slow
 class LongPollIT {
 
     private static Sqs sqs;

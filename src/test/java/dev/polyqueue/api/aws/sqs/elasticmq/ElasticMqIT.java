@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.polyqueue.provisioning.SdkClients;
 import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import software.amazon.awssdk.services.sqs.model.QueueDoesNotExistException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A server that is started as ElasticMQ is, among the variables of other programs. */
+@Slow
 class ElasticMqIT {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();

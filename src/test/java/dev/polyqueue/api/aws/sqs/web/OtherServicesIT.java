@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.polyqueue.provisioning.SdkClients;
-import dev.polyqueue.testing.LongRun;
 import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.Snippet;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.Walkthrough;
@@ -36,6 +36,7 @@ class OtherServicesIT {
     private Path folder;
 
     @Test
+    @Slow
     void boto3ReportsTheServiceAndTheWayOutWithoutRetries() throws Exception {
         assumeTrue(Walkthrough.works("python3 -c 'import boto3'"), "boto3 is not installed");
         String account = Long.toString(ThreadLocalRandom.current().nextLong(100_000_000_000L, 999_999_999_999L));
@@ -79,7 +80,7 @@ class OtherServicesIT {
     }
 
     @Test
-    @LongRun
+    @Slow
     void theRecipeSendsSqsHereAndAllElseToMoto() throws Exception {
         assumeTrue(Walkthrough.works("command -v moto_server"), "moto is not installed");
         assumeTrue( // an older one would call Amazon

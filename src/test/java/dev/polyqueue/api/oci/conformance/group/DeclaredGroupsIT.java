@@ -8,6 +8,7 @@ import com.oracle.bmc.queue.requests.GetConsumerGroupRequest;
 import com.oracle.bmc.queue.requests.ListConsumerGroupsRequest;
 import com.oracle.bmc.queue.requests.ListQueuesRequest;
 import dev.polyqueue.api.oci.conformance.Oci;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Consumer groups that were declared in a file. */
+@Slow
 class DeclaredGroupsIT {
 
     @Test

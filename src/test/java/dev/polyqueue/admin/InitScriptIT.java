@@ -3,6 +3,7 @@ package dev.polyqueue.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.admin.InitScript.State;
+import dev.polyqueue.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Scripts that misbehave, and directories as Kubernetes mounts them. {@code EntryPointIT} has the usual case. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs bash and symbolic links")
-class InitScriptTest {
+@Slow
+class InitScriptIT {
 
     @TempDir
     private Path root;

@@ -3,6 +3,7 @@ package dev.polyqueue.platform;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.platform.web.PoolThreadFactory;
+import dev.polyqueue.testing.Slow;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -13,7 +14,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 
-class FatalErrorsTest {
+@Slow
+class FatalErrorsIT {
 
     @ParameterizedTest
     @CsvSource({

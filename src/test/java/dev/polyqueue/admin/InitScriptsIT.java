@@ -3,6 +3,7 @@ package dev.polyqueue.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,8 @@ import org.springframework.context.annotation.AnnotationConfigApplicationContext
 
 /** A server that is told to stop, as by SIGTERM, while one of its init scripts runs. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs bash")
-class InitScriptsTest {
+@Slow
+class InitScriptsIT {
 
     @TempDir
     private Path root;

@@ -1,0 +1,137 @@
+package dev.polyqueue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.ArchConfiguration;
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaCodeUnitAccess;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.domain.properties.HasAnnotations;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.polyqueue.testing.CitusCluster;
+import dev.polyqueue.testing.SharedServer;
+import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.TestPostgres;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Keeps {@code mvn verify} quick and free of skipped tests, by following the calls of each test that is not {@link Slow}. */
+class TestTiersTest {
+
+    /** The methods that start a server, a process, a container or a browser, or that skip a test. */
+    private static final Pattern SLOW_CALL = Pattern.compile(String.join(
+            "|",
+            ".*\\.TestServer\\.run\\(.*",
+            ".*\\.EmbeddedPostgres\\.start\\(.*",
+            "java\\.lang\\.(ProcessBuilder\\.start|Runtime\\.exec).*",
+            "org\\.testcontainers\\..*\\.start\\(.*",
+            "org\\.openqa\\.selenium\\..*",
+            "org\\.(junit|assertj)\\..*\\.Assumptions\\..*"));
+
+    /** The classes that start what all tests share. */
+    private static final Set<String> SHARED =
+            Set.of(SharedServer.class.getName(), TestPostgres.class.getName(), CitusCluster.class.getName());
+
+    private static final JavaClasses TESTS = ArchConfiguration.withThreadLocalScope(configuration -> {
+        configuration.setResolveMissingDependenciesFromClassPath(false); // reading the SDKs would take long
+        return new ClassFileImporter().importPath(Path.of("target", "test-classes"));
+    });
+
+    @Test
+    void testsThatStartSomethingOrCanBeSkippedAreSlow() {
+        List<String> violations = TESTS.stream()
+                .filter(type -> outermost(type).getName().matches(".*(IT|Test)") && !isSlow(type))
+                .filter(type -> !type.getModifiers().contains(JavaModifier.ABSTRACT))
+                .filter(type -> type.isTopLevelClass() || type.isAnnotatedWith("org.junit.jupiter.api.Nested"))
+                .flatMap(TestTiersTest::violations)
+                .sorted()
+                .toList();
+
+        assertThat(violations)
+                .withFailMessage("Use a SharedServer, or mark these with @Slow:%n%s", String.join("\n", violations))
+                .isEmpty();
+    }
+
+    /** Surefire does not leave out slow tests, so that {@code -Dtest} can run any test. */
+    @Test
+    void slowTestsAreIntegrationTests() {
+        assertThat(TESTS.stream()
+                        .filter(type ->
+                                isSlow(type) || type.getMethods().stream().anyMatch(TestTiersTest::isMarked))
+                        .map(type -> outermost(type).getName()))
+                .isNotEmpty()
+                .noneMatch(name -> name.endsWith("Test"));
+    }
+
+    private static Stream<String> violations(JavaClass test) {
+        if (isConditional(test)) {
+            return Stream.of(test.getName() + " can be skipped");
+        }
+        return test.getClassHierarchy().stream()
+                .flatMap(type -> type.getCodeUnits().stream())
+                .filter(code -> !isMarked(code) && isCalledByJUnit(code))
+                .flatMap(code -> (isConditional(code) ? Optional.of("can be skipped") : slowCall(code, new HashSet<>()))
+                        .map(reason -> test.getName() + "#" + code.getName() + " " + reason).stream());
+    }
+
+    /** Returns a slow call that the code makes, directly or through other test code. */
+    private static Optional<String> slowCall(JavaCodeUnit code, Set<JavaCodeUnit> visited) {
+        if (!visited.add(code) || SHARED.contains(outermost(code.getOwner()).getName())) {
+            return Optional.empty();
+        }
+        for (JavaAccess<?> access : code.getAccessesFromSelf()) {
+            if (SLOW_CALL.matcher(access.getTarget().getFullName()).matches()) {
+                return Optional.of("calls %s.%s %s"
+                        .formatted(
+                                access.getTargetOwner().getSimpleName(),
+                                access.getName(),
+                                access.getSourceCodeLocation()));
+            }
+        }
+        return code.getAccessesFromSelf().stream()
+                .flatMap(TestTiersTest::executedBy)
+                .flatMap(next -> slowCall(next, visited).stream())
+                .findFirst();
+    }
+
+    /** The called method, and the static initializer of the class that is used. */
+    private static Stream<JavaCodeUnit> executedBy(JavaAccess<?> access) {
+        Optional<? extends JavaCodeUnit> called =
+                access instanceof JavaCodeUnitAccess<?> call ? call.getTarget().resolveMember() : Optional.empty();
+        return Stream.concat(called.stream(), access.getTargetOwner().getStaticInitializer().stream());
+    }
+
+    /** Tests, lifecycle methods, argument sources and initializers are those that no other code calls. */
+    private static boolean isCalledByJUnit(JavaCodeUnit code) {
+        return code.isConstructor() || code.getAccessesToSelf().isEmpty();
+    }
+
+    private static boolean isConditional(HasAnnotations<?> element) {
+        return element.getAnnotations().stream()
+                .map(annotation -> annotation.getRawType())
+                .anyMatch(type -> type.getName().matches("org\\.junit\\..*\\.(Enabled|Disabled)\\w*")
+                        || (type.getName().startsWith("dev.polyqueue.") && isConditional(type)));
+    }
+
+    private static boolean isSlow(JavaClass type) {
+        return type.getClassHierarchy().stream().anyMatch(TestTiersTest::isMarked)
+                || type.getEnclosingClass().filter(TestTiersTest::isSlow).isPresent();
+    }
+
+    private static boolean isMarked(HasAnnotations<?> element) {
+        return element.isAnnotatedWith(Slow.class);
+    }
+
+    private static JavaClass outermost(JavaClass type) {
+        return type.getEnclosingClass().map(TestTiersTest::outermost).orElse(type);
+    }
+}
