@@ -1807,6 +1807,8 @@ components:
         LoggingBucket:
           type: string
           description: "Always present in responses, and empty if it was never set"
+          maxLength: 255
+          minLength: 0
         TraceEnabled:
           type: integer
           format: int32

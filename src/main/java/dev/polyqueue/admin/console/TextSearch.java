@@ -1,6 +1,7 @@
 package dev.polyqueue.admin.console;
 
 import dev.polyqueue.admin.MessageBodies;
+import dev.polyqueue.platform.web.InvalidRequest;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -9,12 +10,18 @@ import org.jspecify.annotations.Nullable;
 /** A text to find in a body as it is, inside its encodings and envelopes, and behind the escapes of JSON. */
 final class TextSearch {
 
+    /** The time to compile a text grows with the square of its length, and the time to find it with its length. */
+    private static final int MAX_CHARS = 4_096;
+
     private static final int CHARACTERS_BEFORE = 60;
     private static final Pattern ESCAPE = Pattern.compile("\\\\(?:u([0-9a-fA-F]{4})|([\"/\\\\]))");
 
     private final Pattern pattern;
 
     private TextSearch(String text, int flags) {
+        if (text.length() > MAX_CHARS) {
+            throw new InvalidRequest("A text to search for must not have more than " + MAX_CHARS + " characters");
+        }
         this.pattern = Pattern.compile(text, Pattern.LITERAL | flags);
     }
 

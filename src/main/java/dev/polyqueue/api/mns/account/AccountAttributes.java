@@ -1,6 +1,7 @@
 package dev.polyqueue.api.mns.account;
 
 import dev.polyqueue.api.mns.xml.XmlRoot;
+import org.hibernate.validator.constraints.CodePointLength;
 import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
 
@@ -12,5 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 @XmlRoot("Account")
 record AccountAttributes(
-        @Nullable String loggingBucket,
+        @CodePointLength(max = 255, message = "LoggingBucket must not have more than {max} characters") @Nullable
+        String loggingBucket,
+
         @Range(min = 0, max = Integer.MAX_VALUE) @Nullable Integer traceEnabled) {}

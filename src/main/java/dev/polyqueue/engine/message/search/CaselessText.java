@@ -13,11 +13,15 @@ import java.util.stream.Collectors;
  */
 record CaselessText(String exact, String pattern) {
 
+    /** PostgreSQL takes minutes to compile a long pattern. No message group has so long a name, and callers check bodies again. */
+    private static final int MAX_CHARS = 256;
+
+    /** Stands for the first {@link #MAX_CHARS} characters of a longer text. */
     static CaselessText of(String text) {
         StringBuilder pattern = new StringBuilder();
         StringBuilder part = new StringBuilder();
         String exact = "";
-        for (int c : text.codePoints().toArray()) {
+        for (int c : text.codePoints().limit(MAX_CHARS).toArray()) {
             Set<Integer> cases = cases(c);
             if (cases.size() > 1) {
                 pattern.append(cases.stream().map(Character::toString).collect(Collectors.joining("", "[", "]")));
