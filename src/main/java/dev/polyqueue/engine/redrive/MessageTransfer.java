@@ -6,6 +6,7 @@ import static dev.polyqueue.engine.database.SqlArrays.texts;
 
 import dev.polyqueue.engine.EngineException.Overloaded;
 import dev.polyqueue.engine.EngineException.QueueChanged;
+import dev.polyqueue.engine.database.DiskSpace;
 import dev.polyqueue.engine.database.Part;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.MemoryBudget;
@@ -104,6 +105,7 @@ public class MessageTransfer {
     private final DeadLetterMover deadLetters;
     private final UniqueIds ids;
     private final MemoryBudget memory;
+    private final DiskSpace disk;
 
     MessageTransfer(
             JdbcClient jdbc,
@@ -112,7 +114,8 @@ public class MessageTransfer {
             MessageGroupRepository messageGroups,
             DeadLetterMover deadLetters,
             UniqueIds ids,
-            MemoryBudget memory) {
+            MemoryBudget memory,
+            DiskSpace disk) {
         this.jdbc = jdbc;
         this.standard = standard;
         this.fifo = fifo;
@@ -120,6 +123,7 @@ public class MessageTransfer {
         this.deadLetters = deadLetters;
         this.ids = ids;
         this.memory = memory;
+        this.disk = disk;
     }
 
     /** The most bytes of messages to {@link #move} at once, unless a single one is larger. */
@@ -165,6 +169,9 @@ public class MessageTransfer {
     public List<Moved> move(Queue source, List<MoveCandidate> messages, Destinations destinations, long now) {
         List<Moved> moved;
         long bytes = messages.stream().mapToLong(MoveCandidate::bytes).sum();
+        if (bytes > 0) {
+            disk.require(bytes); // the space of the originals is free only after a vacuum
+        }
         try (Reservation ignored = memory.tryReserve(bytes).orElseThrow(Overloaded::new)) {
             if (messages.isEmpty()) {
                 moved = List.of();
