@@ -96,13 +96,18 @@ class ExamplesIT {
     }
 
     /** Sorts operations that delete what the others need to the end. */
-    private static List<Operation> inOrder(Document document) {
+    static List<Operation> inOrder(Document document) {
         return document.operations().stream()
-                .sorted(Comparator.comparingInt(operation -> switch (operation.id()) {
-                    case "DeleteQueue", "DeleteTopic" -> 2;
-                    case "DeleteConsumerGroup", "Unsubscribe", "removeFaults" -> 1;
-                    default -> 0;
-                }))
+                .sorted(Comparator.comparingInt(ExamplesIT::rank))
                 .toList();
+    }
+
+    /** 0 unless the operation deletes what others need. */
+    static int rank(Operation operation) {
+        return switch (operation.id()) {
+            case "DeleteQueue", "DeleteTopic" -> 2;
+            case "DeleteConsumerGroup", "Unsubscribe", "removeFaults" -> 1;
+            default -> 0;
+        };
     }
 }

@@ -41,6 +41,9 @@ public record SubscribeRequest(
     /** Region and account are ignored: clients derive them from the server's address (contract section 1.2). */
     private static final Pattern QUEUE = Pattern.compile("acs:mns:[^:/]*:[^:/]*:/?queues/([A-Za-z0-9][A-Za-z0-9-]*)");
 
+    /** MNS documents no limit. Web servers refuse much longer URLs. */
+    private static final int MAX_ENDPOINT_CHARS = 4_096;
+
     /** Endpoints that are accepted but never receive messages. */
     private static final Pattern NEVER_SENT = Pattern.compile("(mail|sms|push):[^\\s:]+(:\\S*)?");
 
@@ -69,6 +72,9 @@ public record SubscribeRequest(
 
     /** The subscription of an endpoint that the caller has parsed. */
     public Subscription.Draft toDraft(String name, Subscription.Endpoint parsed) {
+        if (parsed.address().length() > MAX_ENDPOINT_CHARS) {
+            throw MnsErrors.invalidEndpoint(parsed.address());
+        }
         return new Subscription.Draft(
                 name,
                 parsed,
