@@ -10,33 +10,22 @@ import dev.polyqueue.engine.message.Browse;
 import dev.polyqueue.engine.message.Browse.Browsed;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.testing.Slow;
-import dev.polyqueue.testing.TestServer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Browsing a queue shows its messages and does not change them. */
-@Slow
 class BrowseIT {
 
     private static final long MUCH = 1 << 20;
 
-    private static TestServer server;
     private static EngineFixture engine;
 
     @BeforeAll
     static void start() {
-        server = TestServer.start(); // with a clock of its own
-        engine = new EngineFixture(server);
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
+        engine = EngineFixture.withClock();
     }
 
     @Test

@@ -38,6 +38,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -47,19 +48,29 @@ final class EngineFixture {
     static final String ACCOUNT = "000000000000";
 
     private static final AtomicInteger NUMBER = new AtomicInteger();
+    private static final AtomicLong ACCOUNTS = new AtomicLong(470_000_000_000L);
 
     final QueueService queues;
     final MessageService messages;
     final AccountClock clock;
 
     EngineFixture(TestServer server) {
-        this.queues = server.bean(QueueService.class);
-        this.messages = server.bean(MessageService.class);
-        this.clock = new AccountClock(server.bean(Clocks.class), ACCOUNT);
+        this(server, ACCOUNT);
     }
 
-    static QueueKey newKey(Dialect dialect) {
-        return new QueueKey(dialect, ACCOUNT, "engine-test", "q" + NUMBER.incrementAndGet());
+    private EngineFixture(TestServer server, String account) {
+        this.queues = server.bean(QueueService.class);
+        this.messages = server.bean(MessageService.class);
+        this.clock = new AccountClock(server.bean(Clocks.class), account);
+    }
+
+    /** In an account of its own, whose clock can be moved, on the server that all tests share. */
+    static EngineFixture withClock() {
+        return new EngineFixture(TestServer.shared(), Long.toString(ACCOUNTS.incrementAndGet()));
+    }
+
+    QueueKey newKey(Dialect dialect) {
+        return new QueueKey(dialect, clock.account(), "engine-test", "q" + NUMBER.incrementAndGet());
     }
 
     Queue create(Dialect dialect, QueueKind kind, UnaryOperator<QueueSettings> settings) {

@@ -22,32 +22,22 @@ import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueSettings;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import dev.polyqueue.testing.PlainQueue;
-import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The engine on FIFO queues, case by case as SQS contract 5.9 and 5.10 list them. */
-@Slow
 class FifoQueueIT {
 
-    private static TestServer server;
     private static EngineFixture engine;
 
     @BeforeAll
     static void start() {
-        server = TestServer.start();
-        engine = new EngineFixture(server);
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
+        engine = EngineFixture.withClock();
     }
 
     @Test
@@ -255,7 +245,8 @@ class FifoQueueIT {
     void sequenceNumbersGrowAfterAMessageGroupWasEmptiedThroughAServerWhoseClockIsAhead() {
         Queue queue = engine.fifo();
         send(queue, "g", "a");
-        server.database()
+        TestServer.shared()
+                .database()
                 .jdbc()
                 .update(
                         "UPDATE fifo_delivery SET sequence = sequence + 1000000000000 WHERE consumer_group_id = ?",

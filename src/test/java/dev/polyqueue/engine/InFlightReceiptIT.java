@@ -16,11 +16,8 @@ import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.Settled.Outcome;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.testing.Slow;
-import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -28,24 +25,16 @@ import org.junit.jupiter.api.Test;
  * Receipts of standard queues that are valid only until the next receive or visibility change. The clock stands still
  * unless a test moves it.
  */
-@Slow
 class InFlightReceiptIT {
 
-    private static TestServer server;
     private static EngineFixture engine;
 
     private final Queue queue = engine.standard();
 
     @BeforeAll
     static void start() {
-        server = TestServer.start();
-        engine = new EngineFixture(server);
+        engine = EngineFixture.withClock();
         engine.clock.freeze();
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
     }
 
     @Test

@@ -11,17 +11,17 @@ import dev.polyqueue.engine.message.maintenance.MessageMaintenanceService;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.UsesExclusiveServer;
 import java.time.Duration;
 import java.util.function.IntSupplier;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Maintenance removes all rows that are no longer needed, and no others. */
-@Slow
+@UsesExclusiveServer
 class MessageMaintenanceIT {
 
     private static TestServer server;
@@ -31,15 +31,10 @@ class MessageMaintenanceIT {
 
     @BeforeAll
     static void start() {
-        server = TestServer.start();
+        server = SharedServer.EXCLUSIVE.get();
         engine = new EngineFixture(server);
         maintenance = server.bean(MessageMaintenanceService.class);
         jdbc = server.database().jdbc();
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
     }
 
     @Test

@@ -19,34 +19,23 @@ import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import dev.polyqueue.testing.PlainQueue;
-import dev.polyqueue.testing.Slow;
-import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The engine on standard queues; moves the clock, so it has a server of its own. */
-@Slow
+/** The engine on standard queues. */
 class StandardQueueIT {
 
-    private static TestServer server;
     private static EngineFixture engine;
 
     @BeforeAll
     static void start() {
-        server = TestServer.start();
-        engine = new EngineFixture(server);
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
+        engine = EngineFixture.withClock();
     }
 
     @Test

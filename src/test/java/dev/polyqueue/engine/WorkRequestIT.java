@@ -8,8 +8,9 @@ import dev.polyqueue.engine.workrequest.WorkRequest.Retry;
 import dev.polyqueue.engine.workrequest.WorkRequestListing;
 import dev.polyqueue.engine.workrequest.WorkRequestListing.Position;
 import dev.polyqueue.engine.workrequest.WorkRequestService;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.UsesExclusiveServer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -99,25 +100,23 @@ class WorkRequestIT {
                 .isEmpty();
     }
 
-    /** Uses its own database, because it removes the work requests of other tests. */
+    /** It would remove the work requests of other tests. */
     @Test
-    @Slow
+    @UsesExclusiveServer
     void retryTokensAreRemovedBeforeTheirWorkRequests() {
-        try (TestServer server = TestServer.start()) {
-            WorkRequestService own = server.bean(WorkRequestService.class);
-            own.add(request("old", retry("old"), 1_000));
-            own.add(request("middle", retry("middle"), 2_000));
-            own.add(request("new", retry("new"), 3_000));
+        TestServer server = SharedServer.EXCLUSIVE.get();
+        WorkRequestService own = server.bean(WorkRequestService.class);
+        own.add(request("old", retry("old"), 1_000));
+        own.add(request("middle", retry("middle"), 2_000));
+        own.add(request("new", retry("new"), 3_000));
 
-            assertThat(own.forget(3_000, 2_000)).isEqualTo(3);
+        assertThat(own.forget(3_000, 2_000)).isEqualTo(3);
 
-            assertThat(own.find(Dialect.OCI, id("old"))).isEmpty();
-            assertThat(own.find(Dialect.OCI, id("middle")).orElseThrow().retry())
-                    .isNull();
-            assertThat(own.findByToken(Dialect.OCI, owner, "middle")).isEmpty();
-            assertThat(own.findByToken(Dialect.OCI, owner, "new")).isPresent();
-            assertThat(own.forget(3_000, 2_000)).isZero();
-        }
+        assertThat(own.find(Dialect.OCI, id("old"))).isEmpty();
+        assertThat(own.find(Dialect.OCI, id("middle")).orElseThrow().retry()).isNull();
+        assertThat(own.findByToken(Dialect.OCI, owner, "middle")).isEmpty();
+        assertThat(own.findByToken(Dialect.OCI, owner, "new")).isPresent();
+        assertThat(own.forget(3_000, 2_000)).isZero();
     }
 
     private WorkRequest request(String name, @Nullable Retry retry, long acceptedAt) {

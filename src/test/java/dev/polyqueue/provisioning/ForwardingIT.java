@@ -2,12 +2,11 @@ package dev.polyqueue.provisioning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.admin.testtools.CreatedAccount;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
-import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -15,7 +14,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
@@ -28,7 +26,6 @@ import software.amazon.awssdk.services.sqs.model.SendMessageResponse;
 /**
  * Where messages arrive that are sent to queues with {@code copyTo} and {@code moveTo}. Each test uses other queues.
  */
-@Slow
 class ForwardingIT {
 
     private static final String FILE = """
@@ -58,22 +55,24 @@ class ForwardingIT {
             """;
 
     private static TestServer server;
+    private static CreatedAccount account;
     private static SqsClient sqs;
 
     @BeforeAll
-    static void start(@TempDir Path folder) {
-        server = TestServer.start("polyqueue.queues=" + QueueFileFixture.file(folder, "queues.yaml", FILE));
-        sqs = SdkClients.sqs(server.url(), "x", "us-east-1");
+    static void start() {
+        server = TestServer.shared();
+        account = CreatedAccount.with(FILE);
+        sqs = SdkClients.sqs(server.url(), account.tools.number, "us-east-1");
     }
 
     @AfterAll
     static void stop() {
         sqs.close();
-        server.close();
+        account.close();
     }
 
     private static String url(String queue) {
-        return server.url() + "/000000000000/" + queue;
+        return server.url() + "/" + account.tools.number + "/" + queue;
     }
 
     private static SendMessageResponse send(String queue, String body) {
@@ -194,7 +193,7 @@ class ForwardingIT {
     /** A file with such a cycle is refused, but two files that are applied at the same time can cause it. */
     @Test
     void noMessageIsLostInACycleOfCopyToAndMoveTo() {
-        QueueKey about = new QueueKey(Dialect.SQS, "000000000000", "us-east-1", "about");
+        QueueKey about = new QueueKey(Dialect.SQS, account.tools.number, "us-east-1", "about");
         server.bean(QueueService.class)
                 .change(about, definition -> definition.withAttributes(Map.of("copyTo", "round", "moveTo", "round")));
 

@@ -39,8 +39,7 @@ class ContestedDeleteIT {
     @Test
     void aMessageDeletedWhileOthersReceiveItDoesNotComeBack() {
         ExecutorService threads = Executors.newFixedThreadPool(RECEIVERS);
-        try (TestServer server = TestServer.start();
-                SqsClient sqs = Clients.sqs(server.url())) {
+        try (SqsClient sqs = Clients.sqs(TestServer.shared().url())) {
             String queueUrl = Clients.createQueue(sqs, "contested-delete");
             for (int i = 0; i < AT_ONCE; i++) {
                 sendNext(sqs, queueUrl);

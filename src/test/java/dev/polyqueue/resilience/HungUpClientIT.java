@@ -3,7 +3,7 @@ package dev.polyqueue.resilience;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.UsesExclusiveServer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
 /** Clients disconnect during a long poll. Their messages must go to others. */
-@Slow
+@UsesExclusiveServer
 class HungUpClientIT {
 
     private static final int CLIENTS = 100;

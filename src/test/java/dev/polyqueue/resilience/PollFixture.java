@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.HashSet;
@@ -16,14 +17,14 @@ import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 
 /**
- * A separate server, on which all waiting receivers are known, with raw connections for long polls and one regular client.
+ * The exclusive server, on which all waiting receivers are known, with raw connections for long polls and one regular client.
  */
 final class PollFixture implements AutoCloseable {
 
     private static final int LONG_SECONDS = 600;
     private static final Duration TICK = Duration.ofMillis(1);
 
-    private final TestServer server = TestServer.start();
+    private final TestServer server = SharedServer.EXCLUSIVE.get();
     private final SqsClient sqs = Clients.sqs(server.url());
     private List<RawConnection> polling = List.of();
 
@@ -99,6 +100,5 @@ final class PollFixture implements AutoCloseable {
     @Override
     public void close() {
         sqs.close();
-        server.close();
     }
 }

@@ -1,31 +1,94 @@
 package dev.polyqueue.testing;
 
+import dev.polyqueue.api.oci.conformance.Clients;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Supplier;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * The servers that tests share. Each starts on first use and runs until all tests have ended, so add one only for
- * settings that several classes need.
+ * The servers that tests share. Each starts on first use and runs until all tests have ended, so put a new setting on
+ * one of these if it disturbs none of its tests.
  */
 public enum SharedServer {
 
     /** The default settings. */
-    DEFAULT,
+    DEFAULT(List::of),
 
     /** The default settings, for tests that move the clocks of the default accounts of OCI Queue and MNS. */
-    WITH_CLOCKS,
+    WITH_CLOCKS(List::of),
 
-    /** The default settings, for tests that reset or restore the default accounts of OCI Queue and MNS. */
-    WITH_RESETS;
+    /** For tests that need a whole server. They take turns: see {@link UsesExclusiveServer}. */
+    EXCLUSIVE(() -> List.of("polyqueue.metrics.queues=10000")),
+
+    /** Verifies the signatures of all APIs, with keys in its settings. */
+    SIGNED(() -> List.of(
+            "polyqueue.sqs.keys[0].id=123456789012",
+            "polyqueue.sqs.keys[0].secret=secret",
+            "polyqueue.sqs.forwarded-headers=true",
+            "polyqueue.oci.keys[0].id=" + Clients.caller().getKeyId(),
+            "polyqueue.oci.keys[0].key=" + Clients.PUBLIC_KEY,
+            "polyqueue.mns.keys[0].id=AKID",
+            "polyqueue.mns.keys[0].secret=SECRET",
+            "polyqueue.mns.keys[1].id=OTHER",
+            "polyqueue.mns.keys[1].secret=OTHER SECRET")),
+
+    /** Has the keys and rights in {@code src/test/resources/shared-keys.yaml}. MNS accepts requests of any date. */
+    WITH_RIGHTS(() -> List.of(
+            "polyqueue.keys-file=" + keysFile(),
+            "polyqueue.mns.clock-skew-check=false",
+            "polyqueue.push.hosts=localhost,192.0.2.0/24")),
+
+    /** Has public base URLs, and the opposite of the default in the settings for strictness. */
+    STRICT(() -> List.of(
+            "polyqueue.sqs.strict=true",
+            "polyqueue.sqs.public-base-url=https://q.example/queues/",
+            "polyqueue.sns.enforce-queue-policies=true",
+            "polyqueue.oci.public-base-url=https://queues.example/oci/",
+            "polyqueue.mns.account=42",
+            "polyqueue.mns.region=cn-test",
+            "polyqueue.mns.public-base-url=https://mns.example/path/",
+            "polyqueue.mns.strict-retention=true",
+            "polyqueue.mns.strict-handles=false",
+            "polyqueue.mns.batch-send-handles=true")),
+
+    /** Has low limits and slow work requests, and the settings that conflict with those of {@link #STRICT}. */
+    LIMITED(() -> List.of(
+            "polyqueue.sqs.in-flight-limit=3",
+            "polyqueue.sns.filter-timeout=20ms",
+            "polyqueue.oci.work-request-delay=1h",
+            "polyqueue.oci.forwarded-headers=true",
+            "polyqueue.oci.region=sa-saopaulo-1",
+            "polyqueue.mns.forwarded-headers=true",
+            "polyqueue.push.hosts=0.0.0.0"));
+
+    /** The lock of tests that move the clock of OCI Queue's default account on {@link #LIMITED}. */
+    public static final String LIMITED_CLOCK = "the clock of the server with slow work requests";
 
     private final Supplier<TestServer> server;
 
-    SharedServer(String... properties) {
-        this.server = SingletonSupplier.of(() -> TestServer.start(properties));
+    SharedServer(Supplier<List<String>> properties) {
+        this.server =
+                SingletonSupplier.of(() -> TestServer.start(properties.get().toArray(String[]::new)));
     }
 
     /** The running server. Tests must not close it. */
     public TestServer get() {
         return server.get();
+    }
+
+    /** Puts the keys file beside the public key that it names, which is new in each run. */
+    private static Path keysFile() {
+        try {
+            Path directory =
+                    Files.createTempDirectory(Path.of("target"), "keys").toAbsolutePath();
+            Files.writeString(directory.resolve("oci.pem"), Clients.PUBLIC_KEY);
+            return Files.copy(Path.of("src/test/resources/shared-keys.yaml"), directory.resolve("keys.yaml"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -11,6 +11,7 @@ import dev.polyqueue.api.mns.conformance.Receiver;
 import dev.polyqueue.api.mns.conformance.TestTopic;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.testing.UsesExclusiveServer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -21,7 +22,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.sqs.model.Message;
@@ -60,7 +60,7 @@ class ClockIT {
     }
 
     @Test
-    @ResourceLock(SoleAccounts.LOCK)
+    @UsesExclusiveServer
     void longPollsHaveGotTheirMessagesWhenTheClockHasMoved() {
         TestAccount alone = TestAccount.on(SoleAccounts.SERVER);
         String queue = alone.createQueue("orders", Map.of(QueueAttributeName.DELAY_SECONDS, "900"));
@@ -82,7 +82,7 @@ class ClockIT {
     }
 
     @Test
-    @ResourceLock(SoleAccounts.LOCK)
+    @UsesExclusiveServer
     void aDayOfRetriesOfAPushHappensAtItsTimes() {
         SoleAccounts.MNS.createPushKey();
         Clocks clocks = SoleAccounts.SERVER.bean(Clocks.class);

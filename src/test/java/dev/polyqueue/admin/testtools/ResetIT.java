@@ -8,8 +8,7 @@ import com.aliyun.mns.model.Base64TopicMessage;
 import com.aliyun.mns.model.QueueMeta;
 import com.aliyun.mns.model.TopicMessage;
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
-import dev.polyqueue.testing.Slow;
-import dev.polyqueue.testing.TestPostgres;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -141,17 +140,15 @@ class ResetIT {
     }
 
     @Test
-    @Slow
     void queuesCanBeCreatedAgainAtOnceAlthoughTheServerIsStrict() {
-        try (TestServer server = TestServer.on(TestPostgres.newDatabase(), "polyqueue.sqs.strict=true")) {
-            TestAccount strict = TestAccount.on(server);
-            String queue = strict.createQueue("orders");
-            strict.sqs.deleteQueue(delete -> delete.queueUrl(queue));
+        TestServer server = SharedServer.STRICT.get();
+        TestAccount strict = TestAccount.on(server);
+        String queue = strict.createQueue("orders");
+        strict.sqs.deleteQueue(delete -> delete.queueUrl(queue));
 
-            strict.post("reset", "");
+        strict.post("reset", "");
 
-            assertThat(strict.createQueue("orders")).isEqualTo(queue);
-        }
+        assertThat(strict.createQueue("orders")).isEqualTo(queue);
     }
 
     @Test

@@ -14,11 +14,11 @@ import dev.polyqueue.engine.message.maintenance.MessageMaintenanceService;
 import dev.polyqueue.engine.message.search.QueueDepths;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.UsesExclusiveServer;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.MessageSystemAttributeName;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
@@ -144,7 +144,7 @@ class SnapshotsIT {
     }
 
     @Test
-    @ResourceLock(SoleAccounts.LOCK)
+    @UsesExclusiveServer
     void waitingReceiversGetTheRestoredMessages() {
         TestAccount alone = TestAccount.on(SoleAccounts.SERVER);
         String queue = alone.createQueue("orders");
@@ -212,7 +212,7 @@ class SnapshotsIT {
     }
 
     @Test
-    @ResourceLock(SoleAccounts.LOCK)
+    @UsesExclusiveServer
     @Slow
     void otherServersOnTheSameDatabaseNoticeARestore() {
         TestServer first = SoleAccounts.SERVER;
@@ -236,7 +236,7 @@ class SnapshotsIT {
     }
 
     @Test
-    @ResourceLock(SoleAccounts.LOCK)
+    @UsesExclusiveServer
     void topicsAreRestoredWithTheirSubscriptions() {
         Mns mns = SoleAccounts.MNS;
         var queue = mns.queue();
@@ -257,7 +257,7 @@ class SnapshotsIT {
     }
 
     @Test
-    @ResourceLock(SoleAccounts.LOCK)
+    @UsesExclusiveServer
     void consumerGroupsAreRestoredWithTheirMessages() {
         Oci oci = SoleAccounts.OCI;
         TestQueue queue = new TestQueue(

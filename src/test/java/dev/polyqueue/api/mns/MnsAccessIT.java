@@ -14,37 +14,21 @@ import dev.polyqueue.engine.topic.PushSender;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.engine.topic.TopicService;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
-import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the holders of keys can and cannot make a secured server do. */
-@Slow
+/** What the holders of keys can and cannot make a secured server do. The keys are in {@code shared-keys.yaml}. */
 class MnsAccessIT {
 
-    private static final String KEYS = """
-            mns:
-              - {id: OWNER, secret: secret}
-              - {id: SUBSCRIBER, secret: secret, actions: [Subscribe]}
-              - {id: SENDER, secret: secret, queues: [team-*], actions: [Subscribe, SendMessage]}
-              - {id: BATCHES, secret: secret, actions: [BatchSendMessage]}
-            """;
     private static final String MESSAGE = "<Message><MessageBody>x</MessageBody></Message>";
     private static final String DATE = "Mon, 30 Nov 2026 17:04:56 GMT";
-
-    @TempDir
-    private static Path directory;
 
     private static TestServer server;
 
@@ -52,16 +36,8 @@ class MnsAccessIT {
     private final Receiver receiver = new Receiver();
 
     @BeforeAll
-    static void start() throws IOException {
-        server = TestServer.start(
-                "polyqueue.keys-file=" + Files.writeString(directory.resolve("keys.yaml"), KEYS),
-                "polyqueue.mns.clock-skew-check=false",
-                "polyqueue.push.hosts=localhost,192.0.2.0/24");
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
+    static void start() {
+        server = SharedServer.WITH_RIGHTS.get();
     }
 
     @BeforeEach

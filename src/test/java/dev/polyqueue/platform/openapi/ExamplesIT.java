@@ -2,20 +2,20 @@ package dev.polyqueue.platform.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.UsesExclusiveServer;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Sends every example in the documents to a server and checks the responses against the documents. */
-@Slow
+@UsesExclusiveServer
 class ExamplesIT {
 
     private static final List<String> JSON_NONSENSE =
@@ -27,12 +27,7 @@ class ExamplesIT {
 
     @BeforeAll
     static void start() {
-        server = TestServer.start(); // not shared: other tests may use the same queue names
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
+        server = SharedServer.EXCLUSIVE.get(); // other tests may use the same queue names
     }
 
     @ParameterizedTest

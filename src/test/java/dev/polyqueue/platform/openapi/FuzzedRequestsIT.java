@@ -1,7 +1,7 @@
 package dev.polyqueue.platform.openapi;
 
-import dev.polyqueue.testing.Slow;
-import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.SharedServer;
+import dev.polyqueue.testing.UsesExclusiveServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,12 +10,11 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Sends hostile requests like those of {@link RequestFuzzer}. */
-@Slow
+@UsesExclusiveServer
 class FuzzedRequestsIT {
 
     private static final Pattern JSON_TEXT = Pattern.compile("\"[^\"\\\\]*\"");
@@ -23,15 +22,7 @@ class FuzzedRequestsIT {
     private static final Pattern QUERY_VALUE = Pattern.compile("=[^&\\s]*");
     private static final Pattern QUOTE_IN_QUERY = Pattern.compile("%22");
 
-    /** Of its own, because the client resets it. */
-    private static final TestServer SERVER = TestServer.start();
-
-    private final FuzzClient client = new FuzzClient(SERVER);
-
-    @AfterAll
-    static void stop() {
-        SERVER.close();
-    }
+    private final FuzzClient client = new FuzzClient(SharedServer.EXCLUSIVE.get());
 
     @BeforeEach
     void createQueues() {

@@ -8,6 +8,7 @@ import com.aliyun.mns.model.TopicMessage;
 import dev.polyqueue.api.mns.conformance.Receiver.Post;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.io.ByteArrayInputStream;
@@ -237,14 +238,11 @@ class HttpPushIT {
 
     @Test
     @Contract(value = "4.5", evidence = Evidence.ASSUMED)
-    @Slow
     void thePushCertificateIsServedWithoutAuthentication() throws Exception {
-        try (TestServer strict =
-                TestServer.start("polyqueue.mns.keys[0].id=AKID", "polyqueue.mns.keys[0].secret=SECRET")) {
-            new Http(strict.url()).get("/topics/t").refused(400, "MissingAuthorizationHeader");
-            X509Certificate certificate = certificate(strict.url() + CERTIFICATE);
-            assertThat(certificate.getSubjectX500Principal().getName()).isEqualTo("CN=Polyqueue push");
-        }
+        TestServer strict = SharedServer.SIGNED.get();
+        new Http(strict.url()).get("/topics/t").refused(400, "MissingAuthorizationHeader");
+        X509Certificate certificate = certificate(strict.url() + CERTIFICATE);
+        assertThat(certificate.getSubjectX500Principal().getName()).isEqualTo("CN=Polyqueue push");
     }
 
     private Post one() {

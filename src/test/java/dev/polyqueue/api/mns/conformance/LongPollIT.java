@@ -7,20 +7,19 @@ import dev.polyqueue.api.mns.conformance.Http.Answer;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
-import dev.polyqueue.testing.Slow;
-import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.SharedServer;
+import dev.polyqueue.testing.UsesExclusiveServer;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Long polls. Uses its own server, because the tests move its clock and count the requests that wait. */
+/** Long polls. The tests move the clock and count the requests that wait. */
 @Contract("3.5")
-@Slow
+@UsesExclusiveServer
 class LongPollIT {
 
     private static Mns mns;
@@ -30,12 +29,7 @@ class LongPollIT {
 
     @BeforeAll
     static void start() {
-        mns = Mns.frozen(TestServer.start());
-    }
-
-    @AfterAll
-    static void stop() {
-        mns.server().close();
+        mns = Mns.frozen(SharedServer.EXCLUSIVE.get());
     }
 
     @AfterEach

@@ -8,8 +8,9 @@ import com.aliyun.mns.model.SubscriptionMeta.NotifyStrategy;
 import dev.polyqueue.api.mns.conformance.Receiver.Post;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.UsesExclusiveServer;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterAll;
@@ -19,9 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Retries of messages that an endpoint did not accept. Uses its own server, because the tests move its clock. */
+/** Retries of messages that an endpoint did not accept. The tests move the clock. */
 @Contract("4.5")
-@Slow
+@UsesExclusiveServer
 class PushRetryIT {
 
     /** Longer than any pause between two attempts with backoff. */
@@ -35,7 +36,7 @@ class PushRetryIT {
 
     @BeforeAll
     static void start() throws Exception {
-        server = TestServer.start();
+        server = SharedServer.EXCLUSIVE.get();
         mns = Mns.on(server);
         mns.createPushKey();
     }
@@ -43,7 +44,6 @@ class PushRetryIT {
     @AfterAll
     static void stop() {
         mns.client().close();
-        server.close();
     }
 
     @AfterEach
@@ -172,15 +172,14 @@ class PushRetryIT {
     @Test
     @Contract(value = "4.5", evidence = Evidence.ASSUMED)
     void hostsAllowedByTheSettingsReceivePushes() {
-        try (TestServer lenient = TestServer.start("polyqueue.push.hosts=0.0.0.0")) {
-            Mns other = Mns.on(lenient);
-            other.createPushKey();
-            TestTopic itsTopic = TestTopic.create(other);
-            itsTopic.subscribe("s", "http://0.0.0.0:" + receiver.port() + "/", NotifyContentFormat.SIMPLIFIED);
-            itsTopic.publish("x");
-            await().until(() -> receiver.posts().size() == 1);
-            other.client().close();
-        }
+        TestServer lenient = SharedServer.LIMITED.get();
+        Mns other = Mns.on(lenient);
+        other.createPushKey();
+        TestTopic itsTopic = TestTopic.create(other);
+        itsTopic.subscribe("s", "http://0.0.0.0:" + receiver.port() + "/", NotifyContentFormat.SIMPLIFIED);
+        itsTopic.publish("x");
+        await().until(() -> receiver.posts().size() == 1);
+        other.client().close();
     }
 
     @Test

@@ -6,19 +6,15 @@ import dev.polyqueue.api.mns.conformance.Http.Answer;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Settings that change how MNS behaves. */
-@ResourceLock("the clock of the other settings of MNS")
-@Slow
 class SettingsIT {
 
     private static Mns mns;
@@ -26,20 +22,8 @@ class SettingsIT {
 
     @BeforeAll
     static void start() {
-        mns = Mns.frozen(TestServer.start(
-                "polyqueue.mns.account=42",
-                "polyqueue.mns.region=cn-test",
-                "polyqueue.mns.public-base-url=https://mns.example/path/",
-                "polyqueue.mns.strict-retention=true",
-                "polyqueue.mns.strict-handles=false",
-                "polyqueue.mns.batch-send-handles=true"));
-        proxied = TestServer.start("polyqueue.mns.forwarded-headers=true");
-    }
-
-    @AfterAll
-    static void stop() {
-        mns.server().close();
-        proxied.close();
+        mns = Mns.frozen(SharedServer.STRICT.get());
+        proxied = SharedServer.LIMITED.get();
     }
 
     @Test

@@ -13,7 +13,7 @@ import dev.polyqueue.api.mns.conformance.Http.Answer;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -26,7 +26,6 @@ import java.util.Base64;
 import java.util.List;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,31 +34,17 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Signature checks by two servers that know the clients' keys: one accepts any date, and one checks the date. */
 @Contract("1.7")
-@Slow
 class VerificationIT {
-
-    private static final String[] KEYS = {
-        "polyqueue.mns.keys[0].id=AKID",
-        "polyqueue.mns.keys[0].secret=SECRET",
-        "polyqueue.mns.keys[1].id=OTHER",
-        "polyqueue.mns.keys[1].secret=OTHER SECRET"
-    };
 
     private static TestServer anyDate;
     private static TestServer today;
 
     @BeforeAll
     static void start() {
-        today = TestServer.start(KEYS);
+        today = SharedServer.SIGNED.get();
         // This must not affect the date check: a test can move the server's clock, but not those of its clients.
         today.bean(Clocks.class).advance(Mns.ACCOUNT, Duration.ofHours(1));
-        anyDate = TestServer.start(KEYS[0], KEYS[1], "polyqueue.mns.clock-skew-check=false");
-    }
-
-    @AfterAll
-    static void stop() {
-        today.close();
-        anyDate.close();
+        anyDate = SharedServer.WITH_RIGHTS.get();
     }
 
     @ParameterizedTest

@@ -8,20 +8,19 @@ import com.oracle.bmc.queue.requests.GetMessagesRequest;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
-import dev.polyqueue.testing.Slow;
-import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.SharedServer;
+import dev.polyqueue.testing.UsesExclusiveServer;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Long polls in real time. The tests count the waiting requests, so they have a server of their own. */
+/** Long polls in real time. The tests count the waiting requests. */
 @Contract("3.3")
-@Slow
+@UsesExclusiveServer
 class LongPollIT {
 
     private static Oci oci;
@@ -30,12 +29,7 @@ class LongPollIT {
 
     @BeforeAll
     static void start() {
-        oci = Oci.on(TestServer.start());
-    }
-
-    @AfterAll
-    static void stop() {
-        oci.server().close();
+        oci = Oci.on(SharedServer.EXCLUSIVE.get());
     }
 
     @Test

@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.polyqueue.api.oci.conformance.Http.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
 import java.net.http.HttpRequest;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.Test;
 @Contract(
         value = {"1.2", "2.7", "8.4"},
         evidence = Evidence.ASSUMED)
-@Slow
 class SettingsIT {
 
     private static TestServer proxied;
@@ -24,14 +22,8 @@ class SettingsIT {
 
     @BeforeAll
     static void start() {
-        proxied = TestServer.start("polyqueue.oci.forwarded-headers=true", "polyqueue.oci.region=sa-saopaulo-1");
-        named = TestServer.start("polyqueue.oci.public-base-url=https://queues.example/oci/");
-    }
-
-    @AfterAll
-    static void stop() {
-        proxied.close();
-        named.close();
+        proxied = SharedServer.LIMITED.get();
+        named = SharedServer.STRICT.get();
     }
 
     @Test

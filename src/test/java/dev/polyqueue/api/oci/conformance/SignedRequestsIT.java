@@ -12,7 +12,7 @@ import com.oracle.bmc.queue.requests.ListQueuesRequest;
 import dev.polyqueue.api.oci.conformance.Http.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -20,7 +20,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.Test;
 @Contract(
         value = {"1.5", "5.1"},
         evidence = Evidence.OBSERVED)
-@Slow
 class SignedRequestsIT {
 
     private static final String CREATE = "{\"displayName\":\"q\",\"compartmentId\":\"c\"}";
@@ -38,16 +36,9 @@ class SignedRequestsIT {
 
     @BeforeAll
     static void start() {
-        server = TestServer.start(
-                "polyqueue.oci.keys[0].id=" + Clients.caller().getKeyId(),
-                "polyqueue.oci.keys[0].key=" + Clients.PUBLIC_KEY);
+        server = SharedServer.SIGNED.get();
         oci = Oci.on(server);
         oci.pass(Duration.ofHours(1)); // must not matter: signed dates are in real time
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
     }
 
     @Test

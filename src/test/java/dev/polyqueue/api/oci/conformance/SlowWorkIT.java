@@ -6,18 +6,17 @@ import com.oracle.bmc.queue.requests.GetWorkRequestRequest;
 import dev.polyqueue.api.oci.conformance.Http.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
-import dev.polyqueue.testing.Slow;
-import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.SharedServer;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Work requests that take an hour, so that they can be seen in progress. */
 @Contract(
         value = {"2.5", "2.6", "8.4"},
         evidence = Evidence.ASSUMED)
-@Slow
+@ResourceLock(SharedServer.LIMITED_CLOCK)
 class SlowWorkIT {
 
     private static final Duration WORK = Duration.ofHours(1);
@@ -27,13 +26,8 @@ class SlowWorkIT {
 
     @BeforeAll
     static void start() {
-        oci = Oci.on(TestServer.start("polyqueue.oci.work-request-delay=" + WORK));
+        oci = Oci.on(SharedServer.LIMITED.get());
         http = oci.http();
-    }
-
-    @AfterAll
-    static void stop() {
-        oci.server().close();
     }
 
     @Test

@@ -10,21 +10,21 @@ import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import tools.jackson.databind.JsonNode;
 
 /** Consumer groups that take an hour to create, update and delete. */
 @Contract(
         value = {"2.5", "5.4"},
         evidence = Evidence.ASSUMED)
-@Slow
+@ResourceLock(SharedServer.LIMITED_CLOCK)
 class SlowConsumerGroupsIT {
 
     private static final Duration WORK = Duration.ofHours(1);
@@ -34,13 +34,8 @@ class SlowConsumerGroupsIT {
 
     @BeforeAll
     static void start() {
-        server = TestServer.start("polyqueue.oci.work-request-delay=" + WORK);
+        server = SharedServer.LIMITED.get();
         http = new Http(server.url());
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
     }
 
     @Test

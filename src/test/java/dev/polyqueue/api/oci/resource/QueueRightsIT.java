@@ -9,31 +9,18 @@ import dev.polyqueue.api.oci.conformance.Clients;
 import dev.polyqueue.api.oci.conformance.Http;
 import dev.polyqueue.api.oci.conformance.Http.Answer;
 import dev.polyqueue.api.oci.web.OciHandlerMapping;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
-import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Every operation that names a queue or one of its consumer groups checks that the key may use that queue. */
-@Slow
+/** Every operation that names a queue or one of its consumer groups checks that the key may use that queue. The keys are in {@code shared-keys.yaml}. */
 class QueueRightsIT {
-
-    private static final String KEYS = """
-            oci:
-              - {id: t/owner/f, publicKeyFile: oci.pem}
-              - {id: t/team/f, publicKeyFile: oci.pem, queues: [team-*]}
-              - {id: t/worker/f, publicKeyFile: oci.pem, actions: [DeleteMessage]}
-            """;
 
     /** Valid for every operation, since each ignores the fields of the others. */
     private static final String BODY = """
@@ -41,24 +28,15 @@ class QueueRightsIT {
              "capabilities":[{"type":"CONSUMER_GROUPS"}],"deadLetterQueueDeliveryCount":1,
              "messages":[{"content":"x"}],"entries":[{"receipt":"x","visibilityInSeconds":1}]}""";
 
-    @TempDir
-    private static Path directory;
-
     private static TestServer server;
     private static String bills;
     private static String audit;
 
     @BeforeAll
-    static void start() throws IOException {
-        Files.writeString(directory.resolve("oci.pem"), Clients.PUBLIC_KEY);
-        server = TestServer.start("polyqueue.keys-file=" + Files.writeString(directory.resolve("keys.yaml"), KEYS));
+    static void start() {
+        server = SharedServer.WITH_RIGHTS.get();
         bills = create("/queues", "bills", "");
         audit = create("/consumerGroups", "audit", bills);
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
     }
 
     @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -91,29 +91,25 @@ class FilterPoliciesIT {
 
     @Test
     @Contract(value = "6.3", evidence = Evidence.ASSUMED)
-    @Slow
     void aPublishWhoseFiltersTakeTooLongIsThrottledAndDeliversNothing() {
-        try (TestServer server = TestServer.start("polyqueue.sns.filter-timeout=20ms")) {
-            Sns own = Sns.on(server, sns.account);
-            String slow = own.topic();
-            String unfiltered = own.rawQueue(slow, Map.of());
-            String conditions = IntStream.range(0, 150)
-                    .mapToObj(n -> "{\"numeric\":[\"<\",-" + n + "]}")
-                    .collect(joining(",", "{\"a\":[", "]}"));
-            own.subscribe(
-                    slow, "sqs", own.queue(), Map.of("FilterPolicyScope", "MessageBody", "FilterPolicy", conditions));
-            String numbers =
-                    IntStream.range(1, 30_000).mapToObj(Integer::toString).collect(joining(",", "{\"a\":[", "]}"));
+        TestServer server = SharedServer.LIMITED.get();
+        Sns own = Sns.on(server, sns.account);
+        String slow = own.topic();
+        String unfiltered = own.rawQueue(slow, Map.of());
+        String conditions = IntStream.range(0, 150)
+                .mapToObj(n -> "{\"numeric\":[\"<\",-" + n + "]}")
+                .collect(joining(",", "{\"a\":[", "]}"));
+        own.subscribe(slow, "sqs", own.queue(), Map.of("FilterPolicyScope", "MessageBody", "FilterPolicy", conditions));
+        String numbers = IntStream.range(1, 30_000).mapToObj(Integer::toString).collect(joining(",", "{\"a\":[", "]}"));
 
-            Sns.assertError(
-                    429,
-                    "Throttled",
-                    "Rate exceeded. The filter policies of the topic took more than 20 ms.",
-                    () -> own.publish(slow, numbers));
+        Sns.assertError(
+                429,
+                "Throttled",
+                "Rate exceeded. The filter policies of the topic took more than 20 ms.",
+                () -> own.publish(slow, numbers));
 
-            own.publish(slow, "{\"a\":1}");
-            assertThat(own.bodies(unfiltered)).containsExactly("{\"a\":1}");
-        }
+        own.publish(slow, "{\"a\":1}");
+        assertThat(own.bodies(unfiltered)).containsExactly("{\"a\":1}");
     }
 
     /** Event Ruler by itself would not finish. */

@@ -10,7 +10,7 @@ import dev.polyqueue.platform.push.PushLog;
 import dev.polyqueue.provisioning.SdkClients;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.List;
@@ -248,21 +248,19 @@ class QueueDeliveryIT {
     }
 
     @Test
-    @Slow
     void aSettingEnforcesQueuePoliciesWithoutKeys() {
-        try (TestServer server = TestServer.start("polyqueue.sns.enforce-queue-policies=true")) {
-            Sns strict = Sns.on(server, sns.account);
-            String news = strict.topic();
-            String closed = strict.rawQueue(news, Map.of());
-            String open = strict.rawQueue(news, Map.of("Policy", """
+        TestServer server = SharedServer.STRICT.get();
+        Sns strict = Sns.on(server, sns.account);
+        String news = strict.topic();
+        String closed = strict.rawQueue(news, Map.of());
+        String open = strict.rawQueue(news, Map.of("Policy", """
                     {"Statement":{"Effect":"Allow","Principal":{"AWS":"*"},"Action":"sqs:SendMessage","Resource":"*",
                     "Condition":{"StringEquals":{"aws:SourceAccount":"%s"}}}}""".formatted(sns.account)));
 
-            strict.publish(news, "Hello");
+        strict.publish(news, "Hello");
 
-            assertThat(strict.bodies(closed)).isEmpty();
-            assertThat(strict.bodies(open)).containsExactly("Hello");
-        }
+        assertThat(strict.bodies(closed)).isEmpty();
+        assertThat(strict.bodies(open)).containsExactly("Hello");
     }
 
     @Test

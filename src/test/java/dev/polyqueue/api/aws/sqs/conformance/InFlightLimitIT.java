@@ -5,20 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
-import dev.polyqueue.testing.Slow;
-import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.SharedServer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.sqs.model.Message;
 
 /** Uses a server with an in-flight limit of three messages. */
 @Contract(value = "5.5", evidence = Evidence.DOCUMENTED)
-@Slow
 class InFlightLimitIT {
 
     private static final String TEXT = "Too many messages have been received without being deleted.\n"
@@ -28,12 +25,7 @@ class InFlightLimitIT {
 
     @BeforeAll
     static void start() {
-        sqs = Sqs.on(TestServer.start("polyqueue.sqs.in-flight-limit=3"));
-    }
-
-    @AfterAll
-    static void stop() {
-        sqs.server.close();
+        sqs = Sqs.on(SharedServer.LIMITED.get());
     }
 
     @Test

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
-import dev.polyqueue.testing.Slow;
-import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.SharedServer;
+import dev.polyqueue.testing.UsesExclusiveServer;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -18,26 +18,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.sqs.model.Message;
 
-/** Long polls in real time. The tests count the waiting requests, so they have a server of their own. */
+/** Long polls in real time. The tests count the waiting requests. */
 @Contract(value = "5.3", evidence = Evidence.ASSERTED)
-@Slow
+@UsesExclusiveServer
 class LongPollIT {
 
     private static Sqs sqs;
 
     @BeforeAll
     static void start() {
-        sqs = Sqs.on(TestServer.start());
-    }
-
-    @AfterAll
-    static void stop() {
-        sqs.server.close();
+        sqs = Sqs.on(SharedServer.EXCLUSIVE.get());
     }
 
     @Test

@@ -4,38 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.SqsException;
 
-/** Whoever lets the server move messages to a queue needs the right to send to it. */
-@Slow
+/** Whoever lets the server move messages to a queue needs the right to send to it. The keys are in {@code shared-keys.yaml}. */
 class RedriveRightsIT {
-
-    private static final String KEYS = """
-            sqs:
-              - {id: OWNER, secret: secret}
-              - {id: TEAM, secret: secret, queues: [team-*]}
-              - {id: MANAGER, secret: secret, actions: [CreateQueue, SetQueueAttributes, StartMessageMoveTask]}
-            """;
 
     private static final String BY_KEY = "because no identity-based policy allows the sqs:sendmessage action";
     private static final String BY_POLICY = "with an explicit deny in a resource-based policy";
-
-    @TempDir
-    private static Path directory;
 
     private static TestServer server;
     private static SqsClient owner;
@@ -43,16 +27,11 @@ class RedriveRightsIT {
     private static SqsClient manager;
 
     @BeforeAll
-    static void start() throws IOException {
-        server = TestServer.start("polyqueue.keys-file=" + Files.writeString(directory.resolve("keys.yaml"), KEYS));
+    static void start() {
+        server = SharedServer.WITH_RIGHTS.get();
         owner = Sqs.client(server, "OWNER", Sqs.REGION);
         team = Sqs.client(server, "TEAM", Sqs.REGION);
         manager = Sqs.client(server, "MANAGER", Sqs.REGION);
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
     }
 
     @Test

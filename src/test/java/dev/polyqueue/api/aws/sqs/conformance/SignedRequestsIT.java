@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.polyqueue.api.aws.sqs.conformance.Http.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
-import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,7 +36,6 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
 /** A server that knows the access keys of its callers. */
-@Slow
 class SignedRequestsIT {
 
     private static final String KEY = "123456789012";
@@ -49,16 +47,8 @@ class SignedRequestsIT {
 
     @BeforeAll
     static void start() {
-        server = TestServer.start(
-                "polyqueue.sqs.keys[0].id=" + KEY,
-                "polyqueue.sqs.keys[0].secret=secret",
-                "polyqueue.sqs.forwarded-headers=true");
+        server = SharedServer.SIGNED.get();
         http = new Http(server);
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
     }
 
     /** All 23 actions, with texts that need escapes. */

@@ -5,32 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
-import dev.polyqueue.testing.Slow;
-import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.SharedServer;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The one-minute waits after a purge and after a deletion, which apply only to a strict server. */
 @Contract({"2.1", "2.5"})
-@Slow
 class StrictIT {
 
     private static Sqs sqs;
 
     @BeforeAll
     static void start() {
-        sqs = Sqs.on(TestServer.start(
-                "polyqueue.sqs.strict=true", "polyqueue.sqs.public-base-url=https://q.example/queues/"));
-    }
-
-    @AfterAll
-    static void stop() {
-        sqs.server.close();
+        sqs = Sqs.on(SharedServer.STRICT.get());
     }
 
     @Test
