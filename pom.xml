@@ -87,8 +87,8 @@
     <!-- Surefire runs the classes named *Test, which need no database, and Failsafe those named *IT -->
     <test>*Test</test>
     <it.test>*IT</it.test>
-    <!-- Failsafe leaves out the tests marked @Slow, except in the profile "ci" -->
-    <it.excluded-tags>slow</it.excluded-tags>
+    <!-- both leave out the tests marked @Slow, except in the profiles "ci" and "named-tests" -->
+    <excludedGroups>slow</excludedGroups>
     <!-- the tests that are named on the command line may all be in one of the two executions -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
@@ -665,9 +665,6 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <excludedGroups>${it.excluded-tags}</excludedGroups>
-            </configuration>
             <executions>
               <execution>
                 <id>default</id>
@@ -815,11 +812,23 @@
         </plugins>
       </build>
     </profile>
+    <!-- -Dtest runs the tests that it names, even if they are marked @Slow -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
     <!-- Adds the tests marked @Slow, Error Prone with NullAway, the coverage report and the formatting check -->
     <profile>
       <id>ci</id>
       <properties>
-        <it.excluded-tags/>
+        <excludedGroups/>
       </properties>
       <build>
         <plugins>

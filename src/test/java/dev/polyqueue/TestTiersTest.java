@@ -61,17 +61,6 @@ class TestTiersTest {
                 .isEmpty();
     }
 
-    /** Surefire does not leave out slow tests, so that {@code -Dtest} can run any test. */
-    @Test
-    void slowTestsAreIntegrationTests() {
-        assertThat(TESTS.stream()
-                        .filter(type ->
-                                isSlow(type) || type.getMethods().stream().anyMatch(TestTiersTest::isMarked))
-                        .map(type -> outermost(type).getName()))
-                .isNotEmpty()
-                .noneMatch(name -> name.endsWith("Test"));
-    }
-
     private static Stream<String> violations(JavaClass test) {
         if (isConditional(test)) {
             return Stream.of(test.getName() + " can be skipped");

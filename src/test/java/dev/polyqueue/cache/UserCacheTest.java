@@ -2,6 +2,7 @@ package dev.polyqueue.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,6 +100,7 @@ class UserCacheTest {
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
+    @Slow
     void onlyTheUserCanEnter() throws IOException {
         assertThat(Files.getPosixFilePermissions(cache.directory()))
                 .isEqualTo(PosixFilePermissions.fromString("rwx------"));

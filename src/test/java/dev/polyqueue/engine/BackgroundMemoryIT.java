@@ -32,6 +32,7 @@ import dev.polyqueue.engine.redrive.MoveTask.Status;
 import dev.polyqueue.engine.redrive.MoveTaskService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testing.AccountClock;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.List;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Redrives and dead letters whose messages pass through the server, with the smallest memory budget. */
+@Slow
 class BackgroundMemoryIT {
 
     private static TestServer server;

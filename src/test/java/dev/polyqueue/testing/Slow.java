@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Marks an integration test that {@code mvn verify} runs only with {@code -P ci}. A test needs it if it starts a server,
+ * Marks a test that {@code mvn verify} runs only with {@code -P ci}. A test needs it if it starts a server,
  * a process or a browser of its own, or if it can be skipped. {@code TestTiersTest} enforces that.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
