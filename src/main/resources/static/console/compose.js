@@ -47,7 +47,7 @@ export class ComposePanel extends Component {
   async edit(key) {
     const { api, queue, route: { filters } } = this.props;
     try {
-      const message = await api.get(`/messages/${key}`, { group: filters.group });
+      const message = await api.get(`/messages/${encodeURIComponent(key)}`, { group: filters.group });
       const text = decoded(message.body);
       const isDead = Boolean(message.deadLetterSource || this.props.group.deadLettersOf);
       const isThere = message.state !== 'gone';

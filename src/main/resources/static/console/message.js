@@ -39,7 +39,7 @@ export class MessagePanel extends Component {
   async load() {
     const { api, route } = this.props;
     try {
-      const message = await api.get(`/messages/${this.messageKey}`, { group: route.filters.group, body: !this.state.message });
+      const message = await api.get(`/messages/${encodeURIComponent(this.messageKey)}`, { group: route.filters.group, body: !this.state.message });
       this.messageKey = message.key; // finds it faster next time if it has been received
       if (message.state === 'gone') {
         this.live?.stop();

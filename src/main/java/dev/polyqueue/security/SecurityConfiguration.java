@@ -31,6 +31,7 @@ import org.springframework.security.web.firewall.HttpFirewall;
 import org.springframework.security.web.firewall.StrictHttpFirewall;
 import org.springframework.security.web.header.HeaderWriterFilter;
 import org.springframework.security.web.header.writers.ContentSecurityPolicyHeaderWriter;
+import org.springframework.security.web.header.writers.CrossOriginResourcePolicyHeaderWriter.CrossOriginResourcePolicy;
 import org.springframework.security.web.header.writers.DelegatingRequestMatcherHeaderWriter;
 import org.springframework.security.web.header.writers.ReferrerPolicyHeaderWriter.ReferrerPolicy;
 import org.springframework.security.web.savedrequest.NullRequestCache;
@@ -116,6 +117,8 @@ class SecurityConfiguration {
     private static void securityHeaders(HeadersConfigurer<HttpSecurity> headers) {
         // Over plain HTTP, only the referrer shows that a GET comes from one of the server's own pages
         headers.referrerPolicy(referrer -> referrer.policy(ReferrerPolicy.SAME_ORIGIN))
+                // Another page could otherwise load one of the style sheets, and make it the referrer of any URL
+                .crossOriginResourcePolicy(resources -> resources.policy(CrossOriginResourcePolicy.SAME_ORIGIN))
                 .addHeaderWriter(new DelegatingRequestMatcherHeaderWriter(
                         AdminRoutes.CONSOLE_PAGES, new ContentSecurityPolicyHeaderWriter(CONTENT_SECURITY_POLICY)))
                 // It would apply to every port of the host, which is often localhost

@@ -139,6 +139,43 @@ class WebPagesIT {
         call("DELETE", mnsQueue, "");
     }
 
+    /** A style sheet is the referrer of the images that it loads, even if the page has named them in a variable. */
+    @Test
+    void aPageOfAnotherSiteCannotBorrowTheReferrerOfAStyleSheet() throws Exception {
+        String server = "http://polyqueue:" + port;
+        browser.driver().get(page("public.example"));
+
+        Object outcome = browser.driver()
+                .executeScript("""
+                const [href, image] = arguments;
+                document.body.style.setProperty('--ground', `url("${image}")`);
+                return new Promise(done => document.head.append(Object.assign(document.createElement('link'), {
+                  rel: 'stylesheet',
+                  href,
+                  onload: () => new PerformanceObserver(() => done('image requested')).observe({ type: 'resource' }),
+                  onerror: () => done('refused') })));
+                """, server + "/console/console.css", server + queue + "?Action=PurgeQueue");
+
+        assertThat(call("GET", queue + "?Action=ReceiveMessage", "")).contains(BODY);
+        assertThat(outcome).isEqualTo("refused");
+    }
+
+    /** Any page may link to the console, whose own requests are trusted. */
+    @Test
+    void aLinkCannotMakeTheConsoleCallAnApi() throws Exception {
+        String console = "http://localhost:" + port + "/console/?%s#/SQS/000000000000/us-east-1/" + name + "/%s";
+        String key = URLEncoder.encode("../../../.." + queue + "?Action=PurgeQueue&a=", StandardCharsets.UTF_8);
+
+        for (String link : List.of(console.formatted("show", key), console.formatted("edit", "new?from=" + key))) {
+            browser.driver().get(link);
+            browser.await().until(driver -> browser.driver().executeScript("""
+                    return performance.getEntriesByType('resource').some(request => request.name.includes('PurgeQueue'))
+                    """));
+        }
+
+        assertThat(call("GET", queue + "?Action=ReceiveMessage", "")).contains(BODY);
+    }
+
     /** After DNS rebinding, a page has the origin of the server. Any document at that origin stands in for it. */
     @Test
     void aPageWhoseNameLeadsToTheServerReadsNothing() throws Exception {
