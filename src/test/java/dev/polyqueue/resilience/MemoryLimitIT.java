@@ -207,6 +207,28 @@ class MemoryLimitIT {
                 .satisfies(message -> assertThat(message.body()).hasSizeGreaterThan(1_000_000));
     }
 
+    /** Each control character takes six bytes in an envelope, and one in the request. */
+    @Test
+    void publishesWhoseEnvelopesAreSixTimesAsLargeFitIntoTheHeap() {
+        String topic = createTopic("escaped", Map.of("MaximumMessageSize", String.valueOf(MIB)));
+        Clients.createQueue(sqs, "escaped");
+        sns.subscribe(subscribe -> subscribe.topicArn(topic).protocol("sqs").endpoint(topic.replace(":sns:", ":sqs:")));
+        HttpRequest publish = request("/")
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .POST(BodyPublishers.ofString(
+                        "Action=Publish&TopicArn=" + topic + "&Message=\u0100" + "\u0001".repeat(1_000_000)))
+                .build();
+
+        assertThat(onEachClient(() -> {
+                    for (int i = 0; i < SENDS_PER_CLIENT; i++) {
+                        assertThat(call(publish).body()).containsAnyOf("MessageId", "Throttl");
+                    }
+                }))
+                .succeedsWithin(MAX_WAIT);
+        await().until(() -> usedBytes() == 0);
+        assertThat(call(publish).body()).contains("MessageId");
+    }
+
     /** With small messages they could take all places, and with large ones all memory. */
     @ParameterizedTest
     @ValueSource(ints = {1, 250_000})

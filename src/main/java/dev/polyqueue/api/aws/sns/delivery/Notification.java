@@ -30,12 +30,15 @@ final class Notification {
             .formatted(TYPE, MessageIds.messageId(0))
             .length();
 
+    private static final int UNICODE_ESCAPE_BYTES = 6;
+
     private record Format(String variant, boolean raw) {}
 
     private final Topic topic;
     private final Publication publication;
     private final SnsMessage message;
     private final MessageSigner signer;
+    private final long escapeBytes;
     private final Map<Format, Payload> payloads = new HashMap<>(2);
 
     Notification(Topic topic, Publication publication, MessageSigner signer) {
@@ -43,6 +46,26 @@ final class Notification {
         this.publication = publication;
         this.message = new SnsMessage(publication.draft());
         this.signer = signer;
+        this.escapeBytes = escapeBytes(publication.draft().body())
+                + attributes().stream()
+                        .filter(attribute -> !attribute.binary())
+                        .mapToLong(attribute -> escapeBytes(attribute.value()))
+                        .sum();
+    }
+
+    private static long escapeBytes(byte[] text) {
+        long bytes = 0;
+        for (byte each : text) {
+            if (each >= 0 && each < ' ' && "\b\t\n\f\r".indexOf(each) < 0) {
+                bytes += UNICODE_ESCAPE_BYTES;
+            }
+        }
+        return bytes;
+    }
+
+    /** The bytes that an envelope takes for control characters without a short escape. Needs no rendering. */
+    long escapeBytes() {
+        return escapeBytes;
     }
 
     /** The first envelope of a standard topic costs a signature. */

@@ -116,9 +116,17 @@ class SnsPushSender implements PushSender {
         if (queue.isFifo() && !push.topic().isFifo()) {
             return Optional.of("a FIFO queue takes only messages of FIFO topics");
         }
+        int limit = queue.settings().maximumMessageSize();
+        // Rendering such an envelope would take many times the memory that its request has reserved
+        if (!isConfirmation(push)
+                && !attributes(push).raw()
+                && notification(push).escapeBytes() > limit) {
+            return Optional.of(
+                    "its escaped control characters alone exceed the MaximumMessageSize of the queue, which is "
+                            + limit);
+        }
         Payload payload = payload(push);
         long size = payload.size(push.subscription());
-        int limit = queue.settings().maximumMessageSize();
         return size > limit
                 ? Optional.of("it has " + size + " bytes, and the MaximumMessageSize of the queue is " + limit)
                 : payload.whyInvalid().get();
@@ -260,9 +268,12 @@ class SnsPushSender implements PushSender {
             return Payload.raw(publication.draft().body(), List.of());
         }
         SubscriptionAttributes attributes = attributes(push);
-        return notifications
-                .get(publication.id(), id -> new Notification(push.topic(), publication, signer))
-                .payload(attributes.protocol(), attributes.raw());
+        return notification(push).payload(attributes.protocol(), attributes.raw());
+    }
+
+    private Notification notification(Push push) {
+        return notifications.get(
+                push.publication().id(), id -> new Notification(push.topic(), push.publication(), signer));
     }
 
     /** A confirmation is stored as finished JSON, with its {@code Type} and {@code MessageId} as system attributes. */
