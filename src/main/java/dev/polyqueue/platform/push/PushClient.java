@@ -1,12 +1,10 @@
 package dev.polyqueue.platform.push;
 
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -100,39 +98,42 @@ public class PushClient implements AutoCloseable {
     /**
      * Posts a message. Completes within the timeout, and never exceptionally.
      *
+     * @param host that of the request
      * @param defaultTimeout how long the receiver has to answer, unless the settings say otherwise
      * @param request creates the request, and may block
      */
-    public CompletableFuture<PushResult> post(Duration defaultTimeout, Supplier<PushRequest> request) {
+    public CompletableFuture<PushResult> post(String host, Duration defaultTimeout, Supplier<PushRequest> request) {
         Duration timeout = Objects.requireNonNullElse(settings.timeout(), defaultTimeout);
         CompletableFuture<Integer> answered = new CompletableFuture<>();
         // A task that is still queued after the timeout must not keep the message, whose memory is then released.
         AtomicReference<@Nullable Supplier<PushRequest>> pending = new AtomicReference<>(request);
         var unused = answered.whenComplete((status, failure) -> pending.set(null));
-        try {
-            executor.execute(() -> {
-                Supplier<PushRequest> wanted = pending.getAndSet(null);
-                try {
-                    if (wanted != null) {
-                        send(wanted.get(), answered);
+        // The client resolves the host only for new connections, but each push is checked.
+        var unusedSend = policy.lookUp(host)
+                .thenAcceptAsync(
+                        refusal -> {
+                            Supplier<PushRequest> wanted = pending.getAndSet(null);
+                            if (refusal != null) {
+                                answered.completeExceptionally(refusal);
+                            } else if (wanted != null) {
+                                send(wanted.get(), answered);
+                            }
+                        },
+                        executor)
+                .whenComplete((sent, failure) -> {
+                    if (failure != null) {
+                        answered.completeExceptionally(failure);
                     }
-                } catch (UnknownHostException | RuntimeException refused) {
-                    answered.completeExceptionally(refused);
-                }
-            });
-        } catch (RejectedExecutionException overloaded) {
-            answered.completeExceptionally(overloaded);
-        }
+                });
         return answered.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .thenApply(PushResult::answered)
                 .exceptionally(failure -> PushResult.unanswered(failure, timeout));
     }
 
-    private void send(PushRequest push, CompletableFuture<Integer> answered) throws UnknownHostException {
+    private void send(PushRequest push, CompletableFuture<Integer> answered) {
         HttpAddress to = push.to();
-        policy.resolve(to.host()); // the client asks only for new connections, but each push is checked
         if (answered.isDone()) {
-            return; // resolving the name took longer than the timeout
+            return; // creating the request took longer than the timeout
         }
         HttpHost host = new HttpHost(to.url().getScheme(), StringUtils.deleteAny(to.host(), "[]"), to.port());
         BasicHttpRequest request = new BasicHttpRequest("POST", host, to.target());

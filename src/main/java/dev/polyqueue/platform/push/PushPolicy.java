@@ -5,11 +5,14 @@ import dev.polyqueue.engine.topic.Topic.TopicKey;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.hc.client5.http.DnsResolver;
 import org.jspecify.annotations.Nullable;
@@ -28,9 +31,10 @@ public final class PushPolicy implements DnsResolver {
     private final DnsResolver dns;
     private final Executor executor;
     private final Duration timeout;
+    private final Map<String, CompletableFuture<@Nullable Exception>> lookups = new ConcurrentHashMap<>();
 
     /**
-     * @param executor resolves the hosts of new subscriptions
+     * @param executor resolves the hosts of pushes and of new subscriptions
      * @param timeout how long a subscriber waits for that
      */
     PushPolicy(Destinations destinations, DnsResolver dns, Executor executor, Duration timeout) {
@@ -96,22 +100,35 @@ public final class PushPolicy implements DnsResolver {
         }
     }
 
-    /** Completes with the reason why a host cannot be posted to at present, or with null. */
-    private CompletableFuture<@Nullable Exception> lookUp(String host) {
+    /**
+     * Completes with the reason why a host cannot be posted to at present, or with null. Callers share a lookup that is in
+     * progress, so a host whose lookups hang occupies only one thread.
+     */
+    CompletableFuture<@Nullable Exception> lookUp(String host) {
         CompletableFuture<@Nullable Exception> failure = new CompletableFuture<>();
+        CompletableFuture<@Nullable Exception> inProgress = lookups.putIfAbsent(host, failure);
+        if (inProgress != null) {
+            return inProgress;
+        }
+        Consumer<@Nullable Exception> end = reason -> {
+            lookups.remove(host);
+            failure.complete(reason);
+        };
         try {
-            executor.execute(() -> {
-                try {
-                    resolve(host);
-                    failure.complete(null);
-                } catch (UnknownHostException refused) {
-                    failure.complete(refused);
-                }
-            });
+            executor.execute(() -> end.accept(whyUnreachable(host)));
         } catch (RejectedExecutionException overloaded) {
-            failure.complete(overloaded);
+            end.accept(overloaded);
         }
         return failure;
+    }
+
+    private @Nullable Exception whyUnreachable(String host) {
+        try {
+            resolve(host);
+            return null;
+        } catch (UnknownHostException | RuntimeException refused) {
+            return refused;
+        }
     }
 
     private static @Nullable String hostOf(Subscription.Endpoint endpoint) {

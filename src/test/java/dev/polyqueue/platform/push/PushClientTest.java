@@ -17,6 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 import org.apache.hc.client5.http.DnsResolver;
 import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import org.junit.jupiter.api.AfterEach;
@@ -30,6 +34,7 @@ class PushClientTest {
 
     private final Receiver receiver = new Receiver();
     private final List<String> queries = new CopyOnWriteArrayList<>();
+    private final CompletableFuture<Boolean> dnsAnswers = new CompletableFuture<>();
     private final List<PushClient> clients = new ArrayList<>();
 
     @AfterEach
@@ -107,15 +112,43 @@ class PushClientTest {
         }
     }
 
+    @Test
+    void aHostWhoseLookupHangsDelaysNoOther() {
+        ExecutorService threads = Executors.newFixedThreadPool(2);
+        try {
+            PushClient client = client(Destinations.of(List.of(), true), LONG, threads);
+            List<CompletableFuture<PushResult>> waiting = Stream.generate(() -> start(client, "http://hanging/x"))
+                    .limit(20)
+                    .toList();
+
+            assertThat(post(client, "http://my_service:" + receiver.port() + "/x"))
+                    .isEqualTo(new PushResult(204, null));
+
+            dnsAnswers.complete(true);
+            assertThat(waiting)
+                    .allSatisfy(push -> assertThat(push.join().failure()).isEqualTo("unknown host"));
+        } finally {
+            dnsAnswers.complete(true);
+            threads.shutdown();
+        }
+    }
+
     private PushClient open() {
         return client(Destinations.of(List.of(), true), LONG);
     }
 
     private PushClient client(Destinations destinations, Duration timeout) {
+        return client(destinations, timeout, Runnable::run);
+    }
+
+    private PushClient client(Destinations destinations, Duration timeout, Executor executor) {
         DnsResolver dns = new SystemDefaultDnsResolver() {
             @Override
             public InetAddress[] resolve(String host) throws UnknownHostException {
                 queries.add(host);
+                if (host.equals("hanging")) {
+                    dnsAnswers.join();
+                }
                 return InetAddress.getAllByName(
                         switch (host) {
                             case "my_service" -> "127.0.0.1";
@@ -126,9 +159,9 @@ class PushClientTest {
             }
         };
         PushClient client = new PushClient(
-                new PushPolicy(destinations, dns, Runnable::run, timeout),
+                new PushPolicy(destinations, dns, executor, timeout),
                 new PushSettings(List.of(), timeout, 4, 4),
-                Runnable::run);
+                executor);
         clients.add(client);
         return client;
     }
@@ -140,6 +173,8 @@ class PushClientTest {
     private static CompletableFuture<PushResult> start(PushClient client, String url) {
         HttpAddress to = HttpAddress.of(url).orElseThrow();
         return client.post(
-                LONG, () -> new PushRequest(to, Map.of("X-Test", "x"), "body".getBytes(StandardCharsets.UTF_8)));
+                to.host(),
+                LONG,
+                () -> new PushRequest(to, Map.of("X-Test", "x"), "body".getBytes(StandardCharsets.UTF_8)));
     }
 }

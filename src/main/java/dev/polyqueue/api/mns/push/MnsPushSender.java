@@ -93,8 +93,9 @@ class MnsPushSender implements PushSender {
     /** Posts messages to HTTP endpoints. Those for mail, SMS and push endpoints are only logged (contract section 4.5). */
     @Override
     public CompletableFuture<AttemptResult> send(Push push) {
-        if (HttpAddress.of(push.subscription().endpoint().address()).isPresent()) {
-            return client.post(TIMEOUT, () -> request(push))
+        Optional<HttpAddress> to = HttpAddress.of(push.subscription().endpoint().address());
+        if (to.isPresent()) {
+            return client.post(to.get().host(), TIMEOUT, () -> request(push))
                     .thenApply(result -> logResult(push, result) ? AttemptResult.ACCEPTED : AttemptResult.failed(null));
         }
         log.info(

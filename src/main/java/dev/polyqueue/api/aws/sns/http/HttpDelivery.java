@@ -30,9 +30,9 @@ public class HttpDelivery {
      * @param message called on another thread, and may block
      */
     public CompletableFuture<PushResult> post(String endpoint, DeliveryPolicy policy, Supplier<HttpMessage> message) {
-        return client.post(TIMEOUT, () -> {
+        HttpAddress to = HttpAddress.of(endpoint).orElseThrow().withDefaultPath("/");
+        return client.post(to.host(), TIMEOUT, () -> {
             HttpMessage posted = message.get();
-            HttpAddress to = HttpAddress.of(endpoint).orElseThrow().withDefaultPath("/");
             return new PushRequest(to, posted.headers(policy.contentType()), posted.body());
         });
     }
