@@ -84,7 +84,7 @@ class BackgroundMemoryIT {
     void aMoveTaskLeavesAMessageThatIsTooLargeAndMovesTheOthers() {
         Queue source = engine.standard();
         Queue target = engine.standard();
-        engine.send(source, "x".repeat(3 << 20), "small");
+        engine.send(source, "x".repeat((int) memory.maxMessageBytes() + 1), "small");
 
         MoveTask task = tasks.start(source, target, null, 2).orElseThrow();
 

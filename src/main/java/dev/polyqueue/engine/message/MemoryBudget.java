@@ -44,10 +44,7 @@ public final class MemoryBudget {
         return limit / 8 * 3;
     }
 
-    /**
-     * The most bytes of stored messages that one kind of background work may read at a time. A single message that is
-     * larger is left for a server with a larger budget.
-     */
+    /** The most bytes of stored messages that one kind of background work may read at a time. */
     public long maxForBackground() {
         return limit / 4;
     }
@@ -82,8 +79,8 @@ public final class MemoryBudget {
 
     /**
      * The size of the largest stored message, with its attributes, that this server reads. Every valid message is smaller.
-     * Claims, peeks and searches skip a larger one, because they would wait forever for its memory. The size leaves a
-     * sixteenth of the budget to others, since the budget is seldom entirely free.
+     * A larger one is left for a server with a larger budget, because a claim would wait forever for its memory. The size
+     * leaves a sixteenth of the budget to others, since the budget is seldom entirely free.
      */
     public long maxMessageBytes() {
         return readable(limit / 16);

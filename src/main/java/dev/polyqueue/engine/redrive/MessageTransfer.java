@@ -133,7 +133,7 @@ public class MessageTransfer {
 
     /** Whether this server can never move the message, which would have to pass through its memory. */
     public boolean isTooLarge(MoveCandidate message) {
-        return message.bytes() > memory.maxForBackground();
+        return message.bytes() > memory.maxMessageBytes();
     }
 
     /** The messages that are still where somebody has seen them and can be moved. */

@@ -76,7 +76,7 @@ final class InFlightPushes {
 
     /** Whether a message of this size is more than this server can ever push. */
     boolean isTooLarge(long messageBytes) {
-        return messageBytes > memory.maxForBackground();
+        return messageBytes > memory.maxMessageBytes();
     }
 
     /** How many more pushes an endpoint can have at most. {@link #reserve} may grant fewer. */

@@ -205,7 +205,7 @@ class PushIT {
         Topic topic = engine.createFor("oversized", RetrySchedule.BACKOFF);
         engine.clock.freeze();
         long now = engine.clock.now();
-        for (String body : List.of("x".repeat(3 << 20), "small")) {
+        for (String body : List.of("x".repeat(3 << 19), "small")) {
             Publication publication =
                     new Publication(server.bean(UniqueIds.class).next(), now, now + 600_000, draft(body));
             Lease due = new Lease(
