@@ -104,7 +104,7 @@ public class MoveTaskService {
         return repository.findForUpdateById(id).filter(MoveTaskEntity::cancel).map(MoveTaskEntity::toMoveTask);
     }
 
-    @Scheduled(fixedDelay = 200, initialDelay = 200)
+    @Scheduled(fixedDelay = 500, initialDelay = 500)
     void runTasks() {
         Pacing.repeat(this::step, 0);
     }

@@ -62,6 +62,9 @@ public class TopicCache {
     /** Clears the cache if any topic has changed since the last call. Blocks for a database round trip. */
     @Scheduled(fixedDelay = 500)
     public void refresh() {
+        if (byKey.isEmpty() && byId.isEmpty()) {
+            return; // nothing can be outdated, and a later call still notices the change
+        }
         long number = transactions.call(changeCounter::read);
         if (number != lastChangeNumber) {
             lastChangeNumber = number;
