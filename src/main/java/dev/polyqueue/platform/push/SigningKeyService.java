@@ -1,6 +1,10 @@
 package dev.polyqueue.platform.push;
 
 import dev.polyqueue.engine.secret.ClusterSecretService;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Service;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -8,14 +12,34 @@ import org.springframework.util.function.SingletonSupplier;
 @Service
 public class SigningKeyService {
 
-    /** Generating it takes long, and most servers never push. */
+    private static final Logger log = LoggerFactory.getLogger(SigningKeyService.class);
+
     private final SingletonSupplier<SigningKey> key;
 
     SigningKeyService(ClusterSecretService secrets) {
         this.key = SingletonSupplier.of(() -> SigningKey.of(secrets));
     }
 
-    /** The first call reads the key from the database, or generates it. */
+    /**
+     * Reads or generates the key in the background, because generating it takes seconds, which neither the start nor
+     * the first publish should wait for. The thread is in no pool, so a shutdown does not wait for it either.
+     */
+    @EventListener(ApplicationReadyEvent.class)
+    void prepareInBackground() {
+        Thread thread = new Thread(this::prepare, "signing-key");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private void prepare() {
+        try {
+            key.obtain();
+        } catch (RuntimeException e) {
+            log.debug("Cannot prepare the signing key; its first use tries again", e);
+        }
+    }
+
+    /** Blocks if the key is not ready yet, which is the case in the first seconds after the start. */
     public SigningKey key() {
         return key.obtain();
     }

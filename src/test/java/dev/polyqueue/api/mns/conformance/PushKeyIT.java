@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import com.aliyun.mns.model.SubscriptionMeta.NotifyContentFormat;
 import dev.polyqueue.api.mns.conformance.Receiver.Post;
 import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.TestDatabase;
+import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
 import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
@@ -15,16 +17,16 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.RSAPublicKey;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
+import java.time.Duration;
 import java.util.Date;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.ApplicationRunner;
 
-/** The strength of the key that signs pushes. */
+/** The key that signs pushes. */
 class PushKeyIT {
 
     @Test
@@ -34,20 +36,30 @@ class PushKeyIT {
 
     @Test
     @Slow
-    void aStoredKeyOf1024BitsIsNotUsed() throws Exception {
-        try (TestServer server = TestServer.start();
-                Connection database = server.database().connect();
-                PreparedStatement insert = database.prepareStatement(
-                        "INSERT INTO cluster_secret (name, content) VALUES ('mns-push-key', ?)")) {
-            insert.setBytes(1, keyOfEarlierVersions());
-            insert.executeUpdate();
+    void aNewServerGeneratesItsOwnKeyBeforeAnyRequestAndIgnoresAStoredOneOf1024Bits() throws Exception {
+        TestDatabase database = TestPostgres.newDatabase();
+        ApplicationRunner storeOldKey = arguments -> database.jdbc()
+                .update(
+                        "INSERT INTO cluster_secret (name, content) VALUES ('mns-push-key', ?)",
+                        keyOfEarlierVersions());
+        try (TestServer server = TestServer.with(ApplicationRunner.class, storeOldKey, database)) {
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> database.jdbc()
+                            .queryForList("SELECT name FROM cluster_secret", String.class)
+                            .contains("push-key-2048"));
 
             assertSignsWith2048Bits(Mns.on(server));
+            assertThat(certificate(server).getPublicKey())
+                    .isNotEqualTo(certificate(TestServer.shared()).getPublicKey());
         }
     }
 
+    private static X509Certificate certificate(TestServer server) throws Exception {
+        return HttpPushIT.certificate(server.url() + HttpPushIT.CERTIFICATE);
+    }
+
     private static void assertSignsWith2048Bits(Mns mns) throws Exception {
-        X509Certificate certificate = HttpPushIT.certificate(mns.server().url() + HttpPushIT.CERTIFICATE);
+        X509Certificate certificate = certificate(mns.server());
         assertThat(((RSAPublicKey) certificate.getPublicKey()).getModulus().bitLength())
                 .isEqualTo(2048);
         try (Receiver receiver = new Receiver()) {

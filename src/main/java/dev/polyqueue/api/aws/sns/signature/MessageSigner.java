@@ -31,8 +31,7 @@ public class MessageSigner {
     }
 
     /**
-     * Signs a message, which takes about 2 ms of processor time. The first call reads the key from the database, or
-     * generates it.
+     * Signs a message, which takes about 2 ms of processor time. Blocks until the key is ready.
      *
      * @param members of the message by name, with unescaped values; those that are not signed are ignored
      * @param version the topic's {@code SignatureVersion}, {@code 1} or {@code 2}
