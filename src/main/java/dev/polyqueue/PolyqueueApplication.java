@@ -30,6 +30,8 @@ public class PolyqueueApplication {
             System.out.print(answer);
             return;
         }
+        // The log is not set up yet, and standard output may be reserved for a log in JSON
+        System.err.println("Polyqueue is starting");
         SpringApplication application = new SpringApplication(PolyqueueApplication.class);
         FatalErrors.endProcessOf(application);
         application.run(withoutSystemProperties(args));

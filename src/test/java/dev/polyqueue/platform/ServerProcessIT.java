@@ -66,7 +66,7 @@ class ServerProcessIT {
             assertThat(second.output())
                     .containsOnlyOnce("is in use by another Polyqueue server (process " + first.pid() + ")")
                     .doesNotContain("Exception", "\tat ");
-            assertThat(second.output().lines()).hasSize(1);
+            assertThat(second.logLines()).hasSize(1);
             assertThat(first.ready()).isTrue();
         }
     }
@@ -97,7 +97,7 @@ class ServerProcessIT {
         try (ServerSocket taken = new ServerSocket(0);
                 ServerProcess server = ServerProcess.launch(directory, taken.getLocalPort(), Map.of())) {
             assertThat(server.awaitExit()).isEqualTo(1);
-            assertThat(server.output().lines())
+            assertThat(server.logLines())
                     .singleElement()
                     .asString()
                     .contains("Cannot start. Port " + taken.getLocalPort() + " is already in use.");
@@ -110,7 +110,7 @@ class ServerProcessIT {
         Map<String, String> unknown = Map.of("POLYQUEUE_SQS_REGOIN", "x");
         try (ServerProcess server = ServerProcess.launch(directory, ServerProcess.freePort(), unknown)) {
             assertThat(server.awaitExit()).isEqualTo(1);
-            assertThat(server.output().lines())
+            assertThat(server.logLines())
                     .singleElement()
                     .asString()
                     .endsWith("Cannot start. Unknown setting POLYQUEUE_SQS_REGOIN (environment variable). "
@@ -123,7 +123,7 @@ class ServerProcessIT {
         Map<String, String> wrong = Map.of("POLYQUEUE_SQS_STRICT", "maybe");
         try (ServerProcess server = ServerProcess.launch(directory, ServerProcess.freePort(), wrong)) {
             assertThat(server.awaitExit()).isEqualTo(1);
-            assertThat(server.output().lines())
+            assertThat(server.logLines())
                     .singleElement()
                     .asString()
                     .contains("Cannot start. polyqueue.sqs.strict must be true or false, but is \"maybe\"")

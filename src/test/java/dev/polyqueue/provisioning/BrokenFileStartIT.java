@@ -60,7 +60,7 @@ class BrokenFileStartIT {
         try (ServerProcess server = ServerProcess.launch(data, ServerProcess.freePort(), environment)) {
             assertThat(server.awaitExit()).isEqualTo(1);
             assertThat(data.resolve("pg18")).doesNotExist();
-            return server.output().lines().toList();
+            return server.logLines();
         }
     }
 }

@@ -129,7 +129,7 @@ class UnwritableDatabaseIT {
     private static void assertNoServerStarts(TestDatabase readOnly) {
         try (ServerProcess refused = ServerProcess.launch(readOnly)) {
             assertThat(refused.awaitExit()).isOne();
-            assertThat(refused.output().strip().lines())
+            assertThat(refused.logLines())
                     .singleElement()
                     .asString()
                     .contains("Cannot start. The database is read-only");

@@ -1,5 +1,6 @@
 package dev.polyqueue.testing;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.PolyqueueApplication;
@@ -297,6 +298,13 @@ public final class ServerProcess implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** The lines of the output after the first, which must say that the server is starting. */
+    public List<String> logLines() {
+        List<String> lines = output().strip().lines().toList();
+        assertThat(lines).startsWith("Polyqueue is starting");
+        return lines.subList(1, lines.size());
     }
 
     /** Kills the server if it is still running. */

@@ -2,7 +2,6 @@ package dev.polyqueue.platform.settings;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -27,17 +26,17 @@ public final class Settings {
 
     private static final String SYSTEM_PROPERTY = "system property";
 
-    private final Supplier<List<SettingsRecord>> records;
+    private final List<SettingsRecord> records;
     private final GivenSettings given;
     private final Constraints constraints = new Constraints();
 
     /**
-     * @param application the class in whose package and subpackages the records are
+     * @param application the class beside which the records are listed
      */
     public Settings(Class<?> application) {
-        this.records = SingletonSupplier.of(() -> SettingsRecord.of(application));
+        this.records = SettingsRecord.of(application);
         this.given = new GivenSettings(SingletonSupplier.of(
-                () -> records.get().stream().flatMap(SettingsRecord::settings).toList()));
+                () -> records.stream().flatMap(SettingsRecord::settings).toList()));
     }
 
     /**
@@ -51,7 +50,7 @@ public final class Settings {
         environment.getPropertySources().forEach(source -> checkNames(source, warnings));
         Binder binder = Binder.get(environment);
         try {
-            for (SettingsRecord each : records.get()) {
+            for (SettingsRecord each : records) {
                 if (isAnySet(each.prefix(), environment)) { // the defaults are valid
                     binder.bindOrCreate(each.prefix(), each.type());
                     each.settings().forEach(setting -> constraints.check(setting, binder));

@@ -1,13 +1,12 @@
 package dev.polyqueue.platform.settings;
 
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
-import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
-import org.springframework.core.type.filter.AnnotationTypeFilter;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -18,25 +17,24 @@ import org.springframework.util.ClassUtils;
  */
 record SettingsRecord(String prefix, Class<?> type) {
 
+    private static final String LIST = "settings-records.txt";
+
     /**
-     * Returns the {@code @ConfigurationProperties} records in the packages of an application.
+     * Returns the {@code @ConfigurationProperties} records of an application. They are listed in {@value #LIST} beside
+     * its class, because a class path scan would delay the start and {@code --help}.
      */
     static List<SettingsRecord> of(Class<?> application) {
-        List<SettingsRecord> found = new ArrayList<>();
-        ClassPathScanningCandidateComponentProvider scanner = new ClassPathScanningCandidateComponentProvider(false);
-        scanner.addIncludeFilter(new AnnotationTypeFilter(ConfigurationProperties.class));
-        for (BeanDefinition candidate : scanner.findCandidateComponents(application.getPackageName())) {
-            Class<?> type = ClassUtils.resolveClassName(
-                    String.valueOf(candidate.getBeanClassName()), application.getClassLoader());
-            if (type.getProtectionDomain().equals(application.getProtectionDomain())) {
-                found.add(new SettingsRecord(prefix(type), type));
-            }
+        try {
+            return new ClassPathResource(LIST, application)
+                    .getContentAsString(StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.startsWith("#"))
+                    .map(name -> ClassUtils.resolveClassName(name, application.getClassLoader()))
+                    .map(type -> new SettingsRecord(prefix(type), type))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        found.sort(Comparator.comparing((SettingsRecord each) ->
-                        each.prefix()) // the general settings first, in --help and in the documents
-                .thenComparing(each -> each.type() != PolyqueueSettings.class)
-                .thenComparing(each -> each.type().getName()));
-        return found;
     }
 
     Stream<KnownSetting> settings() {

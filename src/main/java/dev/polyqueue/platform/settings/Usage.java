@@ -28,6 +28,12 @@ public final class Usage {
               --polyqueue.data-dir=polyqueue-data   The directory for the bundled PostgreSQL and its data
               --polyqueue.database.url=<url>        The PostgreSQL to use instead of the bundled one, such as
                                                     postgres://user:password@host:5432/name
+              --polyqueue.ephemeral=true            Keeps no data, takes a free port, prints POLYQUEUE_URL=<url>, and
+                                                    ends when its standard input is closed
+              --polyqueue.queues=<file>             Creates the queues and topics that a YAML file declares
+              --polyqueue.keys-file=<file>          Requires the keys and logins in a YAML file; without keys,
+                                                    everyone who can connect may do everything
+              --polyqueue.sqs.region=us-east-1      The region for requests that do not name one
               --polyqueue.sqs.public-base-url=<url> The base of SQS queue URLs, by default the address that the
                                                     request was sent to
 
@@ -40,7 +46,7 @@ public final class Usage {
     /**
      * Returns the output that the arguments ask for, with a line break at its end, or null if the server is to start.
      *
-     * @param application the class in whose package and subpackages the settings are
+     * @param application the class beside which the settings records are listed
      */
     public static @Nullable String answer(String[] arguments, Class<?> application) {
         List<String> all = List.of(arguments);

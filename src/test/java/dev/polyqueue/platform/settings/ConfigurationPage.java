@@ -46,7 +46,7 @@ final class ConfigurationPage {
     private final List<SettingsRecord> records;
     private final ParameterDescriptions descriptions = new ParameterDescriptions();
 
-    /** @param application the class whose configurations enable the settings */
+    /** @param application the class beside which the settings records are listed */
     ConfigurationPage(Class<?> application) {
         this.records = SettingsRecord.of(application);
     }

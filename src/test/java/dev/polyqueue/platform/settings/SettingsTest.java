@@ -14,12 +14,16 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertiesPropertySource;
 import org.springframework.core.env.SimpleCommandLinePropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.core.type.filter.AnnotationTypeFilter;
 
 /** Runs in isolation because it sets a system property with which no server would start. */
 @Isolated
@@ -265,10 +269,25 @@ class SettingsTest {
     void theUsageTextListsAllSettings() {
         String text = Usage.text(PolyqueueApplication.class);
         assertThat(text).contains("POLYQUEUE_SQS_IN_FLIGHT_LIMIT            120000", "POLYQUEUE_OCI_KEYS_0_ID");
+        assertThat(text).contains("--polyqueue.queues=", "--polyqueue.keys-file=", "--polyqueue.ephemeral=");
         assertThat(all()).allSatisfy(known -> assertThat(known.variables()).anyMatch(text::contains));
         assertThat(text.lines().map(String::strip).filter(line -> line.startsWith("--polyqueue")))
                 .hasSizeGreaterThan(2)
                 .allSatisfy(line -> requireKnownName(arguments(line.split("[ =]")[0] + "=x")));
+    }
+
+    @Test
+    void everySettingsRecordIsListed() {
+        ClassPathScanningCandidateComponentProvider scanner = new ClassPathScanningCandidateComponentProvider(false);
+        scanner.addIncludeFilter(new AnnotationTypeFilter(ConfigurationProperties.class));
+        List<String> found = scanner.findCandidateComponents(PolyqueueApplication.class.getPackageName()).stream()
+                .map(BeanDefinition::getBeanClassName)
+                .toList();
+
+        assertThat(SettingsRecord.of(PolyqueueApplication.class))
+                .as("settings-records.txt")
+                .map(each -> each.type().getName())
+                .containsExactlyInAnyOrderElementsOf(found);
     }
 
     private static List<KnownSetting> all() {
