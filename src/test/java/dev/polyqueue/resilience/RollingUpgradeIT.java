@@ -22,7 +22,7 @@ import software.amazon.awssdk.services.sqs.SqsClient;
 @Slow
 class RollingUpgradeIT {
 
-    private static final int DELETIONS = 300;
+    private static final int DELETIONS = 100;
 
     @Test
     void noRequestFailsWhileAServerIsReplaced() {

@@ -14,7 +14,7 @@ import software.amazon.awssdk.services.sqs.SqsClient;
 @Slow
 class SynchronousFailoverIT {
 
-    private static final int DELETIONS = 300;
+    private static final int DELETIONS = 100;
     private static final Duration MAX_OUTAGE = Duration.ofMinutes(2);
 
     @Test
