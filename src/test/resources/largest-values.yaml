@@ -66,6 +66,11 @@ sns:
       MessageAttributes.entry.2.Name: bytes
       MessageAttributes.entry.2.Value.DataType: Binary.label...
       MessageAttributes.entry.2.Value.BinaryValue: AAAA...
+  - action: Publish
+    parameters:
+      TopicArn: null
+      TargetArn: arn:aws:sns:us-east-1:000000000000:order-events...
+      PhoneNumber: '+15550100...'
   - action: Subscribe
     parameters:
       Protocol: firehose

@@ -1,6 +1,7 @@
 package dev.polyqueue.admin.testtools;
 
 import dev.polyqueue.platform.web.ApiError;
+import dev.polyqueue.platform.web.InvalidRequest;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,6 +31,13 @@ public final class Redaction {
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
     private Redaction() {}
+
+    /** @throws InvalidRequest if a field of a request is longer than any name */
+    public static void checkName(String field, @Nullable String name) {
+        if (name != null && name.length() > MAX_NAME_LENGTH) {
+            throw new InvalidRequest(field + " must not have more than " + MAX_NAME_LENGTH + " characters");
+        }
+    }
 
     public static @Nullable String name(@Nullable String name) {
         return name == null

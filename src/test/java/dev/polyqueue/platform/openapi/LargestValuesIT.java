@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.api.aws.AwsAction;
 import dev.polyqueue.api.aws.AwsActionHandlerMapping;
+import dev.polyqueue.api.aws.protocol.Member;
 import dev.polyqueue.platform.openapi.RequestTemplate.Slot;
 import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.Slow;
@@ -167,7 +168,8 @@ class LargestValuesIT {
         }
         if (type instanceof Class<?> structure && structure.isRecord()) {
             return Stream.of(structure.getRecordComponents())
-                    .flatMap(member -> texts(member.getName(), member.getGenericType()));
+                    .flatMap(member ->
+                            texts(Member.of(structure, member.getName()).name(), member.getGenericType()));
         }
         return type == String.class || type == byte[].class ? Stream.of(name.toLowerCase(Locale.ROOT)) : Stream.of();
     }
@@ -189,7 +191,10 @@ class LargestValuesIT {
                 for (Map.Entry<String, JsonNode> parameter :
                         entry.path("parameters").properties()) {
                     request = request.withParameter(
-                            parameter.getKey(), parameter.getValue().asString());
+                            parameter.getKey(),
+                            parameter.getValue().isNull()
+                                    ? null
+                                    : parameter.getValue().asString());
                 }
                 requests.add(request);
             }

@@ -63,9 +63,10 @@ record RequestTemplate(
         return new RequestTemplate(api, operation, parameters, body);
     }
 
-    RequestTemplate withParameter(String name, String value) {
+    /** @param value null to leave the parameter out */
+    RequestTemplate withParameter(String name, @Nullable String value) {
         Map<String, String> changed = new LinkedHashMap<>(parameters);
-        changed.put(name, value);
+        changed.compute(name, (same, old) -> value);
         return new RequestTemplate(api, operation, changed, body);
     }
 
@@ -165,7 +166,8 @@ record RequestTemplate(
      * @param fill replaces the placeholders of the examples
      */
     HttpRequest build(String server, String unit, UnaryOperator<String> fill) {
-        boolean asForm = api == ApiDocument.SNS || api == ApiDocument.MNS_MANAGEMENT;
+        boolean asForm = (api == ApiDocument.SNS || api == ApiDocument.MNS_MANAGEMENT)
+                && operation.plainPath().equals("/");
         int headRoom = MAX_HEAD_BYTES - fill.apply(parameters.toString()).length() * 3;
         UnaryOperator<String> inHead =
                 text -> text.contains(FILLER) ? text.replace(FILLER, "x".repeat(headRoom)) : text;

@@ -3,6 +3,7 @@ package dev.polyqueue.admin.testtools.check;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.Durations;
+import dev.polyqueue.admin.testtools.Redaction;
 import dev.polyqueue.admin.testtools.StrictJson;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
@@ -83,6 +84,8 @@ class DeadLetterClockController {
         if (request.queue == null) {
             throw new InvalidRequest("Say which queue to watch, such as {\"queue\": \"orders\"}");
         }
+        Redaction.checkName("queue", request.queue);
+        Redaction.checkName("consumerGroup", request.consumerGroup);
         return clock.advance(
                         accounts.names(),
                         SourceFilter.ofQueue(request.queue, request.consumerGroup, null),

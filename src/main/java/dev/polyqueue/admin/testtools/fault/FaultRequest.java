@@ -128,11 +128,8 @@ public record FaultRequest(
         if (queue != null && topic != null) {
             throw new InvalidRequest("A request is either for a queue or for a topic");
         }
-        String name = queue != null ? queue : topic;
-        if (name != null && name.length() > Redaction.MAX_NAME_LENGTH) {
-            throw new InvalidRequest((queue != null ? "queue" : "topic") + " must not have more than "
-                    + Redaction.MAX_NAME_LENGTH + " characters");
-        }
+        Redaction.checkName("queue", queue);
+        Redaction.checkName("topic", topic);
         if (effect.isForMessages() && topic != null) {
             throw new InvalidRequest(
                     "duplicate and reorder happen to receives. Name a subscribed queue, not its topic");
