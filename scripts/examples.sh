@@ -145,6 +145,7 @@ run_with_bugs() {
 
 if $own_server; then
   unset POLYQUEUE_URL
+  export POLYQUEUE_EPHEMERAL=true # so that no server is kept
 elif [[ -z ${POLYQUEUE_URL-} ]]; then
   start_server
 fi

@@ -2,7 +2,7 @@
 
 const { execFileSync, spawn } = require('node:child_process');
 const { randomUUID } = require('node:crypto');
-const { existsSync } = require('node:fs');
+const { existsSync, writeSync } = require('node:fs');
 const { homedir } = require('node:os');
 const path = require('node:path');
 const { createInterface } = require('node:readline');
@@ -11,20 +11,19 @@ const START_SECONDS = 300;
 const STOP_SECONDS = 30;
 const QUOTED_LINES = 50;
 const READY = 'POLYQUEUE_URL=';
+const NOTICE = 'POLYQUEUE_NOTICE=';
 const CONTAINER_PORT = '9324';
-/** Settings that are meant for the application or another server, which this one would read too. */
-const NOT_INHERITED = /^(?!POLYQUEUE_QUEUES$)(POLYQUEUE|SPRING|SERVER|MANAGEMENT|LOGGING|OTEL)_/;
 const WINDOWS = process.platform === 'win32';
 
 /**
- * Starts a container of POLYQUEUE_IMAGE, or else a process of POLYQUEUE_JAR or of the installed jar. It stops and deletes its
- * data when its standard input is closed, which also happens if this process is killed.
+ * Starts a container of POLYQUEUE_IMAGE, or else leases a server from POLYQUEUE_JAR or from the installed jar. Either ends when its
+ * standard input is closed, which also happens if this process is killed. The jar usually keeps its server for the next run.
  */
-async function startServer(variables) {
-  const image = variables.POLYQUEUE_IMAGE;
+async function startServer(env) {
+  const image = env.POLYQUEUE_IMAGE;
   const container = `polyqueue-${randomUUID()}`;
-  const [program, ...args] = image ? containerCommand(image, container) : jarCommand(variables);
-  const env = Object.fromEntries(Object.entries(variables).filter(([name]) => !NOT_INHERITED.test(name)));
+  const [program, ...args] = image ? containerCommand(image, container) : jarCommand(env);
+  if (image) notify(`Polyqueue is starting a container of ${image}`);
   // Detached, so that it can clean up when the whole process group of the tests is killed
   const child = spawn(program, args, { env, detached: true, windowsHide: true });
   const ended = new Promise((resolve) => child.once('exit', resolve).once('error', resolve));
@@ -48,6 +47,15 @@ async function startServer(variables) {
   }
 }
 
+/** Not with the console, whose output passes through the main thread. That thread is blocked until the server is ready. */
+function notify(line) {
+  try {
+    writeSync(2, `${line}\n`);
+  } catch {
+    // a full or closed pipe must not fail the tests
+  }
+}
+
 function awaitUrl(child, needed) {
   const output = [];
   let deadline;
@@ -57,6 +65,7 @@ function awaitUrl(child, needed) {
       createInterface({ input }).on('line', (line) => {
         if (output.push(line) > QUOTED_LINES) output.shift();
         if (line.startsWith(READY)) resolve(line.slice(READY.length).trim());
+        if (line.startsWith(NOTICE)) notify(line.slice(NOTICE.length));
       });
     }
     child.on('error', () => reject(new Error(`Cannot run ${child.spawnfile}. Polyqueue needs ${needed}, or POLYQUEUE_URL`)));
@@ -78,10 +87,7 @@ function jarCommand(env) {
     );
   }
   const java = env.JAVA_HOME ? path.join(env.JAVA_HOME, 'bin', 'java') : 'java';
-  return [
-    ...[java, '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-jar', jar, '--polyqueue.ephemeral=true'],
-    '--spring.config.location=classpath:/', // not an application.properties in the working directory
-  ];
+  return [java, '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-jar', jar, 'lease'];
 }
 
 function containerCommand(image, name) {

@@ -7,10 +7,11 @@ const SERVER = new URL(process.env.POLYQUEUE_URL);
 const CREATE = "require('polyqueue-test').createAccount().close();";
 const USE = "require('polyqueue-test').usePolyqueue(); test('it', () => {});";
 
-/** Stands in for java and docker, because a real server takes many seconds to start. scripts/examples.sh starts a real one. */
+/** Stands in for java and docker, because a real server takes many seconds to start. KeptServerIT starts real ones. */
 const standIn = (url) => `#!/bin/sh
 [ "$1" != port ] || { echo ${SERVER.host}; exit; }
-echo "started $* $(env | grep -e ^POLYQUEUE_ -e ^SERVER_ | sort | xargs)" >> log
+echo "started $* $POLYQUEUE_QUEUES" >> log
+echo POLYQUEUE_NOTICE=Please wait
 seq 30000
 echo POLYQUEUE_URL=${url}
 cat > /dev/null
@@ -46,11 +47,12 @@ describe('a server', { concurrency: 2 }, () => {
     test(`is started once and stopped by ${name}`, async (t) => {
       const { status, output, log } = await runWithoutServer(t, args, {
         files: { 'a.test.js': USE, 'b.test.js': USE, ...files },
-        variables: { POLYQUEUE_PORT: '1', SERVER_PORT: '1', POLYQUEUE_QUEUES: 'all.yaml' },
+        variables: { POLYQUEUE_QUEUES: 'all.yaml' },
       });
 
       assert.equal(status, 0, output);
-      assert.match(log(), /^started .*polyqueue\/polyqueue.jar --polyqueue.ephemeral=true \S+ POLYQUEUE_QUEUES=all.yaml\nstopped\n$/);
+      assert.match(output, /Please wait\n/);
+      assert.match(log(), /^started .*polyqueue\/polyqueue.jar lease all.yaml\nstopped\n$/);
     });
   }
 
@@ -58,6 +60,7 @@ describe('a server', { concurrency: 2 }, () => {
     const { status, output, log } = await runWithoutServer(t, ['-e', CREATE], { variables: { POLYQUEUE_IMAGE: 'polyqueue:1' } });
 
     assert.equal(status, 0, output);
+    assert.match(output, /Polyqueue is starting a container of polyqueue:1/);
     assert.match(log(), /polyqueue:1 --polyqueue.ephemeral=true.*\nstopped/);
   });
 

@@ -83,7 +83,7 @@ class Run:
             raise RuntimeError(str(self._start_failure))
         if not self._url:
             try:
-                server = Server()
+                server = Server(self._notify)
             except RuntimeError as failure:
                 self._start_failure = failure
                 raise
@@ -92,6 +92,11 @@ class Run:
             # The workers of pytest-xdist inherit this, and so share the server
             self._cleanup.enter_context(pytest.MonkeyPatch.context()).setenv("POLYQUEUE_URL", server.url)
         return self._url
+
+    def _notify(self, line: str) -> None:
+        capture = self._config.pluginmanager.getplugin("capturemanager")
+        with capture.global_and_fixture_disabled() if capture else contextlib.nullcontext():
+            print(line, file=sys.stderr, flush=True)
 
     def create_account(self, queues: str | Path | None = None, *, default: bool = False) -> Polyqueue:
         file = queues or self._config.getini("polyqueue_queues")

@@ -1,43 +1,48 @@
-"""Starts a server that ends with the test run."""
+"""Provides a server for the test run."""
 
 import collections
 import os
 import queue
-import re
 import subprocess
 import threading
+import time
 import uuid
+from collections.abc import Callable
 from pathlib import Path
 
 START_SECONDS = 300
 STOP_SECONDS = 30
 QUOTED_LINES = 50
 READY = "POLYQUEUE_URL="
+NOTICE = "POLYQUEUE_NOTICE="
 CONTAINER_PORT = "9324"
-# Settings that are meant for the application or another server, which this one would read too
-NOT_INHERITED = re.compile(r"(?!POLYQUEUE_QUEUES$)(POLYQUEUE|SPRING|SERVER|MANAGEMENT|LOGGING|OTEL)_")
 
 
 class Server:
-    """A container of ``POLYQUEUE_IMAGE``, or else a process of ``POLYQUEUE_JAR`` or of the installed jar.
+    """A container of ``POLYQUEUE_IMAGE``, or else a lease from ``POLYQUEUE_JAR`` or from the installed jar.
 
-    It stops and deletes its data when its standard input is closed, which also happens if this process is killed.
+    Either ends when its standard input is closed, which also happens if this process is killed. The jar usually keeps
+    its server for the next run.
+
+    Args:
+        notify: shows the user a line, such as that a server is starting.
 
     Raises:
         RuntimeError: if it does not start. The text quotes its output.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, notify: Callable[[str], None]) -> None:
         image = os.environ.get("POLYQUEUE_IMAGE")
         container = f"polyqueue-{uuid.uuid4()}"
         command = _container_command(image, container) if image else _jar_command()
+        if image:
+            notify(f"Polyqueue is starting a container of {image}")
         try:
             self._process = subprocess.Popen(
                 command,
                 stdin=subprocess.PIPE,
                 stdout=subprocess.PIPE,
                 stderr=subprocess.STDOUT,
-                env={name: value for name, value in os.environ.items() if not NOT_INHERITED.match(name)},
                 errors="replace",
                 start_new_session=True,  # so that it can clean up when the whole process group of the tests is killed
             )
@@ -45,7 +50,7 @@ class Server:
             needed = "Docker" if image else "Java 17 or later"
             raise RuntimeError(f"Cannot run {command[0]}. Polyqueue needs {needed}, or POLYQUEUE_URL") from error
         try:
-            self.url = self._await_url()
+            self.url = self._await_url(notify)
             if image:
                 mapping = subprocess.check_output(["docker", "port", container, CONTAINER_PORT], text=True, timeout=30)
                 self.url = f"http://{mapping.split()[0]}"
@@ -53,23 +58,26 @@ class Server:
             self.stop()
             raise
 
-    def _await_url(self) -> str:
+    def _await_url(self, notify: Callable[[str], None]) -> str:
         output: collections.deque[str] = collections.deque(maxlen=QUOTED_LINES)
-        urls: queue.SimpleQueue[str | None] = queue.SimpleQueue()
+        news: queue.SimpleQueue[str | None] = queue.SimpleQueue()
 
         def drain() -> None:
             assert self._process.stdout
             with self._process.stdout as lines:
                 for line in lines:
                     output.append(line)
-                    if line.startswith(READY):
-                        urls.put(line.removeprefix(READY).strip())
-            urls.put(None)
+                    if line.startswith((READY, NOTICE)):
+                        news.put(line.strip())
+            news.put(None)
 
         threading.Thread(target=drain, name="polyqueue-output", daemon=True).start()
+        deadline = time.monotonic() + START_SECONDS
         try:
-            if url := urls.get(timeout=START_SECONDS):
-                return url
+            while line := news.get(timeout=max(0, deadline - time.monotonic())):
+                if line.startswith(READY):
+                    return line.removeprefix(READY)
+                notify(line.removeprefix(NOTICE))
             problem = "ended before it was ready"
         except queue.Empty:
             self._process.terminate()
@@ -77,7 +85,7 @@ class Server:
         raise RuntimeError(f"Polyqueue {problem}. Its output:\n{''.join(output.copy())}")
 
     def stop(self) -> None:
-        """Returns when the server has ended."""
+        """Returns when the lease has ended, and with it a server that is not kept."""
         assert self._process.stdin
         self._process.stdin.close()
         try:
@@ -96,10 +104,7 @@ def _jar_command() -> list[str]:
         )
     home = os.environ.get("JAVA_HOME")
     java = os.path.join(home, "bin", "java") if home else "java"
-    return [
-        *(java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-jar", str(jar), "--polyqueue.ephemeral=true"),
-        "--spring.config.location=classpath:/",  # not an application.properties in the working directory
-    ]
+    return [java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-jar", str(jar), "lease"]
 
 
 def _container_command(image: str, name: str) -> list[str]:

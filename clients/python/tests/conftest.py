@@ -22,10 +22,11 @@ mns:
     - name: news
 """
 
-# Stands in for java and docker, because a real server takes many seconds to start. scripts/examples.sh starts a real one
+# Stands in for java and docker, because a real server takes many seconds to start. KeptServerIT starts real ones
 STAND_IN = """#!/bin/sh
 [ "$1" != port ] || {{ echo {address}; exit; }}
-echo "started $* $(env | grep -e ^POLYQUEUE_ -e ^SERVER_ | sort | xargs)" >> {log}
+echo "started $* $POLYQUEUE_QUEUES" >> {log}
+echo POLYQUEUE_NOTICE=Please wait
 seq 30000
 echo POLYQUEUE_URL={url}
 cat > /dev/null

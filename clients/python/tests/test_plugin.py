@@ -159,16 +159,15 @@ def test_a_mistake_in_the_queue_file_ends_the_run_with_the_servers_text(project)
 
 
 def test_the_installed_server_is_started_once_and_stopped(project, server_log, monkeypatch):
-    monkeypatch.setenv("POLYQUEUE_PORT", "1")
-    monkeypatch.setenv("SERVER_PORT", "1")
     monkeypatch.setenv("POLYQUEUE_QUEUES", "all.yaml")
     project.makepyfile(test_a=ONE_TEST, test_b=ONE_TEST)
 
-    project.runpytest_subprocess().assert_outcomes(passed=2)
+    result = project.runpytest_subprocess()
 
+    result.assert_outcomes(passed=2)
+    assert result.errlines == ["Please wait"]
     started, stopped = server_log.read_text().splitlines()
-    assert "polyqueue/polyqueue.jar --polyqueue.ephemeral=true" in started
-    assert started.endswith("classpath:/ POLYQUEUE_QUEUES=all.yaml")
+    assert started.endswith("polyqueue/polyqueue.jar lease all.yaml")
     assert stopped == "stopped"
 
 
@@ -176,8 +175,10 @@ def test_an_image_is_reached_at_its_published_port(project, server_log, monkeypa
     monkeypatch.setenv("POLYQUEUE_IMAGE", "polyqueue:1")
     project.makepyfile(ONE_TEST)
 
-    project.runpytest_subprocess().assert_outcomes(passed=1)
+    result = project.runpytest_subprocess()
 
+    result.assert_outcomes(passed=1)
+    assert "Polyqueue is starting a container of polyqueue:1" in result.errlines
     assert "polyqueue:1 --polyqueue.ephemeral=true" in server_log.read_text()
 
 

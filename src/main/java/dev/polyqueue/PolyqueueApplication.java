@@ -1,5 +1,6 @@
 package dev.polyqueue;
 
+import dev.polyqueue.launcher.Launcher;
 import dev.polyqueue.platform.FatalErrors;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import dev.polyqueue.platform.settings.Usage;
@@ -23,8 +24,11 @@ import org.springframework.boot.webmvc.autoconfigure.error.ErrorMvcAutoConfigura
 @EnableConfigurationProperties(PolyqueueSettings.class)
 public class PolyqueueApplication {
 
-    /** Starts the server, or prints the help or the version if the arguments ask for it. */
+    /** Starts the server, unless the arguments ask for the help, the version or a command of the {@link Launcher}. */
     public static void main(String[] args) {
+        if (Launcher.isCommand(args)) {
+            System.exit(Launcher.run(args));
+        }
         String answer = Usage.answer(args, PolyqueueApplication.class);
         if (answer != null) {
             System.out.print(answer);

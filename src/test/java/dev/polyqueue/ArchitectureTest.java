@@ -135,6 +135,14 @@ class ArchitectureTest {
             .resideInAnyPackage("dev.polyqueue.cache", "java..", "org.jspecify..");
 
     @ArchTest
+    static final ArchRule THE_LAUNCHER_USES_ONLY_THE_JDK_AND_THE_CACHE = classes()
+            .that()
+            .resideInAPackage("dev.polyqueue.launcher")
+            .should()
+            .onlyDependOnClassesThat()
+            .resideInAnyPackage("dev.polyqueue.launcher", "dev.polyqueue.cache", "java..", "org.jspecify..");
+
+    @ArchTest
     static final ArchRule PACKAGES_HAVE_NO_CYCLES =
             slices().matching("dev.(**)").should().beFreeOfCycles();
 
@@ -149,7 +157,7 @@ class ArchitectureTest {
             .and(
                     not(
                             nameMatching(
-                                    ".*\\.(ApiDocument|CachedJar|UserCache|FilterVisitor|Limits|LingeringSocketFactory|LoginPaths|FilterExpressionValidator|TagsValidator|OciResource|CapabilityDetails|MessageGroupLocks|MessageMaintenanceService|MnsPushRequests|ServerProtocol|OpenApiConfiguration|QueueLoader|TestToolsPaths)")))
+                                    ".*\\.(ApiDocument|FilterVisitor|Limits|LingeringSocketFactory|LoginPaths|FilterExpressionValidator|TagsValidator|OciResource|CapabilityDetails|MessageGroupLocks|MessageMaintenanceService|MnsPushRequests|ServerProtocol|OpenApiConfiguration|QueueLoader|TestToolsPaths)")))
             .should(new ArchCondition<JavaClass>("be used by another package") {
                 @Override
                 public void check(JavaClass type, ConditionEvents events) {

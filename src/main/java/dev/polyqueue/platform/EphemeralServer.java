@@ -1,5 +1,6 @@
 package dev.polyqueue.platform;
 
+import dev.polyqueue.launcher.ControlServer;
 import dev.polyqueue.platform.settings.BadSetting;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -46,11 +47,15 @@ public final class EphemeralServer implements ApplicationContextInitializer<Conf
             throw new BadSetting(DATABASE_URL + " and spring.datasource.url cannot be set with polyqueue.ephemeral, "
                     + "which would leave its tables in that database");
         }
-        Path directory = createTemporaryDirectory();
+        String ofLauncher = System.getProperty(ControlServer.DIRECTORY_PROPERTY);
+        Path directory = ofLauncher == null ? createTemporaryDirectory() : Path.of(ofLauncher);
         SpringApplication.getShutdownHandlers().add(() -> delete(directory)); // runs after PostgreSQL has stopped
         Map<String, Object> defaults =
                 Map.of("server.address", LOOPBACK, "polyqueue.port", "0", DATA_DIR, directory.toString());
         environment.getPropertySources().addLast(new MapPropertySource("ephemeral server", defaults));
+        if (System.getProperty(ControlServer.SOCKET_PROPERTY) != null) {
+            return; // a kept server tells its URL in each lease, and ends when it has had none for a while
+        }
         context.addApplicationListener(event -> {
             if (event
                     instanceof ApplicationReadyEvent) { // not earlier: a start cannot be stopped halfway without traces

@@ -11,9 +11,12 @@ import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.platform.yaml.YamlFile;
 import dev.polyqueue.provisioning.DialectSection.Declarations;
 import dev.polyqueue.provisioning.DialectSection.EngineServices;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
@@ -35,6 +38,9 @@ public final class DeclaredQueues {
     private final Environment environment;
     private final BeanFactory beans;
 
+    /** The content of the queue files of the run that leases a kept server. */
+    private volatile List<Value> leaseFiles = List.of();
+
     /** @param files the content of the server's queue files */
     DeclaredQueues(List<DialectSection> dialects, List<Value> files, Environment environment, BeanFactory beans) {
         this.dialects = dialects;
@@ -46,9 +52,38 @@ public final class DeclaredQueues {
     /** What the server's queue files declare. */
     public List<Declarations> ofServer(AccountMapping accounts) {
         Problems problems = new Problems();
-        List<Declarations> declared = files.isEmpty() ? List.of() : read(files, accounts, problems);
+        List<Value> all = Stream.concat(files.stream(), leaseFiles.stream()).toList();
+        List<Declarations> declared = all.isEmpty() ? List.of() : read(all, accounts, problems);
         throwIfAny(problems);
         return declared;
+    }
+
+    /**
+     * Applies the queue files of a run that leases this server, as if the server had been started with them.
+     *
+     * @param directory the run's working directory
+     * @param setting the run's value of {@code polyqueue.queues}
+     * @throws dev.polyqueue.platform.settings.BadSetting with all mistakes, one per line
+     */
+    public void applyLeaseFiles(Path directory, String setting) {
+        List<QueueFile> given = QueueFile.allIn(directory, setting);
+        if (given.isEmpty()) {
+            return;
+        }
+        Problems problems = new Problems();
+        List<Value> contents = given.stream()
+                .flatMap(file -> Stream.ofNullable(file.read(problems)))
+                .toList();
+        List<Declarations> declared = read(contents, AccountMapping.AS_DECLARED, problems);
+        String names = given.stream().map(QueueFile::name).collect(Collectors.joining(", "));
+        problems.throwIfAny(QueueFiles.SETTING, names);
+        QueueFiles.apply(declared, names, engine());
+        leaseFiles = contents;
+    }
+
+    /** Forgets the files of {@link #applyLeaseFiles}, so that their queues are not created again. */
+    public void forgetLeaseFiles() {
+        leaseFiles = List.of();
     }
 
     /** What a text in YAML or JSON declares. */

@@ -46,8 +46,26 @@ public record QueueFile(String name, Path path, boolean optional) {
     public static List<QueueFile> allOf(Environment environment) {
         return QueueFileSettings.of(environment).queues().stream()
                 .map(QueueFile::of)
-                .filter(file -> !file.optional || Files.exists(file.path))
+                .filter(QueueFile::isExpected)
                 .toList();
+    }
+
+    /** Like {@link #allOf}, for a value of the setting that belongs to a process in another working directory. */
+    static List<QueueFile> allIn(Path directory, String setting) {
+        return new QueueFileSettings(List.of(setting.split(",", -1)))
+                .queues().stream()
+                        .map(QueueFile::of)
+                        .map(file -> file.resolvedIn(directory))
+                        .filter(QueueFile::isExpected)
+                        .toList();
+    }
+
+    private QueueFile resolvedIn(Path directory) {
+        return new QueueFile(directory.resolve(path).toString(), directory.resolve(path), optional);
+    }
+
+    private boolean isExpected() {
+        return !optional || Files.exists(path);
     }
 
     /** Whether the file is a configuration of ElasticMQ, and not in YAML. */

@@ -25,7 +25,7 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
     static final String BEAN = "queueFiles";
 
     private static final Logger log = LoggerFactory.getLogger("polyqueue");
-    private static final String SETTING = "polyqueue.queues";
+    static final String SETTING = "polyqueue.queues";
 
     private final List<DialectSection> dialects;
     private final Map<String, Value> converted;
@@ -66,7 +66,7 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
     }
 
     /** @throws dev.polyqueue.platform.settings.BadSetting if the declarations conflict with what exists on the server */
-    private static void apply(List<Declarations> declared, String files, EngineServices engine) {
+    static void apply(List<Declarations> declared, String files, EngineServices engine) {
         Problems problems = new Problems();
         declared.forEach(each -> each.check(engine, problems));
         problems.throwIfAny(SETTING, files);

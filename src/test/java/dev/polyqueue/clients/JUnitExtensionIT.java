@@ -3,7 +3,6 @@ package dev.polyqueue.clients;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.PolyqueueApplication;
 import dev.polyqueue.testing.Slow;
 import java.io.File;
 import java.io.IOException;
@@ -11,12 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -61,6 +56,7 @@ class JUnitExtensionIT {
         variables.put("CLASSPATH", embeddedServer() + File.pathSeparator + System.getProperty("java.class.path"));
         variables.put("XDG_CACHE_HOME", directory.toString());
         variables.put("LOCALAPPDATA", directory.toString());
+        variables.put("POLYQUEUE_EPHEMERAL", "true");
         variables.put("POLYQUEUE_PORT", "which the server must not inherit");
         Process process = builder.start();
         try {
@@ -73,20 +69,10 @@ class JUnitExtensionIT {
 
     /** Like the artifact with the classifier {@code embedded}, but the jar in it only refers to the server's classes. */
     private static Path embeddedServer() throws IOException {
-        String libraries = Files.readString(Path.of("target", "server.classpath"));
-        Manifest manifest = new Manifest();
-        Attributes attributes = manifest.getMainAttributes();
-        attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
-        attributes.put(Attributes.Name.MAIN_CLASS, PolyqueueApplication.class.getName());
-        attributes.put(
-                Attributes.Name.CLASS_PATH,
-                Stream.concat(Stream.of("target/classes"), Stream.of(libraries.split(File.pathSeparator)))
-                        .map(entry -> Path.of(entry).toUri().toString())
-                        .collect(Collectors.joining(" ")));
         Path jar = directory.resolve("server.jar");
         try (JarOutputStream outer = new JarOutputStream(Files.newOutputStream(jar))) {
             outer.putNextEntry(new JarEntry("polyqueue.jar"));
-            new JarOutputStream(outer, manifest).finish();
+            ThinJar.writeTo(outer);
         }
         return jar;
     }

@@ -28,9 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Slow
 class OtherLanguagesIT {
 
-    private static final String HAS_PYTEST =
+    static final String HAS_PYTEST =
             "python3 -c 'import sys, pytest; assert sys.version_info >= (3, 10) and pytest.version_tuple >= (8,)'";
-    private static final String HAS_NODE = "node --eval 'process.exit(parseInt(process.versions.node) < 20 ? 1 : 0)'";
+    static final String HAS_NODE = "node --eval 'process.exit(parseInt(process.versions.node) < 20 ? 1 : 0)'";
 
     private static final String QUEUES = "sqs: {queues: [{name: alike}]}";
 

@@ -32,6 +32,15 @@ import org.springframework.stereotype.Repository;
 @Repository
 class AccountRepository {
 
+    /** Names every table that has the column {@code account}, which {@code KeptServerIT} checks. */
+    private static final String ALL_ACCOUNTS = """
+            SELECT account FROM queue UNION SELECT account FROM topic
+            UNION SELECT account FROM move_task UNION SELECT account FROM bulk_task
+            UNION SELECT account FROM work_request UNION SELECT account FROM account_attributes
+            UNION SELECT account FROM snapshot UNION SELECT account FROM account_clock
+            UNION SELECT account FROM test_account
+            """;
+
     private static final String MOVE_TASKS = "DELETE FROM move_task WHERE account = :account";
 
     /** Locks queues in the same order as everywhere else to avoid deadlocks. */
@@ -458,6 +467,11 @@ class AccountRepository {
                         .query((row, n) -> row.getLong(1))
                         .single())
                 .sum();
+    }
+
+    Set<String> allAccounts() {
+        return Set.copyOf(
+                jdbc.sql(ALL_ACCOUNTS).query((row, n) -> row.getString(1)).list());
     }
 
     /** The snapshots of an account by name. */

@@ -53,6 +53,11 @@ public class AccountService {
         this.deletions = List.copyOf(deletions);
     }
 
+    /** The accounts of which anything is stored. */
+    public Set<String> all() {
+        return repository.allAccounts();
+    }
+
     /** Deletes all queues, topics, tasks and snapshots of an account. */
     public void delete(String account) {
         List<Queue> before = queues.ofAccount(account);

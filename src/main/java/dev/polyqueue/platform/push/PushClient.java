@@ -2,11 +2,12 @@ package dev.polyqueue.platform.push;
 
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.apache.hc.client5.http.config.ConnectionConfig;
@@ -55,6 +56,8 @@ public class PushClient implements AutoCloseable {
     private final PushSettings settings;
     private final PoolingAsyncClientConnectionManager connections;
     private final CloseableHttpAsyncClient client;
+    private final Set<CompletableFuture<Integer>> unanswered = ConcurrentHashMap.newKeySet();
+    private volatile boolean suspended;
 
     PushClient(PushPolicy policy, PushSettings settings, @Qualifier(PushConfiguration.EXECUTOR) Executor executor) {
         this.policy = policy;
@@ -105,9 +108,16 @@ public class PushClient implements AutoCloseable {
     public CompletableFuture<PushResult> post(String host, Duration defaultTimeout, Supplier<PushRequest> request) {
         Duration timeout = Objects.requireNonNullElse(settings.timeout(), defaultTimeout);
         CompletableFuture<Integer> answered = new CompletableFuture<>();
+        unanswered.add(answered);
+        if (suspended) {
+            abort(answered);
+        }
         // A task that is still queued after the timeout must not keep the message, whose memory is then released.
         AtomicReference<@Nullable Supplier<PushRequest>> pending = new AtomicReference<>(request);
-        var unused = answered.whenComplete((status, failure) -> pending.set(null));
+        var unused = answered.whenComplete((status, failure) -> {
+            pending.set(null);
+            unanswered.remove(answered);
+        });
         // The client resolves the host only for new connections, but each push is checked.
         var unusedSend = policy.lookUp(host)
                 .thenAcceptAsync(
@@ -130,10 +140,24 @@ public class PushClient implements AutoCloseable {
                 .exceptionally(failure -> PushResult.unanswered(failure, timeout));
     }
 
+    /** Aborts the pushes in progress, and lets all others fail without a request until {@link #resume}. */
+    public void suspend() {
+        suspended = true;
+        unanswered.forEach(PushClient::abort);
+    }
+
+    public void resume() {
+        suspended = false;
+    }
+
+    private static void abort(CompletableFuture<Integer> push) {
+        push.completeExceptionally(new IllegalStateException("a kept server pushes nothing between test runs"));
+    }
+
     private void send(PushRequest push, CompletableFuture<Integer> answered) {
         HttpAddress to = push.to();
         if (answered.isDone()) {
-            return; // creating the request took longer than the timeout
+            return; // the push was aborted, or creating the request took longer than the timeout
         }
         HttpHost host = new HttpHost(to.url().getScheme(), StringUtils.deleteAny(to.host(), "[]"), to.port());
         BasicHttpRequest request = new BasicHttpRequest("POST", host, to.target());
@@ -144,7 +168,7 @@ public class PushClient implements AutoCloseable {
                 new BasicResponseConsumer<>(new DiscardingEntityConsumer<Void>()),
                 new Completion(answered));
         var unused = answered.whenComplete((status, failure) -> {
-            if (failure instanceof TimeoutException) {
+            if (failure != null) {
                 exchange.cancel(true); // closes the connection, even if the response keeps trickling
             }
         });

@@ -19,6 +19,14 @@ public final class Usage {
             Polyqueue, a message queue server that speaks Amazon SQS and SNS, OCI Queue and Alibaba Cloud MNS.
 
             Usage: java -jar polyqueue.jar [--<setting>=<value> ...]
+                   java -jar polyqueue.jar lease | status | stop
+
+            The test clients keep up to two servers between test runs, for 30 minutes after the last:
+
+              lease    Gets a clean server, prints POLYQUEUE_URL=<url>, and holds it until standard input is closed.
+                       With CI or POLYQUEUE_EPHEMERAL=true in the environment, the server is not kept
+              status   Shows the kept servers
+              stop     Ends the kept servers and deletes their data
 
             The server runs until it gets Ctrl-C or SIGTERM. No setting is required. The most common ones:
 

@@ -29,7 +29,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  *
  * <p>The server is the one at {@code POLYQUEUE_URL}. Without that variable, one is started for the JVM: from the image
  * {@code POLYQUEUE_IMAGE}, or else from the jar {@code POLYQUEUE_JAR}, or else from the jar that this library depends
- * on. System properties such as {@code polyqueue.url} take precedence over the variables.
+ * on. A server from a jar is kept for the next run, unless {@code CI} or {@code POLYQUEUE_EPHEMERAL} is set. System
+ * properties such as {@code polyqueue.url} take precedence over the first three variables.
  *
  * <p>A test fails if it has injected a fault that hit no request. Any other failure gets the latest events and
  * requests of the account as a suppressed exception.

@@ -8,16 +8,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.regex.Pattern;
 
 /**
- * The server as a child process. It ends when its standard input is closed, which the operating system does however
- * this JVM ends.
+ * The jar's command {@code lease} as a child process. It provides a server, usually one that is kept between runs, until
+ * its standard input is closed, which the operating system does however this JVM ends.
  */
 final class ServerProcess implements LocalServer {
 
@@ -27,10 +25,7 @@ final class ServerProcess implements LocalServer {
     private static final Duration MAX_STOP = Duration.ofSeconds(20);
     private static final int MAX_LINES = 50;
     private static final String READY = "POLYQUEUE_URL=";
-
-    /** Variables that are meant for the tests or the application, and that would configure the server too. */
-    private static final Pattern NOT_INHERITED =
-            Pattern.compile("(?!POLYQUEUE_QUEUES$)(POLYQUEUE|SPRING|SERVER|MANAGEMENT|LOGGING|OTEL)_.*");
+    private static final String NOTICE = "POLYQUEUE_NOTICE=";
 
     private final Process process;
     private final CompletableFuture<URI> url = new CompletableFuture<>();
@@ -48,14 +43,8 @@ final class ServerProcess implements LocalServer {
                         "-XX:+UseSerialGC",
                         "-jar",
                         jar.toString(),
-                        "--polyqueue.ephemeral=true",
-                        // not the application.properties in the working directory, which is that of the application
-                        "--spring.config.location=classpath:/")
+                        "lease")
                 .redirectErrorStream(true);
-        builder.environment()
-                .keySet()
-                .removeIf(name ->
-                        NOT_INHERITED.matcher(name.toUpperCase(Locale.ROOT)).matches());
         ServerProcess server;
         try {
             server = new ServerProcess(builder.start());
@@ -75,6 +64,8 @@ final class ServerProcess implements LocalServer {
                 remember(line);
                 if (line.startsWith(READY)) {
                     url.complete(URI.create(line.substring(READY.length())));
+                } else if (line.startsWith(NOTICE)) {
+                    System.err.println(line.substring(NOTICE.length()));
                 }
             }
             url.completeExceptionally(new IOException("The process has ended"));

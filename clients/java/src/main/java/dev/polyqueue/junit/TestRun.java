@@ -71,6 +71,7 @@ final class TestRun {
         if (image.isEmpty()) {
             return ServerProcess.start(ServerJar.find());
         }
+        System.err.println("Polyqueue is starting a container of " + image.get());
         try {
             return ServerContainer.start(image.get());
         } catch (NoClassDefFoundError e) {

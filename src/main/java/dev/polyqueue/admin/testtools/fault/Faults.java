@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.polyqueue.admin.testtools.AccountState;
 import dev.polyqueue.admin.testtools.fault.Fault.Effect;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.engine.account.ServerState;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.web.ApiCall;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The faults of all accounts on this server. If several match a request, the one that was added first applies. */
-public final class Faults implements FaultInjector, AccountState {
+public final class Faults implements FaultInjector, AccountState, ServerState {
 
     private static final int MAX_FAULTS = 10_000;
 
@@ -122,6 +123,16 @@ public final class Faults implements FaultInjector, AccountState {
     @Override
     public void reset(Set<String> accounts) {
         remove(fault -> fault.isOf(accounts));
+    }
+
+    @Override
+    public void clear() {
+        remove(fault -> true);
+    }
+
+    @Override
+    public boolean isBusy() {
+        return !delayed.isEmpty();
     }
 
     /** Ends faults. Messages that they hold back are still delivered, but not for a second time. */

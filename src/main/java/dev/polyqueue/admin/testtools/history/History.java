@@ -2,8 +2,10 @@ package dev.polyqueue.admin.testtools.history;
 
 import dev.polyqueue.admin.testtools.AccountState;
 import dev.polyqueue.admin.testtools.history.EventLog.Chunk;
+import dev.polyqueue.engine.account.ServerState;
 import dev.polyqueue.platform.web.InvalidRequest;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * The latest events of all messages that this node has seen since its start, in memory. When they need more than the given number
  * of bytes, the oldest are dropped.
  */
-public final class History implements AccountState {
+public final class History implements AccountState, ServerState {
 
     /** Beyond this number, the account that was not used for the longest time is forgotten. */
     static final int MAX_ACCOUNTS = 10_000;
@@ -230,6 +232,15 @@ public final class History implements AccountState {
             account.log.reset(lastNumber);
             account.reader = null;
         }
+    }
+
+    /** Numbers go on, so that no cursor is ever valid twice. */
+    @Override
+    public synchronized void clear() {
+        accounts.clear();
+        chunks.clear();
+        Arrays.fill(writtenIds, 0);
+        bytes = 0;
     }
 
     /** Forgets the events of an account with higher numbers than the given one. */

@@ -8,6 +8,7 @@ import dev.polyqueue.admin.testtools.fault.Faults;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.journal.RequestView.Outcome;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.engine.account.ServerState;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.platform.web.ApiCall;
 import dev.polyqueue.platform.web.ApiError;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * The latest requests to the queue APIs that this node has answered, refused ones included, in memory. A request belongs
  * to the account of its caller, and also to that of its queue.
  */
-public final class RequestJournal implements CallListener, AccountState {
+public final class RequestJournal implements CallListener, AccountState, ServerState {
 
     public static final String UNKNOWN_ACTION = "unknown";
 
@@ -159,6 +160,16 @@ public final class RequestJournal implements CallListener, AccountState {
     @Override
     public synchronized void reset(Set<String> accounts) {
         log.mark(accounts, history.lastNumber());
+    }
+
+    @Override
+    public synchronized void clear() {
+        log.clear();
+    }
+
+    @Override
+    public synchronized boolean isBusy() {
+        return !polls.isEmpty();
     }
 
     /**

@@ -161,6 +161,15 @@ final class RequestLog {
                 .removeIf(entry -> accounts.contains(entry.request.account()) || accounts.contains(entry.owner));
     }
 
+    void clear() {
+        entries.clear();
+        emptyReceives.clear();
+        usages.clear();
+        marks.clear();
+        bytes = 0;
+        droppedUntil = 0;
+    }
+
     long mark(String account) {
         return marks.getOrDefault(account, 0L);
     }

@@ -35,6 +35,10 @@ final class CoolDown {
         }
     }
 
+    void clear() {
+        ends.clear();
+    }
+
     void forget(String account) {
         ends.keySet().removeIf(key -> key.account().equals(account));
     }

@@ -14,6 +14,7 @@ import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.sqs.UrlStyle;
+import dev.polyqueue.engine.account.ServerState;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.Dialect;
@@ -39,7 +40,7 @@ import org.springframework.stereotype.Service;
 
 /** Creates, lists, changes and deletes queues by the rules of SQS: contract sections 2.1 to 2.8 and 3. */
 @Service
-public class SqsQueueService {
+public class SqsQueueService implements ServerState {
 
     private static final int MAX_ATTEMPTS = 5;
 
@@ -310,5 +311,11 @@ public class SqsQueueService {
     public void forget(String account) {
         afterDeletion.forget(account);
         afterPurge.forget(account);
+    }
+
+    @Override
+    public void clear() {
+        afterDeletion.clear();
+        afterPurge.clear();
     }
 }

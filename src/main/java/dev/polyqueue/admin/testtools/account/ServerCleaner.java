@@ -1,0 +1,78 @@
+package dev.polyqueue.admin.testtools.account;
+
+import dev.polyqueue.admin.testtools.TestAccounts;
+import dev.polyqueue.engine.account.AccountService;
+import dev.polyqueue.engine.account.ServerState;
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.topic.Dispatcher;
+import dev.polyqueue.launcher.ControlServer;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.stereotype.Component;
+
+/** Removes what test runs have left on a kept server. */
+@Component
+@ConditionalOnProperty(ControlServer.SOCKET_PROPERTY)
+final class ServerCleaner {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+
+    private final AccountService store;
+    private final AccountLifecycle lifecycle;
+    private final Clocks clocks;
+    private final Dispatcher pushes;
+    private final List<ServerState> states;
+
+    ServerCleaner(
+            AccountService store,
+            AccountLifecycle lifecycle,
+            Clocks clocks,
+            Dispatcher pushes,
+            List<ServerState> states) {
+        this.store = store;
+        this.lifecycle = lifecycle;
+        this.clocks = clocks;
+        this.pushes = pushes;
+        this.states = states;
+    }
+
+    /**
+     * Deletes all accounts and clears the memory. It repeats that until nothing is left, because requests and pushes in
+     * progress leave traces when they end. The caller keeps new requests away.
+     *
+     * @throws IllegalStateException if something remains, so that the server is replaced and not used
+     */
+    void clean() {
+        long start = System.nanoTime();
+        Set<String> deleted = new HashSet<>();
+        while (true) {
+            boolean busy = states.stream().anyMatch(ServerState::isBusy)
+                    || deleted.stream().anyMatch(account -> pushes.inProgress(account) > 0);
+            Set<String> accounts = new HashSet<>(store.all());
+            accounts.addAll(clocks.times().own().keySet());
+            states.forEach(ServerState::clear);
+            if (accounts.isEmpty() && !busy) {
+                return;
+            }
+            if (System.nanoTime() - start > TIMEOUT.toNanos()) {
+                throw new IllegalStateException(
+                        busy ? "Requests do not end" : "Cannot delete the accounts " + accounts);
+            }
+            if (accounts.isEmpty()) {
+                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+            } else {
+                lifecycle
+                        .delete(new TestAccounts(accounts))
+                        .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                        .join();
+                deleted.addAll(accounts);
+            }
+        }
+    }
+}

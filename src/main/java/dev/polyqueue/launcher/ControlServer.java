@@ -1,0 +1,132 @@
+package dev.polyqueue.launcher;
+
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/** The kept server's end of the {@link ControlChannel}. It grants one lease at a time. */
+public final class ControlServer {
+
+    /** The system property in which the launcher names the socket file. Only a kept server has it. */
+    public static final String SOCKET_PROPERTY = "dev.polyqueue.launcher.socket";
+
+    /** The system property in which the launcher names the temporary directory that it has made for a server. */
+    public static final String DIRECTORY_PROPERTY = "dev.polyqueue.launcher.directory";
+
+    private static final System.Logger log = System.getLogger("polyqueue");
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    /** The server's part in a lease. Calls never overlap. */
+    public interface LeaseHandler {
+
+        /**
+         * Makes the server as good as new, and returns its URL. After any failure but the one below, the launcher
+         * replaces the server.
+         *
+         * @param directory the run's working directory
+         * @param queueFiles the run's {@code POLYQUEUE_QUEUES}; empty if it has none
+         * @throws InvalidLeaseException if the queue files have mistakes
+         */
+        String beginLease(Path directory, String queueFiles);
+
+        /** Called after each {@link #beginLease}, also after one that has failed. */
+        void endLease();
+    }
+
+    private final LeaseHandler handler;
+    private final Semaphore free = new Semaphore(1);
+    private volatile String url = "";
+    private volatile long idleSince = System.nanoTime();
+    private volatile Duration keepTime = RunVariables.DEFAULT_KEEP_TIME;
+
+    public ControlServer(LeaseHandler handler) {
+        this.handler = handler;
+    }
+
+    /** Accepts connections until the process ends. */
+    public void listen(Path file) throws IOException {
+        ServerSocketChannel socket = bind(file);
+        startThread(() -> accept(socket));
+    }
+
+    static ServerSocketChannel bind(Path file) throws IOException {
+        Files.deleteIfExists(file);
+        try {
+            return ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(file));
+        } catch (UnsupportedOperationException e) {
+            throw new IOException("This system has no Unix domain sockets", e);
+        }
+    }
+
+    /** Whether a run has the server now. */
+    public boolean isLeased() {
+        return free.availablePermits() == 0;
+    }
+
+    /** Returns true if the server has had no lease for as long as it is to be kept. It then grants no more leases. */
+    public boolean expire() {
+        return idle().compareTo(keepTime) >= 0 && free.tryAcquire();
+    }
+
+    private Duration idle() {
+        return isLeased() ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - idleSince);
+    }
+
+    private void accept(ServerSocketChannel socket) {
+        try (socket) {
+            while (true) {
+                ControlChannel channel = new ControlChannel(socket.accept());
+                startThread(() -> serve(channel));
+            }
+        } catch (IOException e) {
+            log.log(Level.WARNING, "Cannot accept leases any more", e);
+        }
+    }
+
+    private void serve(ControlChannel channel) {
+        try (channel) {
+            List<String> request = channel.receive(TIMEOUT);
+            if (!request.get(0).equals(ControlChannel.LEASE)) {
+                channel.send(new Status(url, isLeased(), idle()).toMessage());
+            } else if (free.tryAcquire(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) { // the last lease may be just ending
+                try {
+                    lease(channel, Path.of(request.get(1)), request.get(2), Duration.parse(request.get(3)));
+                } finally {
+                    idleSince = System.nanoTime();
+                    free.release();
+                }
+            }
+        } catch (IOException | InterruptedException e) {
+            log.log(Level.DEBUG, "A launcher has gone away", e);
+        } catch (RuntimeException e) {
+            log.log(Level.WARNING, "Cannot grant a lease", e);
+        }
+    }
+
+    private void lease(ControlChannel channel, Path directory, String queueFiles, Duration keep) throws IOException {
+        keepTime = keep;
+        try {
+            url = handler.beginLease(directory, queueFiles);
+            channel.send(List.of(ControlChannel.GRANTED, url));
+            channel.awaitClose();
+        } catch (InvalidLeaseException e) {
+            channel.send(List.of(ControlChannel.INVALID, String.valueOf(e.getMessage())));
+        } finally {
+            handler.endLease();
+        }
+    }
+
+    private static void startThread(Runnable task) {
+        Thread thread = new Thread(task, "control");
+        thread.setDaemon(true);
+        thread.start();
+    }
+}

@@ -1,0 +1,76 @@
+package dev.polyqueue.launcher;
+
+import dev.polyqueue.cache.UserCache;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+
+/** Runs the commands {@code lease}, {@code status} and {@code stop}. */
+public final class Launcher {
+
+    private static final List<String> COMMANDS = List.of("lease", "status", "stop");
+
+    private Launcher() {}
+
+    /** Whether the arguments of the program are one of the commands. */
+    public static boolean isCommand(String[] arguments) {
+        return arguments.length > 0
+                && COMMANDS.contains(arguments[0])
+                && !List.of(arguments).contains("--help");
+    }
+
+    /** Runs a command, and returns the exit status: 0, 1 after a failure, or 2 for wrong arguments. */
+    public static int run(String[] arguments) {
+        if (arguments.length > 1) {
+            System.err.println("The command " + arguments[0] + " takes no arguments. See --help");
+            return 2;
+        }
+        try {
+            switch (arguments[0]) {
+                case "lease" -> new Lease(new RunVariables(System.getenv())).holdUntilInputEnds();
+                case "status" -> status();
+                default -> stop();
+            }
+            return 0;
+        } catch (IOException | UncheckedIOException | InvalidLeaseException e) {
+            System.err.println(e.getMessage());
+            return 1;
+        }
+    }
+
+    private static void status() throws IOException {
+        int running = 0;
+        for (Slot slot : slots()) {
+            Optional<ServerProcess> server = slot.runningServer();
+            if (server.isPresent()) {
+                running++;
+                String state = slot.status().map(Status::describe).orElse("starting, or not responding");
+                System.out.println("Process " + server.get().pid() + ": " + state + ". Log: " + slot.log());
+            }
+        }
+        if (running == 0) {
+            System.out.println("No server is kept");
+        }
+    }
+
+    private static void stop() throws IOException {
+        int stopped = 0;
+        for (Slot slot : slots()) {
+            Optional<ServerProcess> server = slot.runningServer();
+            slot.clear();
+            if (server.isPresent()) {
+                stopped++;
+                System.out.println("Stopped process " + server.get().pid());
+            }
+        }
+        if (stopped == 0) {
+            System.out.println("No server is kept");
+        }
+    }
+
+    private static List<Slot> slots() throws IOException {
+        Optional<UserCache> cache = UserCache.open();
+        return cache.isEmpty() ? List.of() : new Slots(cache.get().directory()).all();
+    }
+}

@@ -1,0 +1,76 @@
+package dev.polyqueue.launcher;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** The environment variables of a test run: what they tell the launcher, and which of them a server inherits. */
+record RunVariables(Map<String, String> all) {
+
+    static final Duration DEFAULT_KEEP_TIME = Duration.ofMinutes(30);
+
+    private static final String QUEUES = "POLYQUEUE_QUEUES";
+    private static final String KEEP_SECONDS = "POLYQUEUE_KEEP_SECONDS";
+
+    /** Meant for the tests, the application or another server, but this server would read them too. */
+    private static final Pattern FOREIGN = Pattern.compile("(POLYQUEUE|SPRING|SERVER|MANAGEMENT|LOGGING|OTEL)_.*");
+
+    /** These change how a server behaves, so a kept server serves only runs with the same values. */
+    private static final Pattern SETTINGS = Pattern.compile("JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS|_JAVA_OPTIONS");
+
+    /** Java and PostgreSQL need these to run on Linux, macOS and Windows. */
+    private static final Pattern SYSTEM = Pattern.compile("PATH|HOME|USER|LANG|LC_.*|TZ|TMPDIR|XDG_CACHE_HOME"
+            + "|(DY)?LD_LIBRARY_PATH|SYSTEMROOT|SYSTEMDRIVE|WINDIR|COMSPEC|PATHEXT|TEMP|TMP|USERPROFILE|LOCALAPPDATA");
+
+    /** Whether the server may outlive the run. A configuration of ElasticMQ has settings, which need a new server. */
+    boolean allowKeeping() {
+        return !isOn("CI")
+                && !isOn("POLYQUEUE_EPHEMERAL")
+                && Arrays.stream(queueFiles().split(",", -1))
+                        .noneMatch(file -> file.strip().endsWith(".conf"));
+    }
+
+    private boolean isOn(String name) {
+        return !all.getOrDefault(name, "").matches("(?i)\\s*|false|0|no|off");
+    }
+
+    String queueFiles() {
+        return all.getOrDefault(QUEUES, "");
+    }
+
+    /** @throws InvalidLeaseException if the variable is not a number */
+    Duration keepTime() {
+        String seconds = all.getOrDefault(KEEP_SECONDS, "");
+        if (!seconds.matches("\\d{0,9}")) {
+            throw new InvalidLeaseException(KEEP_SECONDS + " must be a number of seconds, but is \"" + seconds + "\"");
+        }
+        return seconds.isEmpty() ? DEFAULT_KEEP_TIME : Duration.ofSeconds(Long.parseLong(seconds));
+    }
+
+    /** The part of a kept server's identity that comes from the variables. */
+    SortedMap<String, String> settings() {
+        return select(SETTINGS.asMatchPredicate());
+    }
+
+    /** A kept server outlives the run, so it gets only what it needs, and none of the run's secrets. */
+    Map<String, String> ofKeptServer() {
+        return select(SETTINGS.asMatchPredicate().or(SYSTEM.asMatchPredicate()));
+    }
+
+    /** An ephemeral server gets more, because a configuration of ElasticMQ can refer to any variable. */
+    Map<String, String> ofEphemeralServer() {
+        return select(FOREIGN.asMatchPredicate().negate().or(QUEUES::equals));
+    }
+
+    /** Spring Boot and Windows ignore the case of names. */
+    private SortedMap<String, String> select(Predicate<String> upperCaseName) {
+        SortedMap<String, String> selected = new TreeMap<>(all);
+        selected.keySet().removeIf(name -> !upperCaseName.test(name.toUpperCase(Locale.ROOT)));
+        return selected;
+    }
+}

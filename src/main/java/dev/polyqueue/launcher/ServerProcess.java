@@ -1,0 +1,92 @@
+package dev.polyqueue.launcher;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A server that a launcher has started, which may have ended since.
+ *
+ * @param startTime when the process started, in epoch milliseconds. Process IDs are reused
+ * @param directory the temporary directory with its data
+ */
+record ServerProcess(long pid, long startTime, Path directory) {
+
+    private static final Duration END_TIMEOUT = Duration.ofSeconds(10);
+
+    static ServerProcess of(Process process, Path directory) {
+        return new ServerProcess(process.pid(), startTime(process.info()), directory);
+    }
+
+    /** The data is not in the private cache directory, because under root, PostgreSQL may run as another user. */
+    static Path createDirectory() throws IOException {
+        Path directory = Files.createTempDirectory("polyqueue-").toAbsolutePath();
+        if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+        return directory;
+    }
+
+    boolean isRunning() {
+        return handle().isPresent();
+    }
+
+    /** On Linux, start times shift when the clock is set. Windows does not show command lines. */
+    private Optional<ProcessHandle> handle() {
+        return ProcessHandle.of(pid).filter(ServerProcess::isRunning).filter(process -> {
+            ProcessHandle.Info info = process.info();
+            return info.commandLine().orElse("").contains(directory.toString())
+                    || (startTime != 0 && startTime(info) == startTime);
+        });
+    }
+
+    private static long startTime(ProcessHandle.Info info) {
+        return info.startInstant().map(Instant::toEpochMilli).orElse(0L);
+    }
+
+    /** A zombie counts as alive but has no command. In a container, there may be nobody to remove it. */
+    private static boolean isRunning(ProcessHandle process) {
+        return process.isAlive() && process.info().command().isPresent();
+    }
+
+    /**
+     * Ends the server and deletes its data. The data is worthless, so the server is killed, which also works while it
+     * starts or hangs. PostgreSQL is asked first, so that it frees its shared memory.
+     */
+    void end() throws IOException {
+        Optional<ProcessHandle> server = handle();
+        if (server.isPresent()) {
+            List<ProcessHandle> all =
+                    Stream.concat(server.stream(), server.get().descendants()).toList();
+            server.get().destroyForcibly();
+            all.forEach(ProcessHandle::destroy);
+            if (!Polling.await(END_TIMEOUT, () -> all.stream().noneMatch(ServerProcess::isRunning))) {
+                all.forEach(ProcessHandle::destroyForcibly);
+            }
+        }
+        if (!Polling.await(END_TIMEOUT, () -> tryToDelete(directory))) {
+            throw new IOException("Cannot delete " + directory);
+        }
+    }
+
+    /** Fails while a process that is ending still changes the files. */
+    static boolean tryToDelete(Path directory) {
+        try (Stream<Path> tree = Files.walk(directory)) {
+            for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
+                Files.deleteIfExists(path);
+            }
+            return true;
+        } catch (IOException | UncheckedIOException e) {
+            return Files.notExists(directory, LinkOption.NOFOLLOW_LINKS);
+        }
+    }
+}

@@ -1,0 +1,122 @@
+package dev.polyqueue.launcher;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The place of one kept server: a directory with a lock file, a description of the server, its socket and its log. */
+final class Slot {
+
+    /** A server that is silent for longer counts as hung. A wrong verdict costs only a start. */
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(5);
+
+    /** @param identity a checksum of the server's jar, Java and settings */
+    private record Description(String identity, ServerProcess process) {}
+
+    private final Path directory;
+    private @Nullable FileChannel lock;
+
+    Slot(Path directory) throws IOException {
+        this.directory = Files.createDirectories(directory);
+    }
+
+    Path socket() {
+        return directory.resolve("socket");
+    }
+
+    Path log() {
+        return directory.resolve("log");
+    }
+
+    private Path descriptionFile() {
+        return directory.resolve("server");
+    }
+
+    /** Takes the slot unless another run has it. The operating system releases the lock however this process ends. */
+    boolean tryLock() throws IOException {
+        FileChannel file = FileChannel.open(directory.resolve("lock"), CREATE, WRITE);
+        lock = file;
+        if (file.tryLock() == null) {
+            unlock();
+        }
+        return lock != null;
+    }
+
+    void unlock() throws IOException {
+        if (lock != null) {
+            lock.close();
+            lock = null;
+        }
+    }
+
+    void describe(String identity, ServerProcess server) throws IOException {
+        Files.write(
+                descriptionFile(),
+                List.of(
+                        identity,
+                        Long.toString(server.pid()),
+                        Long.toString(server.startTime()),
+                        server.directory().toString()));
+    }
+
+    private Optional<Description> description() {
+        try {
+            List<String> lines = Files.readAllLines(descriptionFile());
+            Path data = Path.of(lines.get(3));
+            // After a reboot, another user could have made a directory with that name
+            boolean isOurs = String.valueOf(data.getFileName()).startsWith("polyqueue-")
+                    && (Files.notExists(data, NOFOLLOW_LINKS)
+                            || Files.getOwner(data, NOFOLLOW_LINKS).equals(Files.getOwner(directory)));
+            ServerProcess process = new ServerProcess(Long.parseLong(lines.get(1)), Long.parseLong(lines.get(2)), data);
+            return isOurs ? Optional.of(new Description(lines.get(0), process)) : Optional.empty();
+        } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
+            return Optional.empty(); // missing or damaged
+        }
+    }
+
+    /** Whether a server was started here and has not been cleared away. It may have ended. */
+    boolean isUsed() {
+        return description().isPresent();
+    }
+
+    boolean has(String identity) {
+        return description().filter(server -> server.identity.equals(identity)).isPresent();
+    }
+
+    Optional<ServerProcess> runningServer() {
+        return description().map(Description::process).filter(ServerProcess::isRunning);
+    }
+
+    /** Empty if there is no server, or if it is starting or hung. */
+    Optional<Status> status() {
+        if (runningServer().isEmpty()) {
+            return Optional.empty(); // one in another container with the same cache directory is out of reach
+        }
+        try (ControlChannel channel = ControlChannel.connect(socket())) {
+            channel.send(List.of(ControlChannel.STATUS));
+            return Optional.of(Status.of(channel.receive(STATUS_TIMEOUT)));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Ends the server, if there is one, and deletes its files. */
+    void clear() throws IOException {
+        Optional<Description> server = description();
+        if (server.isPresent()) {
+            server.get().process.end();
+        }
+        for (Path file : List.of(descriptionFile(), socket(), log())) {
+            Files.deleteIfExists(file);
+        }
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * The commands {@code lease}, {@code status} and {@code stop}, which keep servers between test runs. Every test run
+ * waits for this code, so it uses only the JDK. {@code docs/decisions.md} explains the design.
+ */
+@NullMarked
+package dev.polyqueue.launcher;
+
+import org.jspecify.annotations.NullMarked;

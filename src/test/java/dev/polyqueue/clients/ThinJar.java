@@ -1,0 +1,34 @@
+package dev.polyqueue.clients;
+
+import dev.polyqueue.PolyqueueApplication;
+import java.io.File;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** An executable jar of the server that only refers to its classes and libraries, so that tests need no packaged one. */
+final class ThinJar {
+
+    private ThinJar() {}
+
+    /** Leaves the stream open. */
+    static void writeTo(OutputStream output) throws IOException {
+        String libraries = Files.readString(Path.of("target", "server.classpath"));
+        Manifest manifest = new Manifest();
+        Attributes attributes = manifest.getMainAttributes();
+        attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        attributes.put(Attributes.Name.MAIN_CLASS, PolyqueueApplication.class.getName());
+        attributes.put(
+                Attributes.Name.CLASS_PATH,
+                Stream.concat(Stream.of("target/classes"), Stream.of(libraries.split(File.pathSeparator)))
+                        .map(entry -> Path.of(entry).toUri().toString())
+                        .collect(Collectors.joining(" ")));
+        new JarOutputStream(output, manifest).finish();
+    }
+}
