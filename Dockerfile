@@ -37,16 +37,12 @@ COPY --from=layers /build/layers/snapshot-dependencies/ /opt/polyqueue/
 COPY --from=layers /build/layers/application/ /opt/polyqueue/
 WORKDIR /var/lib/polyqueue
 
-# The training run for the JVM's AOT cache, which shortens every start. The image also keeps the PostgreSQL programs that
-# this run unpacks. If it fails, as under some emulators, the image works all the same. The cache gets no machine code,
-# because the image may run on another processor model.
+# Makes what shortens every start. If that fails, as under some emulators, the image works all the same.
 FROM server AS training
 RUN install -d -o polyqueue -g polyqueue /opt/training
+COPY --chmod=755 docker/train.sh /usr/local/bin/
 USER 10001:10001
-RUN java -XX:AOTCacheOutput=/opt/training/polyqueue.aot -XX:+UseSerialGC -Xmx1g -Dspring.context.exit=onRefresh \
-        -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching \
-        -jar /opt/polyqueue/polyqueue.jar --polyqueue.data-dir=/tmp/data \
-    && mv /tmp/data/bin/postgres-* /opt/training \
+RUN train.sh /opt/polyqueue/polyqueue.jar /opt/training \
     || echo 'The training run has failed, so the server will start more slowly'
 
 FROM server AS common

@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The command; see {@code bench/README.md}. */
-@Command(name = "bench/run.sh", sortOptions = false, usageHelpWidth = 120)
+@Command(name = "bench/run.sh", subcommands = Starts.class, sortOptions = false, usageHelpWidth = 120)
 public final class Benchmark implements Callable<Integer> {
 
     /** The contender that ratios refer to. */
@@ -113,17 +113,20 @@ public final class Benchmark implements Callable<Integer> {
         return 0;
     }
 
-    private void write(Results results, List<Contender> charted, String verdict) throws IOException {
+    /** Describes the conditions of a run in one sentence. */
+    static String machine() {
         OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-        String conditions = "%s, Java %s, %d processors (%s) for everything, %.0f GiB of memory.\n%s\n%s"
+        return "%s, Java %s, %d processors (%s) for everything, %.0f GiB of memory."
                 .formatted(
                         LocalDate.now(),
                         System.getProperty("java.version"),
                         system.getAvailableProcessors(),
                         system.getArch(),
-                        system.getTotalMemorySize() / (double) (1L << 30),
-                        timing.describe(),
-                        verdict);
+                        system.getTotalMemorySize() / (double) (1L << 30));
+    }
+
+    private void write(Results results, List<Contender> charted, String verdict) throws IOException {
+        String conditions = String.join("\n", machine(), timing.describe(), verdict);
         String markdown = Report.markdown(results, conditions);
         Files.writeString(out.resolve("results.md"), markdown);
         Files.writeString(out.resolve("results.csv"), Report.csv(results));

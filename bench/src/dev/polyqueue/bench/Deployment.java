@@ -70,7 +70,7 @@ final class Deployment {
         URI url = URI.create("http://127.0.0.1:" + port);
         Instant deadline = Instant.now().plus(PATIENCE);
         while (!succeeds(url, probe)) {
-            if (process.waitFor(200, TimeUnit.MILLISECONDS) || Instant.now().isAfter(deadline)) {
+            if (process.waitFor(50, TimeUnit.MILLISECONDS) || Instant.now().isAfter(deadline)) {
                 throw new IllegalStateException("The server does not start, see " + log);
             }
         }

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 /** Polyqueue with its default settings and its bundled PostgreSQL, unless the options say otherwise. */
 final class Polyqueue implements Contender {
 
-    private static final Request READINESS = new Request("GET", "/actuator/health/readiness", "", "");
+    static final Request READINESS = new Request("GET", "/actuator/health/readiness", "", "");
 
     @Option(
             names = "--add",

@@ -40,13 +40,13 @@ final class Preparation {
     private @Nullable Path temporary;
     private boolean ending;
 
-    Preparation(Path jar, UserCache cache) {
+    private Preparation(Path jar, UserCache cache) {
         this.jar = jar;
         this.cache = cache;
     }
 
     /** @param untilExit whether the process must end with this one */
-    static void start(Path jar, UserCache cache, boolean untilExit) throws IOException {
+    static Process start(Path jar, UserCache cache, boolean untilExit) throws IOException {
         List<String> command = new ArrayList<>();
         if (Files.isExecutable(NICE)) {
             command.add(NICE.toString());
@@ -67,6 +67,7 @@ final class Preparation {
                 awaitEnd(List.of(process.toHandle()), MAX_STOP.multipliedBy(2));
             }));
         }
+        return process;
     }
 
     /** Takes the jar, the cache directory, and optionally {@value #UNTIL_END_OF_INPUT}. */
@@ -86,7 +87,7 @@ final class Preparation {
     }
 
     /** Creates the missing entries, unless another process is doing so. */
-    void run() {
+    private void run() {
         CachedJar cached = new CachedJar(jar, cache);
         cache.findOrCreate(cached.extractedEntry(), directory -> extract(directory, cached.checksum()))
                 .map(directory -> directory.resolve(CachedJar.JAR))

@@ -99,6 +99,7 @@ class UserCacheTest {
     }
 
     @Test
+    @Slow
     @DisabledOnOs(OS.WINDOWS)
     @Slow
     void onlyTheUserCanEnter() throws IOException {

@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.database;
 
+import dev.polyqueue.platform.postgres.InitialSchema;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import java.util.Map;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -29,7 +30,12 @@ public final class DatabaseInitializer implements ApplicationContextInitializer<
     private static DatabaseSource source(PolyqueueSettings settings, Environment environment) {
         PolyqueueSettings.Database given = settings.database();
         if (given.url() == null || !given.isGiven()) {
-            return new EmbeddedDatabase(settings.dataDirectory());
+            // Flyway's settings may ask for other tables than the prepared ones
+            boolean ownMigration = Binder.get(environment)
+                    .bind("spring.flyway", Bindable.mapOf(String.class, String.class))
+                    .isBound();
+            return new EmbeddedDatabase(
+                    settings.dataDirectory(), ownMigration ? InitialSchema.NONE : new MigratedSchema());
         }
         Map<String, String> properties = Binder.get(environment)
                 .bind(DRIVER_PROPERTIES, Bindable.mapOf(String.class, String.class))

@@ -2,6 +2,7 @@ package dev.polyqueue.platform.database;
 
 import dev.polyqueue.platform.postgres.Disk;
 import dev.polyqueue.platform.postgres.EmbeddedPostgres;
+import dev.polyqueue.platform.postgres.InitialSchema;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -14,15 +15,17 @@ final class EmbeddedDatabase implements DatabaseSource {
     private static final Logger log = LoggerFactory.getLogger(EmbeddedDatabase.class);
 
     private final Path directory;
+    private final InitialSchema schema;
     private @Nullable EmbeddedPostgres postgres;
 
-    EmbeddedDatabase(Path directory) {
+    EmbeddedDatabase(Path directory, InitialSchema schema) {
+        this.schema = schema;
         this.directory = directory;
     }
 
     @Override
     public Database open() {
-        EmbeddedPostgres started = EmbeddedPostgres.start(directory);
+        EmbeddedPostgres started = EmbeddedPostgres.start(directory, schema);
         postgres = started;
         log.info("Started the bundled PostgreSQL (process {}, data in {})", started.pid(), started.data());
         return new Database(started.url(), started.username(), started.password());

@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.postgres;
 
+import dev.polyqueue.cache.UserCache;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -8,7 +9,11 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.util.FileSystemUtils;
 
 /**
@@ -20,11 +25,28 @@ record Cluster(Path home) {
     static final String USER = "polyqueue";
     static final String DATABASE = "polyqueue";
 
+    static final List<String> INIT_OPTIONS = List.of(
+            "--username=" + USER,
+            "--auth=scram-sha-256",
+            // The password is random and long, so further hash iterations would only slow down connecting.
+            "--set=scram_iterations=1",
+            "--set=wal_recycle=off", // keeps spare segments out of the template. ServerOptions turns it on again
+            "--wal-segsize=2", // MB. With the usual 16, the log alone would fill a small disk
+            "--encoding=UTF8",
+            "--locale=C",
+            "--locale-provider=builtin",
+            "--builtin-locale=C.UTF-8",
+            "--no-instructions",
+            "--no-sync");
+
+    private static final Logger logger = LoggerFactory.getLogger(Cluster.class);
+
     /** Opens the files in the directory. Creates them on the first start. */
-    static Cluster openOrCreate(Path home, Programs programs) {
+    static Cluster openOrCreate(
+            Path home, Programs programs, InitialSchema schema, Supplier<Optional<UserCache>> cache) {
         try {
             if (!Files.isDirectory(home)) {
-                create(home, programs);
+                create(home, programs, new ClusterTemplate(schema, cache));
             }
             if (!Files.exists(home.resolve("data/PG_VERSION"))) {
                 throw new PostgresFailure("The files of the bundled PostgreSQL in " + home
@@ -57,43 +79,73 @@ record Cluster(Path home) {
         }
     }
 
+    /** Runs a statement while the server is stopped. It is not flushed to disk. */
+    void execute(Programs programs, String statement) {
+        programs.run(
+                "postgres",
+                List.of(
+                        "--single",
+                        "-F",
+                        "-D",
+                        data().toString(),
+                        "--exit_on_error=on",
+                        "--log_min_error_statement=panic", // the statement may have a password
+                        "postgres"),
+                statement);
+    }
+
     /**
      * Creates the files in a sibling directory and renames it, so that an interrupted first start leaves nothing incomplete.
      */
-    private static void create(Path home, Programs programs) throws IOException {
-        Path incomplete = home.resolveSibling(home.getFileName() + ".new");
-        FileSystemUtils.deleteRecursively(incomplete);
-        Files.createDirectories(incomplete);
-        Directories.setPermissions(incomplete, "rwx------");
-        Path password = Files.createFile(incomplete.resolve("password"));
-        Directories.setPermissions(password, "rw-------");
-        Files.writeString(password, newPassword());
-        programs.mode().changeOwner(incomplete);
-        Path data = incomplete.resolve("data");
-        programs.run("initdb", initOptions(data, password), "");
-        programs.run(
-                "postgres",
-                List.of("--single", "-F", "-D", data.toString(), "postgres"),
-                "CREATE DATABASE " + DATABASE);
-        programs.run("initdb", syncOptions(data), "");
-        Files.move(incomplete, home);
+    private static void create(Path home, Programs programs, ClusterTemplate template) throws IOException {
+        Cluster incomplete = new Cluster(home.resolveSibling(home.getFileName() + ".new"));
+        if (!incomplete.copy(template, programs)) {
+            incomplete.initialize(programs);
+            template.saveFrom(incomplete, programs);
+            incomplete.changePassword(programs);
+        }
+        programs.run("initdb", syncOptions(incomplete.data()), "");
+        Files.move(incomplete.home, home);
     }
 
-    private static List<String> initOptions(Path data, Path password) {
-        return List.of(
-                "--pgdata=" + data,
-                "--username=" + USER,
-                "--auth=scram-sha-256",
-                // The password is random and long, so further hash iterations would only slow down connecting.
-                "--set=scram_iterations=1",
-                "--pwfile=" + password,
-                "--wal-segsize=2", // MB. With the usual 16, the log alone would fill a small disk
-                "--encoding=UTF8",
-                "--locale=C",
-                "--locale-provider=builtin",
-                "--builtin-locale=C.UTF-8",
-                "--no-instructions",
-                "--no-sync");
+    /** Returns false if there is no template, or if PostgreSQL cannot run on its copy. */
+    private boolean copy(ClusterTemplate template, Programs programs) throws IOException {
+        clear();
+        try {
+            if (!template.copyTo(this)) {
+                return false;
+            }
+            programs.mode().changeOwner(home);
+            changePassword(programs);
+            return true;
+        } catch (IOException | PostgresFailure e) {
+            logger.info("Cannot copy the prepared database, so a new one is created: {}", e.getMessage());
+            return false;
+        }
+    }
+
+    private void initialize(Programs programs) throws IOException {
+        clear();
+        Path password = Files.writeString(home.resolve("password"), newPassword());
+        programs.mode().changeOwner(home);
+        List<String> files = List.of("--pgdata=" + data(), "--pwfile=" + password);
+        programs.run(
+                "initdb", Stream.concat(files.stream(), INIT_OPTIONS.stream()).toList(), "");
+        execute(programs, "CREATE DATABASE " + DATABASE);
+    }
+
+    /** Leaves a private directory with only an empty password file. */
+    private void clear() throws IOException {
+        FileSystemUtils.deleteRecursively(home);
+        Files.createDirectories(home);
+        Files.createFile(home.resolve("password"));
+        Directories.makePrivate(home);
+    }
+
+    private void changePassword(Programs programs) throws IOException {
+        String password = newPassword();
+        Files.writeString(home.resolve("password"), password);
+        execute(programs, "ALTER ROLE " + USER + " PASSWORD '" + password + "'");
     }
 
     /** Flushes all files at the end and, on Linux, with a single system call: one by one it takes seconds. */

@@ -11,6 +11,16 @@ import java.util.Map;
 /** Runs PostgreSQL's programs in the launch mode of this system and with a clean environment. */
 record Programs(Binaries binaries, LaunchMode mode) {
 
+    /** Whether the user that runs the programs can access them. */
+    boolean areAccessible() {
+        try {
+            checkAccess();
+            return true;
+        } catch (PostgresFailure e) {
+            return false;
+        }
+    }
+
     /** Fails if the user that runs the programs cannot access them, for example in root's home directory. */
     void checkAccess() {
         try {

@@ -37,6 +37,7 @@ final class ServerOptions {
                 "synchronous_commit=on",
                 "full_page_writes=on",
                 // rare checkpoints and recycled WAL segments keep full-page images rare
+                "wal_recycle=on",
                 "wal_buffers=16MB",
                 "min_wal_size=" + (disk.minWalSize() >> 20) + "MB",
                 "max_wal_size=" + (disk.maxWalSize() >> 20) + "MB",

@@ -1,15 +1,18 @@
 package dev.polyqueue.platform.postgres;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
-/** Unpacks the archives of the bundled programs. */
+/** The archives of the bundled programs and of the cluster template. */
 final class TarArchives {
 
     private static final int EXECUTABLE = 0111;
@@ -42,6 +45,25 @@ final class TarArchives {
             }
         }
         createLinks(links, target);
+    }
+
+    /** Writes the directories and files below a directory, without their owners and permissions. */
+    static void pack(Path directory, OutputStream archive) throws IOException {
+        TarArchiveOutputStream tar = new TarArchiveOutputStream(archive);
+        for (Path path : Directories.list(directory)) {
+            String name = "./" + directory.relativize(path).toString().replace(File.separatorChar, '/');
+            if (Files.isRegularFile(path)) {
+                TarArchiveEntry entry = new TarArchiveEntry(name);
+                entry.setSize(Files.size(path));
+                tar.putArchiveEntry(entry);
+                Files.copy(path, tar);
+                tar.closeArchiveEntry();
+            } else if (!path.equals(directory)) {
+                tar.putArchiveEntry(new TarArchiveEntry(name + "/"));
+                tar.closeArchiveEntry();
+            }
+        }
+        tar.finish();
     }
 
     /** Comes last, so that no file is written through a link. */

@@ -1,6 +1,5 @@
 package dev.polyqueue.junit;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -9,20 +8,18 @@ import java.net.JarURLConnection;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.stream.Stream;
+import java.nio.file.StandardCopyOption;
+import java.util.jar.JarEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the server's executable jar. This library depends on an artifact whose only entry is that jar. Java cannot run
- * it from there, so it is copied to the user's cache directory once.
+ * it from there, so it is copied to the user's cache directory once. The server removes the copy from there like
+ * its own entries, after 30 days without use.
  */
 final class ServerJar {
 
     private static final String RESOURCE = "/polyqueue.jar";
-    private static final String PREFIX = "embedded-";
-    private static final Duration KEEP_UNUSED = Duration.ofDays(7);
 
     private ServerJar() {}
 
@@ -45,22 +42,34 @@ final class ServerJar {
                 throw new IllegalStateException("The server, dev.polyqueue:polyqueue:jar:embedded, is not on the class"
                         + " path. Do not exclude it, or set POLYQUEUE_URL, POLYQUEUE_IMAGE or POLYQUEUE_JAR");
             }
-            Path directory = cacheDirectory();
-            if (directory == null) {
-                Path jar = Files.createTempFile("polyqueue-", ".jar");
+            Path jar = cached(entry);
+            if (jar == null) {
+                jar = Files.createTempFile("polyqueue-", ".jar");
                 jar.toFile().deleteOnExit();
                 copy(entry, jar);
-                return jar;
-            }
-            Path jar = directory.resolve(
-                    PREFIX + Long.toHexString(entry.getJarEntry().getCrc()) + ".jar");
-            if (!jar.toFile().setLastModified(System.currentTimeMillis()) && !Files.exists(jar)) {
-                copyAtomically(entry, jar);
-                deleteUnused(directory);
             }
             return jar;
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot unpack " + resource + ": " + e, e);
+        }
+    }
+
+    /** Null if the cache cannot be used, as for a user without a home directory in a container. */
+    private static @Nullable Path cached(JarURLConnection entry) {
+        Path entries = cacheDirectory().resolve("entries");
+        if (!entries.isAbsolute()) {
+            return null;
+        }
+        try {
+            JarEntry original = entry.getJarEntry();
+            Path jar = Files.createDirectories(entries)
+                    .resolve("embedded-" + Long.toHexString(original.getCrc()) + ".jar");
+            if (jar.toFile().length() != original.getSize()) {
+                copyAtomically(entry, jar);
+            }
+            return jar.toFile().setLastModified(System.currentTimeMillis()) ? jar : null;
+        } catch (IOException e) {
+            return null;
         }
     }
 
@@ -73,36 +82,23 @@ final class ServerJar {
 
     /** Other JVMs may do the same at this moment, so the jar gets its name only when it is complete. */
     private static void copyAtomically(JarURLConnection entry, Path jar) throws IOException {
-        Path incomplete = Files.createTempFile(jar.getParent(), PREFIX, ".part");
+        Path incomplete = Files.createTempFile(jar.getParent(), "embedded-", ".part");
         try {
             copy(entry, incomplete);
-            if (!incomplete.toFile().renameTo(jar.toFile()) && !Files.exists(jar)) {
-                throw new IOException("Cannot rename " + incomplete + " to " + jar);
-            }
+            Files.move(incomplete, jar, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(incomplete);
         }
     }
 
-    private static void deleteUnused(Path directory) throws IOException {
-        long limit = Instant.now().minus(KEEP_UNUSED).toEpochMilli();
-        try (Stream<Path> files = Files.list(directory)) {
-            files.map(Path::toFile)
-                    .filter(file -> file.getName().startsWith(PREFIX) && file.lastModified() < limit)
-                    .forEach(File::delete);
-        }
-    }
-
-    /** Null if there is none, as for a user without a home directory in a container. */
-    private static @Nullable Path cacheDirectory() {
+    /** The same directory as that of the server's {@code UserCache}. */
+    private static Path cacheDirectory() {
         boolean windows = System.getProperty("os.name").startsWith("Windows");
         String configured = System.getenv(windows ? "LOCALAPPDATA" : "XDG_CACHE_HOME");
-        Path cache = configured == null || configured.isBlank()
-                ? Path.of(System.getProperty("user.home"), ".cache")
-                : Path.of(configured);
-        Path directory = cache.resolve("polyqueue");
-        return directory.isAbsolute() && (directory.toFile().mkdirs() || Files.isWritable(directory))
-                ? directory
-                : null;
+        if (configured != null && !configured.isBlank()) {
+            return Path.of(configured, "polyqueue");
+        }
+        String home = windows ? null : System.getenv("HOME");
+        return Path.of(home == null || home.isBlank() ? System.getProperty("user.home") : home, ".cache", "polyqueue");
     }
 }

@@ -1,0 +1,305 @@
+package dev.polyqueue.bench;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+import org.springframework.util.FileSystemUtils;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Measures how long a user waits for a server, beside ElasticMQ; see "Starts" in {@code bench/README.md}. */
+@Command(name = "starts", description = "Measure only the starts", sortOptions = false, usageHelpWidth = 120)
+final class Starts implements Callable<Integer> {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(15);
+    private static final Path JAVA_HOME = Path.of(System.getProperty("java.home"));
+    private static final Path JAR = Path.of("target", "polyqueue.jar").toAbsolutePath();
+    private static final String IMAGE = "polyqueue-bench";
+    private static final String ELASTICMQ = "ElasticMQ, until a message is accepted";
+
+    private static final String TEST = """
+            import boto3
+
+
+            def test_a_message_arrives(polyqueue):
+                orders = boto3.resource("sqs").create_queue(QueueName="orders")
+                orders.send_message(MessageBody="42")
+                assert orders.receive_messages()[0].body == "42"
+            """;
+
+    @Option(names = "--repetitions", paramLabel = "N", description = "Of each start (${DEFAULT-VALUE})")
+    private int repetitions = 3;
+
+    @Option(names = "--python", paramLabel = "PROGRAM", description = "With pytest and boto3 (${DEFAULT-VALUE})")
+    private String python = "python3";
+
+    @Option(
+            names = "--image-java",
+            paramLabel = "DIRECTORY",
+            description = "Java 25, to run the image's entry point if there is no Docker. By default this Java")
+    private Path imageJava = Runtime.version().feature() >= 25 ? JAVA_HOME : null;
+
+    @Option(names = "--out", paramLabel = "DIRECTORY", description = "For results, logs and data (${DEFAULT-VALUE})")
+    private Path out = Path.of("target", "bench");
+
+    @Option(names = "--help", usageHelp = true, description = "Show this text")
+    private boolean help;
+
+    private final Map<String, List<Double>> seconds = new LinkedHashMap<>();
+    private Path work;
+    private boolean hasDocker;
+    private volatile Deployment running;
+
+    @FunctionalInterface
+    private interface Start {
+        void run(Deployment deployment) throws Exception;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        work = out.resolve("starts").toAbsolutePath();
+        FileSystemUtils.deleteRecursively(work);
+        Files.writeString(Files.createDirectories(work).resolve("test_one.py"), TEST);
+        if (!succeeds(List.of(python, "-c", "import pytest, boto3"))) {
+            throw new IllegalArgumentException(python + " lacks pytest or boto3. Name another with --python");
+        }
+        Runtime.getRuntime().addShutdownHook(new Thread(this::stopServers));
+        prepareImage();
+        for (int i = 0; i < repetitions; i++) {
+            measureServer(ELASTICMQ, deployment -> {
+                new ElasticMq(Benchmark.PEER, false).start(deployment);
+                sendMessage(deployment);
+            });
+            measurePytest();
+            measureJar();
+            measureImage();
+        }
+        String markdown = markdown();
+        Files.writeString(out.resolve("starts.md"), markdown);
+        System.out.println(markdown);
+        Benchmark.log("Wrote starts.md to " + out);
+        return 0;
+    }
+
+    private void measurePytest() throws Exception {
+        FileSystemUtils.deleteRecursively(cache());
+        measureTest("One pytest test, the first ever");
+        awaitClassArchive();
+        measureTest("One pytest test, with a kept server");
+        stopKeptServers();
+        measureTest("One pytest test, with only the cache");
+        stopKeptServers();
+    }
+
+    private void measureJar() throws Exception {
+        Start start = deployment -> {
+            deployment.startServer(
+                    port -> isolated(
+                            List.of(), server(List.of(java(JAVA_HOME), "-jar", JAR.toString()), deployment, port)),
+                    Polyqueue.READINESS);
+            sendMessage(deployment);
+        };
+        measureServer("`java -jar` with the cache, until a message is accepted", start);
+        FileSystemUtils.deleteRecursively(cache());
+        measureServer("`java -jar` the first time, until a message is accepted", start);
+    }
+
+    private void measureImage() throws Exception {
+        if (hasDocker) {
+            IntFunction<List<String>> command =
+                    port -> List.of("docker", "run", "--rm", "--publish", "127.0.0.1:" + port + ":9324", IMAGE);
+            measureServer(
+                    "The image, until healthy", deployment -> deployment.startServer(command, Polyqueue.READINESS));
+        } else if (imageJava != null) {
+            FileSystemUtils.deleteRecursively(cache()); // a container has none
+            List<String> entryPoint =
+                    List.of(work.resolve("image/docker-entrypoint.sh").toString());
+            measureServer(
+                    "The image's entry point and files without a container, on its Java, until healthy",
+                    deployment -> deployment.startServer(
+                            port -> onImageJava(server(entryPoint, deployment, port)), Polyqueue.READINESS));
+        }
+    }
+
+    /** Builds the image or, without Docker, the directory that it has as /opt/polyqueue. */
+    private void prepareImage() throws Exception {
+        hasDocker = succeeds(List.of("docker", "info"));
+        if (hasDocker) {
+            Benchmark.log("Building the image");
+            run(List.of(
+                    "docker",
+                    "build",
+                    "--tag",
+                    IMAGE,
+                    Path.of("").toAbsolutePath().toString()));
+        } else if (imageJava != null) {
+            Benchmark.log("Preparing the image's files");
+            Path image = work.resolve("image");
+            run(List.of(
+                    java(imageJava),
+                    "-Djarmode=tools",
+                    "-jar",
+                    JAR.toString(),
+                    "extract",
+                    "--destination",
+                    image.toString()));
+            Files.copy(
+                    Path.of("docker", "docker-entrypoint.sh"),
+                    image.resolve("docker-entrypoint.sh"),
+                    StandardCopyOption.COPY_ATTRIBUTES);
+            String train = Path.of("docker", "train.sh").toAbsolutePath().toString();
+            run(onImageJava(List.of(train, image.resolve("polyqueue.jar").toString(), image.toString())));
+        } else {
+            Benchmark.log("The image is left out: it needs Docker or --image-java");
+        }
+    }
+
+    private void measureServer(String name, Start start) throws Exception {
+        running = new Deployment(work.resolve("server"));
+        long begin = System.nanoTime();
+        start.run(running);
+        record(name, begin);
+        running.stop();
+        running = null;
+    }
+
+    private void measureTest(String name) throws Exception {
+        List<String> variables = List.of(
+                "POLYQUEUE_JAR=" + JAR,
+                "PYTHONPATH=" + Path.of("clients", "python").toAbsolutePath(),
+                "PYTEST_DISABLE_PLUGIN_AUTOLOAD=1");
+        long begin = System.nanoTime();
+        run(isolated(variables, List.of(python, "-m", "pytest", "-q", "-p", "pytest_polyqueue", "test_one.py")));
+        record(name, begin);
+    }
+
+    private void record(String name, long begin) {
+        double elapsed = (System.nanoTime() - begin) / 1e9;
+        seconds.computeIfAbsent(name, any -> new ArrayList<>()).add(elapsed);
+        Benchmark.log("%5.1f s  %s".formatted(elapsed, name));
+    }
+
+    /** The first run leaves a background process, which must not compete with the next measurement. */
+    private void awaitClassArchive() throws Exception {
+        File entries = cache().resolve("polyqueue/entries").toFile();
+        Instant deadline = Instant.now().plus(PATIENCE);
+        while (entries.list((directory, name) -> name.matches("classes-\\w+")).length == 0) {
+            if (Instant.now().isAfter(deadline)) {
+                throw new IllegalStateException("No class archive has appeared in " + entries);
+            }
+            Thread.sleep(200);
+        }
+    }
+
+    private void stopKeptServers() throws Exception {
+        run(isolated(List.of(), List.of(java(JAVA_HOME), "-jar", JAR.toString(), "stop")));
+    }
+
+    private void stopServers() {
+        Deployment deployment = running;
+        if (deployment != null) {
+            deployment.stop();
+        }
+        try {
+            stopKeptServers();
+        } catch (Exception e) {
+            Benchmark.log("Cannot stop the kept server: " + e);
+        }
+    }
+
+    private String markdown() {
+        StringBuilder table = new StringBuilder("# Starts\n\n" + Benchmark.machine() + "\n\n");
+        table.append("| Start | Seconds, median of %d | Range | Ratio to ElasticMQ |\n".formatted(repetitions));
+        table.append("| --- | --: | --: | --: |\n");
+        double peer = median(seconds.get(ELASTICMQ));
+        seconds.forEach((name, values) -> {
+            List<Double> sorted = values.stream().sorted().toList();
+            table.append("| %s | %.1f | %.1f to %.1f | %.1f |\n"
+                    .formatted(
+                            name, median(values), sorted.get(0), sorted.get(sorted.size() - 1), median(values) / peer));
+        });
+        return table.toString();
+    }
+
+    private static double median(List<Double> values) {
+        List<Double> sorted = values.stream().sorted().toList();
+        return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
+    }
+
+    private static void sendMessage(Deployment deployment) throws IOException {
+        try (Client client = deployment.connect()) {
+            String queue = new SqsApi(false).createQueue(client, "orders").address();
+            client.call(SqsApi.request("SendMessage", "{\"QueueUrl\":\"" + queue + "\",\"MessageBody\":\"42\"}"));
+        }
+    }
+
+    private static List<String> server(List<String> program, Deployment deployment, int port) {
+        List<String> settings = List.of(
+                "--server.address=127.0.0.1", "--polyqueue.port=" + port, "--polyqueue.data-dir=" + deployment.data());
+        return Stream.concat(program.stream(), settings.stream()).toList();
+    }
+
+    private List<String> onImageJava(List<String> command) {
+        return isolated(
+                List.of("PATH=" + imageJava.toAbsolutePath().resolve("bin") + ":" + System.getenv("PATH")), command);
+    }
+
+    /** Gives a command this Java and a cache of its own, and hides the variables that would choose another server. */
+    private List<String> isolated(List<String> variables, List<String> command) {
+        List<String> all = new ArrayList<>(List.of("env", "--unset=CI"));
+        System.getenv().keySet().stream()
+                .filter(name -> name.startsWith("POLYQUEUE_"))
+                .forEach(name -> all.add("--unset=" + name));
+        all.addAll(List.of("XDG_CACHE_HOME=" + cache(), "JAVA_HOME=" + JAVA_HOME));
+        all.addAll(variables);
+        all.addAll(command);
+        return all;
+    }
+
+    private Path cache() {
+        return work.resolve("cache");
+    }
+
+    private static String java(Path home) {
+        return home.toAbsolutePath().resolve("bin/java").toString();
+    }
+
+    private void run(List<String> command) throws Exception {
+        if (!succeeds(command)) {
+            throw new IllegalStateException(String.join(" ", command) + " has failed, see " + log());
+        }
+    }
+
+    private boolean succeeds(List<String> command) throws InterruptedException {
+        try {
+            Process process = new ProcessBuilder(command)
+                    .directory(work.toFile())
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
+                    .start();
+            if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+                process.destroy();
+                return false;
+            }
+            return process.exitValue() == 0;
+        } catch (IOException notInstalled) {
+            return false;
+        }
+    }
+
+    private Path log() {
+        return work.resolve("commands.log");
+    }
+}

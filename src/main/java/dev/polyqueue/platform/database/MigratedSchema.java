@@ -1,0 +1,36 @@
+package dev.polyqueue.platform.database;
+
+import dev.polyqueue.platform.postgres.InitialSchema;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.TreeMap;
+import org.flywaydb.core.Flyway;
+import org.springframework.core.io.Resource;
+import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
+
+/** The result of all migrations with Flyway's default settings. Every start still validates it. */
+final class MigratedSchema implements InitialSchema {
+
+    private static final String SCRIPTS = "classpath:db/migration/*.sql";
+
+    @Override
+    public String source() {
+        Map<String, String> scripts = new TreeMap<>();
+        try {
+            for (Resource script : new PathMatchingResourcePatternResolver().getResources(SCRIPTS)) {
+                scripts.put(String.valueOf(script.getFilename()), script.getContentAsString(StandardCharsets.UTF_8));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return scripts.toString();
+    }
+
+    @Override
+    public void create(String jdbcUrl, String user, String password) {
+        new SchemaMigration(new Database(jdbcUrl, user, password), null)
+                .migrate(Flyway.configure().dataSource(jdbcUrl, user, password).load());
+    }
+}

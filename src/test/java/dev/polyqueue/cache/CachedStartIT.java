@@ -1,0 +1,114 @@
+package dev.polyqueue.cache;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.polyqueue.testing.DataDirectory;
+import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.TestPostgres;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/** Real servers that start from what earlier ones have left in the cache. */
+@Slow
+class CachedStartIT {
+
+    private static final Path JAR = Path.of("target", "polyqueue.jar").toAbsolutePath();
+    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final String MIGRATED = "Migrated the database schema";
+
+    @TempDir
+    private Path caches;
+
+    @Test
+    void aSecondServerCopiesTheMigratedDatabaseButNoSecret() throws IOException {
+        Map<String, String> variables = Map.of("XDG_CACHE_HOME", caches.toString(), "LOCALAPPDATA", caches.toString());
+        List<String> secrets;
+        Path first = DataDirectory.fresh();
+        try (ServerProcess server = ServerProcess.start(first, variables)) {
+            assertThat(server.output()).containsOnlyOnce(MIGRATED);
+            secrets = secrets(server, first);
+        }
+
+        Path second = DataDirectory.fresh();
+        try (ServerProcess server = ServerProcess.start(second, variables)) {
+            assertThat(server.output()).doesNotContain(MIGRATED);
+            assertThat(secrets(server, second)).isNotEmpty().doesNotContainAnyElementsOf(secrets);
+        }
+    }
+
+    @Test
+    void theJarIsPreparedInTheBackgroundAndUsedUntilItIsDamaged() throws IOException {
+        UserCache cache = UserCache.open(caches).orElseThrow();
+        CachedJar jar = new CachedJar(JAR, cache);
+        List<String> plain = List.of(CachedJar.JAVA, "-jar", JAR.toString());
+        assertThat(jar.command(List.of())).isEqualTo(plain);
+
+        aPreparationThatIsGivenUpLeavesNoProcess(cache);
+        Process preparation = Preparation.start(JAR, cache, true);
+        await().atMost(PATIENCE).until(() -> !preparation.isAlive());
+
+        // With these options, Java exits if the archive does not fit
+        List<String> command = jar.command(List.of(
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                CachedJar.HAS_AOT_CACHE ? "-XX:AOTMode=on" : "-Xshare:on"));
+        assertThat(command).anyMatch(option -> option.endsWith(CachedJar.ARCHIVE));
+        ServerProcess.launch(command, TestPostgres.newDatabase(), Map.of())
+                .awaitReady()
+                .close();
+
+        Path extracted = cache.path(jar.extractedEntry()).resolve(CachedJar.JAR);
+        truncate(cache.path(CachedJar.archiveEntry(extracted)).resolve(CachedJar.ARCHIVE));
+        assertThat(jar.command(List.of())).containsExactly(CachedJar.JAVA, "-jar", extracted.toString());
+        truncate(extracted);
+        assertThat(jar.command(List.of())).isEqualTo(plain);
+    }
+
+    private static void aPreparationThatIsGivenUpLeavesNoProcess(UserCache cache) throws IOException {
+        Process preparation = Preparation.start(JAR, cache, true);
+        await().atMost(PATIENCE)
+                .until(() -> preparation
+                        .descendants()
+                        .anyMatch(process -> process.info().command().orElse("").contains("postgres")));
+        List<ProcessHandle> training = preparation.descendants().toList();
+
+        preparation.getOutputStream().close(); // as when the process that has started it is killed
+
+        await().until(() -> !preparation.isAlive() && training.stream().noneMatch(ProcessHandle::isAlive));
+    }
+
+    private static void truncate(Path file) throws IOException {
+        file.toFile().setWritable(true);
+        try (RandomAccessFile content = new RandomAccessFile(file.toFile(), "rw")) {
+            content.setLength(content.length() / 2);
+        }
+    }
+
+    /** A server makes its secrets on first use. */
+    private static List<String> secrets(ServerProcess server, Path directory) throws IOException {
+        for (String call : List.of(
+                "/?Action=CreateQueue&QueueName=orders",
+                "/000000000000/orders?Action=SendMessage&MessageBody=42",
+                "/000000000000/orders?Action=ReceiveMessage")) {
+            URI.create(server.url() + call).toURL().openStream().close();
+        }
+        String port = Files.readAllLines(directory.resolve("pg18/data/postmaster.pid"))
+                .get(3);
+        String password = Files.readString(directory.resolve("pg18/password"));
+        return new JdbcTemplate(new DriverManagerDataSource(
+                        "jdbc:postgresql://127.0.0.1:" + port + "/polyqueue", "polyqueue", password))
+                .queryForList("SELECT md5(content) FROM cluster_secret", String.class);
+    }
+}
