@@ -101,7 +101,6 @@ class UserCacheTest {
     @Test
     @Slow
     @DisabledOnOs(OS.WINDOWS)
-    @Slow
     void onlyTheUserCanEnter() throws IOException {
         assertThat(Files.getPosixFilePermissions(cache.directory()))
                 .isEqualTo(PosixFilePermissions.fromString("rwx------"));

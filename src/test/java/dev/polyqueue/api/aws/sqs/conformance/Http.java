@@ -1,6 +1,5 @@
 package dev.polyqueue.api.aws.sqs.conformance;
 
-import dev.polyqueue.api.aws.protocol.Json;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.io.StringReader;
@@ -12,7 +11,6 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
@@ -20,6 +18,7 @@ import org.w3c.dom.Document;
 import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Plain HTTP requests, for what the SDK cannot send or does not show. */
 public final class Http {
@@ -44,7 +43,7 @@ public final class Http {
         }
 
         Map<?, ?> json() {
-            return (Map<?, ?>) Objects.requireNonNull(Json.read(body()));
+            return JsonMapper.shared().readValue(body(), Map.class);
         }
 
         /** The text of the first element of that name. */
