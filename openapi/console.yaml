@@ -2619,7 +2619,7 @@ components:
         changed:
           type: integer
           format: int64
-          description: "How many were left alone, because since their selection they were received, released, deleted or moved"
+          description: "How many were left alone, because since their selection they were received, released, deleted or moved, or because they are too large for this server to redrive"
         withoutSource:
           type: integer
           format: int64
@@ -4029,7 +4029,7 @@ components:
         changed:
           type: integer
           format: int64
-          description: "How many were left alone, because since their selection they were received, released, deleted or moved"
+          description: "How many were left alone, because since their selection they were received, released, deleted or moved, or because they are too large for this server to redrive"
         withoutSource:
           type: integer
           format: int64
