@@ -6,7 +6,9 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The actions and errors of an API, by which tests name requests and faults. Each dialect registers one as a bean. */
+/**
+ * The actions and error codes of an API, which tests use to name requests and faults. Each API registers one as a bean.
+ */
 public interface ActionCatalog {
 
     Dialect dialect();
@@ -17,26 +19,29 @@ public interface ActionCatalog {
     /** The names of the actions that receive messages. */
     Set<String> receiveActions();
 
-    /** The batch forms of actions, by the action for a single message. */
+    /** Maps each single-message action to its batch form. */
     Map<String, String> batchActions();
 
-    /** The batch actions of which some entries can fail while the others succeed. */
+    /** The batch actions in which some entries can fail while the others succeed. */
     Set<String> partialActions();
 
-    /** Whether an action is the one with a name, or its batch form. */
+    /** Whether {@code action} is the named action or its batch form. */
     default boolean covers(String name, @Nullable String action) {
         return action != null
                 && (name.equals(action) || action.equals(batchActions().get(name)));
     }
 
-    /** One of {@link #errors} after which SDKs neither repeat the request nor treat their credentials or queue as lost. */
+    /**
+     * An error code from {@link #errors} that SDKs do not retry, and do not take to mean invalid credentials or a
+     * missing queue.
+     */
     String permanentError();
 
-    /** The codes of all errors, as clients see them. */
+    /** All error codes, as clients see them. */
     Set<String> errors();
 
     /**
-     * An error with which an action can fail.
+     * Creates the exception for an error code.
      *
      * @param code one of {@link #errors}
      * @return an {@link ApiError}

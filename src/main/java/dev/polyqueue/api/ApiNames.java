@@ -9,20 +9,20 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** The names that each API uses for queues, messages and actions. */
+/** Looks up each API's adapter and action catalog, and through them its names for queues, messages and actions. */
 @Component
 public final class ApiNames {
 
-    private final Map<Dialect, ApiDescription> byDialect;
+    private final Map<Dialect, QueueAdminAdapter> byDialect;
     private final Map<Dialect, ActionCatalog> catalogs;
 
-    public ApiNames(List<ApiDescription> apis, List<ActionCatalog> catalogs) {
-        this.byDialect = apis.stream().collect(Collectors.toMap(ApiDescription::dialect, api -> api));
+    public ApiNames(List<QueueAdminAdapter> apis, List<ActionCatalog> catalogs) {
+        this.byDialect = apis.stream().collect(Collectors.toMap(QueueAdminAdapter::dialect, api -> api));
         this.catalogs = catalogs.stream().collect(Collectors.toMap(ActionCatalog::dialect, catalog -> catalog));
     }
 
     /** The APIs that have queues. */
-    public List<ApiDescription> all() {
+    public List<QueueAdminAdapter> all() {
         return List.copyOf(byDialect.values());
     }
 
@@ -35,15 +35,15 @@ public final class ApiNames {
     }
 
     /** The API that a queue belongs to. */
-    public ApiDescription of(Queue queue) {
+    public QueueAdminAdapter of(Queue queue) {
         return of(queue.key().dialect());
     }
 
-    public ApiDescription of(Dialect dialect) {
+    public QueueAdminAdapter of(Dialect dialect) {
         return Objects.requireNonNull(byDialect.get(dialect));
     }
 
-    /** The actions and errors of all APIs, also of those without queues. */
+    /** The action catalogs of all APIs, including those without queues. */
     public List<ActionCatalog> catalogs() {
         return List.copyOf(catalogs.values());
     }
@@ -52,7 +52,7 @@ public final class ApiNames {
         return Objects.requireNonNull(catalogs.get(dialect));
     }
 
-    /** Whether an action asks for messages. */
+    /** Whether an action receives messages. */
     public boolean isReceive(Dialect dialect, @Nullable String action) {
         return action != null && catalog(dialect).receiveActions().contains(action);
     }

@@ -9,11 +9,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message to be sent through any API, in the form in which the console shows messages. What only a stored message has is ignored, so
- * that a message can be sent again as it was shown. Everything can be absent: whether it must be there is up to the API.
+ * A message to send through any API, in the form in which the console shows messages. Read-only fields such as the ID
+ * are ignored, so an exported message can be sent again unchanged. Each API decides which fields are required.
  *
  * @param attributes in any order
- * @param delay seconds until it becomes visible; null for the delay of the queue
+ * @param delay seconds until the message becomes visible; null for the queue's delay
  */
 @JsonIgnoreProperties({
     "id",
@@ -49,7 +49,7 @@ public record OutgoingMessage(
             @Nullable String type,
             @Nullable String value) {}
 
-    /** What a message can have besides body and attributes, which depends on the API. */
+    /** The optional message fields, of which each API supports some. */
     public enum Field {
         @JsonProperty("delay")
         DELAY,
@@ -89,7 +89,7 @@ public record OutgoingMessage(
         }
     }
 
-    /** A copy without other fields than those. */
+    /** A copy that keeps the body, the attributes and only the given fields. */
     public OutgoingMessage only(Set<Field> kept) {
         return new OutgoingMessage(
                 body,

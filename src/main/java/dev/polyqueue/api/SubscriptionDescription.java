@@ -4,14 +4,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A subscription as people see it, without secrets.
+ * A subscription as the console shows it, without secrets.
  *
- * @param label its name if the subscriber has chosen that, else its queue or endpoint
- * @param format how its messages are written
- * @param filter which messages it gets; null for all
- * @param pending whether it waits for its confirmation
- * @param note why it gets no messages at all; null if it does
- * @param attributes those that can be set, by their names in the API
+ * @param label its name if the subscriber chose one, else its queue or endpoint
+ * @param format the format of its messages
+ * @param filter the filter for its messages; null if it gets all
+ * @param pending whether it awaits confirmation
+ * @param note why it gets no messages at all; null if it does get them
+ * @param attributes the settable attributes, keyed by their names in the API
  */
 public record SubscriptionDescription(
         String label,

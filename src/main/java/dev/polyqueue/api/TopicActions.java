@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the console can do with the topics of an API, each of which registers one as a bean. Attributes are as in a file of
- * queues, and refusals are {@link InvalidRequest}s with the text of the API.
+ * Lets the console manage topics by the rules of one API. Each API that has topics registers one as a bean. Attributes
+ * are as in a queue file, and a refusal is an {@link InvalidRequest} with the API's error message.
  */
 public interface TopicActions {
 
@@ -20,18 +20,18 @@ public interface TopicActions {
 
     TopicKey createTopic(Account owner, Map<String, ?> attributes);
 
-    /** Those that the API lists. */
+    /** The subscriptions that the API would list for the topic. */
     default List<Subscription> subscriptions(Topic topic) {
         return topic.subscriptions();
     }
 
     SubscriptionDescription describe(Subscription subscription);
 
-    /** @param attributes with the name of the subscription, if the API lets subscribers choose one */
+    /** @param attributes including the subscription name, if the API lets subscribers choose one */
     void subscribe(Topic topic, Map<String, ?> attributes);
 
     void change(Topic topic, Subscription subscription, Map<String, ?> attributes);
 
-    /** Confirms a subscription in place of its endpoint. Changes nothing unless it is pending. */
+    /** Confirms a subscription on behalf of its endpoint. Does nothing unless it is pending. */
     default void confirm(Topic topic, Subscription subscription) {}
 }

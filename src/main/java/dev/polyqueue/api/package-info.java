@@ -1,5 +1,5 @@
 /**
- * What the APIs tell the console and the test tools about themselves. The APIs are in the subpackages.
+ * The interfaces through which the console and the test tools use an API. The APIs themselves are in the subpackages.
  */
 @NullMarked
 package dev.polyqueue.api;

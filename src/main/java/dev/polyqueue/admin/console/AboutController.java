@@ -1,8 +1,8 @@
 package dev.polyqueue.admin.console;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.platform.settings.ConsoleSettings;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
@@ -85,7 +85,7 @@ class AboutController {
      */
     record Api(String api, String account, String region, SortedSet<String> actions, SortedSet<String> errors) {
 
-        static Api of(ApiDescription api) {
+        static Api of(QueueAdminAdapter api) {
             return new Api(
                     api.dialect().name(),
                     api.defaultAccount(),
@@ -101,7 +101,7 @@ class AboutController {
     @GetMapping("/apis")
     Apis listApis() {
         return new Apis(apis.all().stream()
-                .sorted(Comparator.comparing(ApiDescription::dialect))
+                .sorted(Comparator.comparing(QueueAdminAdapter::dialect))
                 .map(Api::of)
                 .toList());
     }

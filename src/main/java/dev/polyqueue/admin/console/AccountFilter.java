@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.console;
 
-import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.QueueAdminAdapter;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,7 @@ record AccountFilter(@Nullable Set<String> names) {
         return new AccountFilter(
                 account.equals("default")
                         ? apis.all().stream()
-                                .map(ApiDescription::defaultAccount)
+                                .map(QueueAdminAdapter::defaultAccount)
                                 .collect(Collectors.toSet())
                         : Set.of(account));
     }

@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.console;
 
-import dev.polyqueue.api.ApiDescription.ConsumerGroupActions;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.engine.message.AttributeFilter;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Attributes.Attribute;

@@ -2,8 +2,8 @@ package dev.polyqueue.admin.console;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.admin.console.QueueCatalog.Entry;
-import dev.polyqueue.api.ApiDescription.ConsumerGroupActions;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.api.SubscriptionDescription;
 import dev.polyqueue.api.TopicActions;
 import dev.polyqueue.api.aws.sqs.queue.Forwarding;

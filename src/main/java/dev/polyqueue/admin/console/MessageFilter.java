@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.console;
 
 import dev.polyqueue.admin.MessageBodies;
-import dev.polyqueue.api.ApiDescription;
+import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.search.MessageState;
@@ -68,7 +68,7 @@ record MessageFilter(
     private static final int ALL_BYTES = 1 << 28;
 
     /** @param api that of the queue */
-    static MessageFilter of(Map<String, String> parameters, ApiDescription api) {
+    static MessageFilter of(Map<String, String> parameters, QueueAdminAdapter api) {
         String inBody = parameters.getOrDefault("bodyContains", "");
         String inAttributes = "";
         boolean needsBody = false;

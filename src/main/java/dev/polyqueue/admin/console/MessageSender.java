@@ -1,11 +1,11 @@
 package dev.polyqueue.admin.console;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.api.OutgoingMessage;
 import dev.polyqueue.api.OutgoingMessage.Attribute;
 import dev.polyqueue.api.OutgoingMessage.Field;
+import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.engine.EngineException.QueueMissing;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.NewMessage;
@@ -117,7 +117,7 @@ final class MessageSender {
 
     /** @throws InvalidRequest if the API does not accept the message */
     void check(Queue queue, OutgoingMessage message) {
-        ApiDescription api = apis.of(queue);
+        QueueAdminAdapter api = apis.of(queue);
         Set<Field> unknown = message.fields();
         unknown.removeAll(api.messageFields(queue));
         if (!unknown.isEmpty()) {

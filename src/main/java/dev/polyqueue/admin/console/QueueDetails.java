@@ -2,8 +2,8 @@ package dev.polyqueue.admin.console;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.api.OutgoingMessage.Field;
+import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
@@ -112,7 +112,7 @@ record QueueDetails(
     static QueueDetails of(
             QueueView view,
             Queue queue,
-            ApiDescription api,
+            QueueAdminAdapter api,
             long now,
             List<Group> groups,
             List<TaskView> tasks,

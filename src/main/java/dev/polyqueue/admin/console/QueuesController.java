@@ -5,9 +5,9 @@ import dev.polyqueue.admin.console.QueueCatalog.Entry;
 import dev.polyqueue.admin.console.QueueDetails.Group;
 import dev.polyqueue.admin.console.QueueDetails.RedriveView;
 import dev.polyqueue.admin.console.QueueOrder.Position;
-import dev.polyqueue.api.ApiDescription;
-import dev.polyqueue.api.ApiDescription.ConsumerGroupActions;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.QueueAdminAdapter;
+import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.bulk.BulkTaskService;
 import dev.polyqueue.engine.message.MessageCounts;
@@ -230,7 +230,7 @@ class QueuesController {
             @RequestParam(required = false) @Nullable String region,
             @RequestBody Map<String, @Nullable Object> attributes) {
         Dialect dialect = Objects.requireNonNull(QueueReference.dialect(api));
-        ApiDescription description = apis.of(dialect);
+        QueueAdminAdapter description = apis.of(dialect);
         QueueKey created = description.create(
                 new Account(
                         dialect,

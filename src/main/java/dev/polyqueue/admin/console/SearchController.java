@@ -3,9 +3,9 @@ package dev.polyqueue.admin.console;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.admin.console.MessageSearch.MessagePage;
 import dev.polyqueue.admin.console.QueueCatalog.Entry;
-import dev.polyqueue.api.ApiDescription;
-import dev.polyqueue.api.ApiDescription.ConsumerGroupActions;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.QueueAdminAdapter;
+import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Dialect;
@@ -124,7 +124,7 @@ class SearchController {
         int firstId = Integer.parseInt(cursor.group(1));
         MessagePosition position = cursor.group(2) == null ? null : MessageView.position("after", cursor.group(2));
         Map<Dialect, MessageFilter> filters = apis.all().stream()
-                .collect(Collectors.toMap(ApiDescription::dialect, api -> MessageFilter.of(parameters, api)));
+                .collect(Collectors.toMap(QueueAdminAdapter::dialect, api -> MessageFilter.of(parameters, api)));
         AccountFilter accounts = AccountFilter.of(account, apis);
         List<Entry> queues = catalog.all().stream()
                 .filter(entry -> accounts.includes(entry.queue().account()))

@@ -3,8 +3,8 @@ package dev.polyqueue.admin.console;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.admin.testtools.history.EventView;
 import dev.polyqueue.admin.testtools.history.MessageHistory;
-import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.api.SubscriptionDescription;
 import dev.polyqueue.api.TopicActions;
 import dev.polyqueue.engine.account.Account;
@@ -239,7 +239,7 @@ class TopicsController {
     }
 
     private Account owner(TopicActions actions, @Nullable String account, @Nullable String region) {
-        ApiDescription api = apis.of(actions.dialect().owner());
+        QueueAdminAdapter api = apis.of(actions.dialect().owner());
         return new Account(
                 api.dialect(),
                 Objects.requireNonNullElse(account, api.defaultAccount()),

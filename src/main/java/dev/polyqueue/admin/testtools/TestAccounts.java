@@ -1,6 +1,6 @@
 package dev.polyqueue.admin.testtools;
 
-import dev.polyqueue.api.ApiDescription;
+import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.platform.web.InvalidRequest;
 import jakarta.servlet.http.HttpServletRequest;
 import java.lang.reflect.Parameter;
@@ -31,9 +31,9 @@ public record TestAccounts(Set<String> names) {
     /** Stands for the default accounts of all APIs. */
     public static final String DEFAULT = "default";
 
-    public static TestAccounts defaultsOf(List<ApiDescription> apis) {
+    public static TestAccounts defaultsOf(List<QueueAdminAdapter> apis) {
         return new TestAccounts(
-                apis.stream().map(ApiDescription::defaultAccount).collect(Collectors.toUnmodifiableSet()));
+                apis.stream().map(QueueAdminAdapter::defaultAccount).collect(Collectors.toUnmodifiableSet()));
     }
 
     /** Whether these are the default accounts of all APIs, and not a single account. */
@@ -58,7 +58,7 @@ public record TestAccounts(Set<String> names) {
         private final Consumer<Set<String>> users;
 
         /** @param users is told for which accounts there was a request */
-        public Resolver(List<ApiDescription> apis, Consumer<Set<String>> users) {
+        public Resolver(List<QueueAdminAdapter> apis, Consumer<Set<String>> users) {
             this.users = users;
             this.defaults = defaultsOf(apis).names();
         }

@@ -5,15 +5,15 @@ import java.util.Optional;
 /**
  * An Amazon Resource Name.
  *
- * @param partition {@code aws}, or the name of a separate part of the cloud, such as {@code aws-cn}
- * @param resource all that follows the account; may contain colons
+ * @param partition {@code aws}, or another partition such as {@code aws-cn}
+ * @param resource everything after the account; may contain colons
  */
 public record Arn(String partition, String service, String region, String account, String resource) {
 
-    /** How many parts between colons an ARN has at least. */
+    /** The minimum number of colon-separated parts in an ARN. */
     public static final int PARTS = 6;
 
-    /** Parses an ARN; empty if the text does not have the form of one. */
+    /** Parses an ARN; empty if the text is malformed. */
     public static Optional<Arn> parse(String text) {
         String[] parts = text.split(":", PARTS);
         if (parts.length != PARTS || !parts[0].equals("arn") || parts[5].isEmpty()) {

@@ -15,15 +15,15 @@ import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
 
 /**
- * Finds the method with an {@link AwsAction} by one lookup in a map, where Spring would test the conditions of all methods. Methods
- * with a {@code @RequestMapping} are found as usual.
+ * Finds an {@link AwsAction} method with one map lookup, where Spring would test the conditions of every method.
+ * {@code @RequestMapping} methods are found as usual.
  */
 public class AwsActionHandlerMapping extends ApiHandlerMapping {
 
     private static final String ACTIONS = "/actions/";
     private static final String RESOURCE_ACTIONS = "/resource/actions/";
 
-    /** Both are filled at the start, and only read afterwards. */
+    /** This map and {@link #names} are filled at startup, and only read afterwards. */
     private final Map<String, HandlerMethod> byRoute = new HashMap<>();
 
     private final Set<String> names = new TreeSet<>();
@@ -43,7 +43,7 @@ public class AwsActionHandlerMapping extends ApiHandlerMapping {
         return (onResourcePath ? RESOURCE_ACTIONS : ACTIONS) + (isName ? action : "");
     }
 
-    /** The names of the methods with an {@link AwsAction}. */
+    /** The action names of all {@link AwsAction} methods. */
     public Set<String> awsActions() {
         return Collections.unmodifiableSet(names);
     }
@@ -78,7 +78,10 @@ public class AwsActionHandlerMapping extends ApiHandlerMapping {
         return action != null ? action : super.lookupHandlerMethod(route, request);
     }
 
-    /** Spring would match a preflight by the method that it asks about, and answer it by its own rules. */
+    /**
+     * Routes a CORS preflight to our OPTIONS methods. Spring would match it by the method that it asks about, and
+     * answer it itself.
+     */
     @Override
     protected @Nullable RequestMappingInfo getMatchingMapping(RequestMappingInfo mapping, HttpServletRequest request) {
         if (RequestMethod.resolve(request.getMethod()) == RequestMethod.OPTIONS) {

@@ -20,7 +20,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 
-/** A request to a service of AWS. Results and errors are written in the protocol of the request. */
+/** A request to an AWS service. Results and errors are written in the protocol of the request. */
 public abstract class AwsCall extends ApiCall {
 
     private static final byte[] NO_FORM = {};
@@ -39,7 +39,7 @@ public abstract class AwsCall extends ApiCall {
         this.cors = new Cors(settings.corsOrigins());
     }
 
-    /** Refuses requests from web pages that are not allowed, and those whose body the server has not read. */
+    /** Refuses a request from a web page whose origin is not allowed, or whose body was too long to be read. */
     protected final void admit() {
         if (!cors.admits(request()) && !(request().isOpenedByUser() && onlyReads())) {
             throw Cors.refusal(request());
@@ -47,12 +47,12 @@ public abstract class AwsCall extends ApiCall {
         RequestBodies.checkLength(request());
     }
 
-    /** Whether the call is sure to change nothing. */
+    /** Whether the action is known to be read-only. */
     protected boolean onlyReads() {
         return requestedAction().startsWith("List") || requestedAction().startsWith("Get");
     }
 
-    /** The parameters in the query string and, if there is one, in the form. They are parsed only once. */
+    /** The parameters of the query string and of the form body, if any. They are parsed only once. */
     protected final QueryParameters query() {
         if (query == null) {
             boolean hasForm = !isJsonProtocol() && ProtocolSignals.isForm(request());
@@ -76,17 +76,20 @@ public abstract class AwsCall extends ApiCall {
         return Objects.requireNonNullElse(query().value(ProtocolSignals.ACTION), "");
     }
 
-    /** Records who has signed the request, once the signature is verified. */
+    /** Records the signer once the signature is verified. */
     public final void signedBy(Signer verified) {
         signer = verified;
     }
 
-    /** Records that the server has no keys, so that a signature counts without being verified. */
+    /** Records that the server has no keys, so any signature is accepted unverified. */
     public final void acceptAnySignature() {
         open = true;
     }
 
-    /** Without a verified signature, account and region are those that the request claims (SQS contract section 1.9). */
+    /**
+     * Identifies the caller. Without a verified signature, the account and region are those that the request claims
+     * (SQS contract section 1.9).
+     */
     public final AwsCaller caller() {
         Credential credential = signer != null
                 ? new Credential(signer.key().id(), signer.region())
@@ -127,7 +130,7 @@ public abstract class AwsCall extends ApiCall {
         return caller().account();
     }
 
-    /** The URL at which the client has reached this server, without a slash at its end. */
+    /** The URL at which the client reached this server, without a trailing slash. */
     final String endpoint() {
         return settings.urlOf(request());
     }
@@ -161,7 +164,10 @@ public abstract class AwsCall extends ApiCall {
         }
     }
 
-    /** Gives the response a random UUID, and returns it. It need not be unpredictable, which saves the cost of secure randomness. */
+    /**
+     * Adds a random UUID as the request ID, and returns it. The ID need not be unpredictable, so this avoids the cost
+     * of {@code SecureRandom}.
+     */
     protected static String addRequestId(ApiResponse response) {
         ThreadLocalRandom random = ThreadLocalRandom.current();
         long highBits = random.nextLong() & ~0xF000L | 0x4000L;

@@ -8,7 +8,10 @@ import dev.polyqueue.platform.web.CallEntries;
 import dev.polyqueue.security.keys.Rights;
 import org.jspecify.annotations.Nullable;
 
-/** Who calls an action, for which region and how (SQS contract sections 1.8, 1.9). A controller method takes it as an argument. */
+/**
+ * The caller of an action, with its account, region and signature (SQS contract sections 1.8, 1.9). Controller methods
+ * take it as an argument.
+ */
 public final class AwsCaller {
 
     private final AwsCall call;
@@ -42,7 +45,7 @@ public final class AwsCaller {
         return region;
     }
 
-    /** Whether the request's signature names a region. If not, the host in the URL of a resource can name one. */
+    /** Whether the request's signature names a region. If not, the host name in a resource URL may supply one. */
     public boolean signedForRegion() {
         return signedForRegion;
     }
@@ -53,34 +56,34 @@ public final class AwsCaller {
     }
 
     /**
-     * The verified signer; null if the request needs no signature. That is so on a server without keys, where everybody may do
-     * everything, and for the links in the messages of SNS.
+     * The verified signer; null if the request needs no signature: on a server without keys, where everything is
+     * allowed, and for the links in SNS messages.
      */
     public @Nullable Signer signer() {
         return signer;
     }
 
-    /** What the entry of the caller's key allows. */
+    /** The rights configured for the caller's key. */
     public Rights rights() {
         return signer == null ? Rights.ALL : signer.key().rights();
     }
 
-    /** The ARN of the caller as a user of IAM. */
+    /** The caller's IAM user ARN. */
     public String arn() {
         return new Arn(Arn.partitionOf(region), "iam", "", account, "user/" + name()).toString();
     }
 
-    /** The name of the caller's key. On a server without keys, all callers have the same. */
+    /** The name of the caller's key. On a server without keys, all callers have the same name. */
     public String name() {
         return signer == null ? "polyqueue" : signer.key().name();
     }
 
-    /** The action for which the caller needs the right. */
+    /** The action that the caller must be allowed to perform. */
     public String action() {
         return call.awsAction();
     }
 
-    /** The URL at which the caller has reached this server, without a slash at its end. */
+    /** The URL at which the caller reached this server, without a trailing slash. */
     public String endpoint() {
         return call.endpoint();
     }
@@ -91,7 +94,7 @@ public final class AwsCaller {
     }
 
     /**
-     * The trace header of X-Ray, or null.
+     * The X-Ray trace header, or null.
      *
      * @throws dev.polyqueue.api.aws.error.AwsException if it is too long to be stored
      */
@@ -105,13 +108,13 @@ public final class AwsCaller {
         return call.request();
     }
 
-    /** Names the queue of the call, for traces and the test tools. */
+    /** Records the call's queue, for traces and the test tools. */
     public void recordQueue(QueueKey queue) {
         call.recordDestination(queue.name());
         call.recordQueue(queue.name(), queue.account());
     }
 
-    /** Where a batch or a receive reports its outcome. */
+    /** Collects the per-message outcomes of a batch or a receive. */
     public CallEntries entries() {
         return call.entries();
     }
@@ -121,7 +124,7 @@ public final class AwsCaller {
         call.ifUndelivered(bytes, undo);
     }
 
-    /** The value of a condition key in policies, whose name is in lower case; null if the request has none. */
+    /** The value of a policy condition key, given in lower case; null if the request has none. */
     public @Nullable String conditionKey(String name) {
         if (signer == null) {
             return null;

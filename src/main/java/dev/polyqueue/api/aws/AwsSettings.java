@@ -3,7 +3,7 @@ package dev.polyqueue.api.aws;
 import dev.polyqueue.platform.web.ApiRequest;
 import java.util.List;
 
-/** The settings that apply to all services of AWS, which share their accounts, regions and address. */
+/** The settings shared by all AWS services: accounts, regions and the public URL. */
 public interface AwsSettings {
 
     /** The region for requests that do not name one. */
@@ -15,9 +15,9 @@ public interface AwsSettings {
     /** The origins of the web pages that may call the server. */
     List<String> corsOrigins();
 
-    /** The account of a caller whose access key has no other. */
+    /** The account for an access key that has no configured account. */
     String accountOf(String keyId);
 
-    /** The URL at which a client has reached this server, without a slash at its end. */
+    /** The URL at which a client reached this server, without a trailing slash. */
     String urlOf(ApiRequest request);
 }

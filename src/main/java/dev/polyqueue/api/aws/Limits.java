@@ -8,23 +8,30 @@ import java.util.Optional;
 /** The limits that SQS and SNS share. */
 public final class Limits {
 
-    /** The most tags that a queue or a topic can have. */
+    /** The maximum number of tags on a queue or a topic. */
     public static final int MAX_TAGS = 50;
 
     public static final int MAX_TAG_KEY_CHARS = 128;
     public static final int MAX_TAG_VALUE_CHARS = 256;
     public static final int MAX_ATTRIBUTE_NAME_BYTES = 256;
 
-    /** The longest ARN or key ID that is stored without being looked up. KMS and IAM have the same limit. */
+    /**
+     * The maximum length of an ARN or key ID that is stored without being looked up. KMS and IAM have the same limit.
+     */
     public static final int MAX_ARN_CHARS = 2_048;
 
-    /** A region is a label of a host name. It is stored with each queue and topic. */
+    /**
+     * The maximum length of a DNS label, since a region is part of a host name. It is stored with each queue and topic.
+     */
     public static final int MAX_REGION_CHARS = 63;
 
     /** A message group ID, deduplication ID or receive attempt ID: 1 to 128 ASCII letters, digits and punctuation. */
     public static final String ID = "[!-~]{1,128}";
 
-    /** AWS documents no limit, and a trace header does not count towards the message size. Real ones have about 100 bytes. */
+    /**
+     * AWS documents no limit, and a trace header does not count towards the message size. Real ones have about 100
+     * bytes.
+     */
     private static final int MAX_TRACE_HEADER_BYTES = 16 * 1024;
 
     /** Far more than any valid number needs. Limits the parsing time, which grows with the square of the length. */
@@ -33,7 +40,7 @@ public final class Limits {
     private Limits() {}
 
     /**
-     * Returns a trace header that can be stored with a message.
+     * Checks that a trace header is short enough to be stored with a message, and returns it.
      *
      * @throws dev.polyqueue.api.aws.error.AwsException if it has more than 16 KiB
      */
@@ -53,7 +60,7 @@ public final class Limits {
         }
     }
 
-    /** The bytes that a text counts towards a limit. */
+    /** The length of a text in UTF-8 bytes, which is how size limits count it. */
     public static int utf8Length(String text) {
         return text.getBytes(StandardCharsets.UTF_8).length;
     }

@@ -4,7 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
 
-/** The values of {@code NextToken}. Each holds the position of the last item of a page, and is valid for one listing only. */
+/**
+ * Encodes and decodes {@code NextToken}. A token holds the position of a page's last item, and is valid for one listing
+ * only.
+ */
 public final class PageTokens {
 
     /** Separates the scope from the position, which cannot contain it. */
@@ -13,7 +16,7 @@ public final class PageTokens {
     private PageTokens() {}
 
     /**
-     * @param scope identifies what is listed
+     * @param scope identifies the listing
      * @param position in visible ASCII characters
      */
     public static String of(String scope, String position) {
@@ -21,7 +24,7 @@ public final class PageTokens {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(text);
     }
 
-    /** The position in a token; empty if the token is malformed or of another scope. */
+    /** The position in a token; empty if the token is malformed or belongs to another scope. */
     public static Optional<String> position(String token, String scope) {
         try {
             return Optional.of(new String(Base64.getUrlDecoder().decode(token), StandardCharsets.UTF_8))

@@ -6,7 +6,7 @@ import jakarta.validation.Validator;
 import jakarta.validation.ValidatorFactory;
 import java.lang.annotation.ElementType;
 
-/** Makes the validators for the records of requests. */
+/** Creates the validators for request records. */
 public final class RequestValidators {
 
     private RequestValidators() {}
@@ -15,7 +15,9 @@ public final class RequestValidators {
         return factory.usingContext().traversableResolver(new NoEntities()).getValidator();
     }
 
-    /** By default, the validator asks JPA of every property whether it is loaded. */
+    /**
+     * Skips the validator's default check, which asks JPA whether each property is loaded. Requests are not entities.
+     */
     private static final class NoEntities implements TraversableResolver {
 
         @Override

@@ -1,6 +1,7 @@
 /**
- * What the services of AWS share. {@code @AwsAction} marks a controller method, {@code AwsActionHandlerMapping} finds it, and
- * {@code AwsCaller} tells it who calls. The subpackages have the wire protocols, signatures, policies and errors.
+ * The code shared by the AWS services. {@code @AwsAction} marks a controller method, {@code AwsActionHandlerMapping}
+ * finds it, and {@code AwsCaller} identifies its caller. The subpackages hold the wire protocols, signatures, policies
+ * and errors.
  */
 @NullMarked
 package dev.polyqueue.api.aws;

@@ -21,7 +21,8 @@ public enum Creation {
     }
 
     /**
-     * Repeats an attempt that has no outcome because other clients create and delete the same resource.
+     * Retries an attempt that returns empty, which happens when other clients concurrently create and delete the
+     * resource.
      *
      * @throws MnsException if that keeps happening
      */
@@ -35,7 +36,10 @@ public enum Creation {
         throw MnsErrors.unavailable();
     }
 
-    /** The response. Some clients need the URL of the resource even if it existed (contract section 2.2). */
+    /**
+     * The response, with a {@code Location} header. Some clients need it even if the resource existed (contract section
+     * 2.2).
+     */
     public ResponseEntity<Void> at(String url) {
         return ResponseEntity.status(status).header(HttpHeaders.LOCATION, url).build();
     }

@@ -11,7 +11,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.springframework.util.DigestUtils;
 
-/** The digests of message bodies, of HTTP bodies and in signatures. */
+/** The digests for message bodies, HTTP bodies and signatures. */
 public final class Digest {
 
     private static final HexFormat UPPER = HexFormat.of().withUpperCase();
@@ -53,7 +53,7 @@ public final class Digest {
         }
     }
 
-    /** In lower-case hexadecimal digits. */
+    /** SHA-256 in lower-case hexadecimal digits. */
     public static String sha256(byte[] bytes) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));

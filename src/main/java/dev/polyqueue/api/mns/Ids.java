@@ -4,11 +4,11 @@ import java.util.HexFormat;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
-/** The ids of messages and requests, in upper-case hexadecimal digits (contract sections 1.8 and 3.2). */
+/** Message IDs and request IDs, in upper-case hexadecimal digits (contract sections 1.8 and 3.2). */
 public final class Ids {
 
     private static final long ODD_MULTIPLIER = 0x9E37_79B9_7F4A_7C15L;
-    /** The inverse, modulo 2 to the power of 64. */
+    /** The multiplier's inverse, modulo 2 to the power of 64. */
     private static final long INVERSE_MULTIPLIER = 0xF1DE_83E1_9937_733DL;
 
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
@@ -16,15 +16,15 @@ public final class Ids {
     private Ids() {}
 
     /**
-     * The id of a message as MNS shows it: 32 digits. Distinct ids have distinct texts: the second half is the id
-     * multiplied by an odd number, which is reversible.
+     * Formats an internal ID as an MNS message ID of 32 digits. The second half is the ID multiplied by an odd number,
+     * which is reversible, so no two IDs give the same text.
      */
     public static String ofMessage(long id) {
         long spread = id * ODD_MULTIPLIER;
         return HEX.toHexDigits(Long.rotateLeft(spread, 32) ^ id) + HEX.toHexDigits(spread);
     }
 
-    /** The id of the message that MNS shows like that; null if no message can have it. */
+    /** The internal ID for an MNS message ID; null if no message can have it. */
     public static @Nullable Long idOf(String messageId) {
         if (!messageId.matches("[0-9A-F]{32}")) {
             return null;

@@ -5,14 +5,14 @@ import java.time.Duration;
 /** The limits that apply to several requests (contract section 6). Times are in seconds. */
 public final class Limits {
 
-    /** The longest delay of queues and of messages. */
+    /** The longest delay of a queue or a message. */
     public static final int MAX_DELAY = 604_800;
 
     public static final int MAX_VISIBILITY_TIMEOUT = 43_200;
 
     public static final int MIN_RETENTION = 60;
 
-    /** The service's current maximum. Older clients of the API of 2015 ask for more. */
+    /** The service's current maximum. Older clients of the 2015 API ask for more. */
     public static final int MAX_RETENTION = 604_800;
 
     /** The longest wait of a long poll. */
@@ -21,21 +21,21 @@ public final class Limits {
     /** The lowest limit that a queue or topic can set on the size of its messages. */
     public static final int MIN_MESSAGE_BYTES = 1_024;
 
-    /** The size of a message with its properties, and of all messages of a batch together. */
+    /** The maximum size of a message with its properties, and of a whole batch. */
     public static final int MAX_MESSAGE_BYTES = 65_536;
 
     public static final int MAX_BATCH_ENTRIES = 16;
 
-    /** The length of filter tags and message tags. */
+    /** The maximum length of filter tags and message tags. */
     public static final int MAX_TAG_LENGTH = 16;
 
-    /** The entries on a page of a list. */
+    /** The maximum number of entries on a page. */
     public static final int MAX_PAGE_SIZE = 1_000;
 
-    /** The priority of messages that do not specify one, between 1, the highest, and 16. */
+    /** The priority of messages that do not specify one. Priorities range from 1 (highest) to 16. */
     public static final int DEFAULT_PRIORITY = 8;
 
-    /** How far the time of a signature may be from that of the server. */
+    /** The largest allowed difference between a signature's time and the server's. */
     public static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(15);
 
     private Limits() {}

@@ -10,7 +10,7 @@ import dev.polyqueue.platform.web.ApiCall;
 import dev.polyqueue.platform.web.CallEntries;
 import dev.polyqueue.security.keys.Rights;
 
-/** Who has sent an MNS request. Controllers get it as an argument. */
+/** The caller of an MNS request. Controller methods take it as an argument. */
 public final class MnsCaller {
 
     private final Account account;
@@ -76,7 +76,7 @@ public final class MnsCaller {
         return name;
     }
 
-    /** Where a batch or a receive reports its outcome. */
+    /** Collects the per-message outcomes of a batch or a receive. */
     public CallEntries entries() {
         return call.entries();
     }
@@ -87,9 +87,9 @@ public final class MnsCaller {
     }
 
     /**
-     * Registers what to do if the response does not reach the caller.
+     * Registers an action to run if the response does not reach the caller.
      *
-     * @param bytes about the size of the response
+     * @param bytes the approximate response size
      */
     public void ifUndelivered(long bytes, Runnable undo) {
         call.ifUndelivered(bytes, undo);

@@ -9,12 +9,15 @@ import java.util.Map;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
-/** The keys of callers of MNS. */
+/** The format of the access keys for MNS. */
 public final class MnsKeys implements KeyFormat<String> {
 
     public static final String BEAN = "mnsKeys";
 
-    /** The names of all operations that need a key. The keys file is read before the controllers exist. */
+    /**
+     * The names of all operations that need a key. They are listed here because the keys file is read before the
+     * controllers exist.
+     */
     public static final List<String> ACTIONS = List.of(
             "BatchDeleteMessage",
             "BatchPeekMessage",

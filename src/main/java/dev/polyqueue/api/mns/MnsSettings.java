@@ -11,15 +11,15 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The settings {@code polyqueue.mns.*}.
  *
- * @param account the account for requests whose host does not name one. A host that starts with {@code
- *     <account>.mns.<region>.} names both account and region
+ * @param account the account for requests whose host does not name one. A host that starts with
+ *     {@code <account>.mns.<region>.} names both account and region
  * @param region the region for requests whose host does not name one
  * @param publicBaseUrl the base of the URLs in responses, such as {@code https://queues.example/path}. By default, the
  *     address that the request was sent to
- * @param forwardedHeaders whether to build the URLs in responses from the {@code Forwarded} and {@code X-Forwarded-*} headers. Enable
- *     it only behind a proxy that sets them
- * @param keys access keys of callers. If any are set, every request must be signed with one of them, and a {@code
- *     Content-MD5} header must match the body
+ * @param forwardedHeaders whether to build the URLs in responses from the {@code Forwarded} and {@code X-Forwarded-*}
+ *     headers. Enable it only behind a proxy that sets them
+ * @param keys access keys of callers. If any are set, every request must be signed with one of them, and a
+ *     {@code Content-MD5} header must match the body
  * @param clockSkewCheck whether to reject signed requests dated more than 15 minutes from the server's time
  * @param strictRetention whether to limit message retention to 7 days, the service's current maximum, instead of the 15
  *     days that older clients ask for

@@ -7,8 +7,9 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * Checks the names of queues, topics and subscriptions (contract sections 2.1, 4.1 and 4.2). These are no constraints,
- * which Spring would check only after it has read the body: names come first (contract section 1.12).
+ * Checks the names of queues, topics and subscriptions (contract sections 2.1, 4.1 and 4.2). These are not Bean
+ * Validation constraints, because Spring would check those only after reading the body, and MNS reports a bad name
+ * first (contract section 1.12).
  */
 public final class Names {
 

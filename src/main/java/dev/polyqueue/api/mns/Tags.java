@@ -7,7 +7,7 @@ import java.util.Map;
 /** The limits on the tags of queues and topics (management contract section 4). */
 public final class Tags {
 
-    /** The length of a key, and of a value. */
+    /** The maximum length of a key or a value. */
     private static final int MAX_LENGTH = 128;
 
     private static final int MAX_COUNT = 20;

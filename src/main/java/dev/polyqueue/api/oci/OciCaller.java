@@ -4,10 +4,10 @@ import dev.polyqueue.engine.message.Caller;
 import dev.polyqueue.platform.web.CallEntries;
 import dev.polyqueue.security.keys.Rights;
 
-/** Who has sent a request. Controllers get it as an argument. */
+/** The caller of an OCI Queue request. Controller methods take it as an argument. */
 public interface OciCaller extends Caller {
 
-    /** What the caller's key allows; everything if the API is open. */
+    /** The rights of the caller's key; all rights on a server without keys. */
     Rights rights();
 
     /** The account whose queues and work requests the caller sees. */
@@ -20,13 +20,13 @@ public interface OciCaller extends Caller {
     String baseUrl();
 
     /**
-     * Registers what to undo if the response does not reach the caller.
+     * Registers an action to run if the response does not reach the caller.
      *
-     * @param bytes about the size of the response
+     * @param bytes the approximate response size
      */
     void ifUndelivered(long bytes, Runnable undo);
 
-    /** Where a batch or a receive reports its outcome. */
+    /** Collects the per-message outcomes of a batch or a receive. */
     CallEntries entries();
 
     /** @throws OciException if the caller may not use queues with this display name */

@@ -1,6 +1,6 @@
 package dev.polyqueue.api.oci;
 
-/** Every error that the API answers with (contract section 5.2). */
+/** Creates every OCI Queue error (contract section 5.2). */
 public final class OciErrors {
 
     private OciErrors() {}
@@ -42,7 +42,7 @@ public final class OciErrors {
         return new OciException(404, "NotAuthorizedOrNotFound", notFoundText(what));
     }
 
-    /** The caller may not do this. The service does not tell it apart from a missing resource either. */
+    /** The caller is not authorized. Like the real service, this gives the same error as for a missing resource. */
     public static OciException notAllowed(String what) {
         return notFound("this key may not " + what);
     }

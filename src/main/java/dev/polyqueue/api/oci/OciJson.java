@@ -31,8 +31,9 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 
 /**
- * The JSON of OCI Queue (contract sections 1.7 and 2.2). In requests, null counts as absent, unknown fields are ignored,
- * and no value is converted to another JSON type. Responses leave out null, and have times in UTC with milliseconds.
+ * The JSON of OCI Queue (contract sections 1.7 and 2.2). In requests, null counts as absent, unknown fields are
+ * ignored, and no value is converted to another JSON type. Responses leave out null, and have times in UTC with
+ * milliseconds.
  */
 public final class OciJson {
 
@@ -68,7 +69,7 @@ public final class OciJson {
             }
             return value;
         } catch (JacksonException unreadable) {
-            checkSyntax(body); // its errors come first, wherever they are (D29)
+            checkSyntax(body); // syntax errors take precedence, wherever they are (D29)
             throw refusal(unreadable);
         }
     }
@@ -94,7 +95,7 @@ public final class OciJson {
         }
     }
 
-    /** Says which value is wrong, without the names of Java types that Jackson has in its messages. */
+    /** Builds an error that names the invalid value, without the Java type names in Jackson's messages. */
     private static OciException refusal(JacksonException unreadable) {
         if (NestedExceptionUtils.getRootCause(unreadable) instanceof OciException refused) {
             return refused;

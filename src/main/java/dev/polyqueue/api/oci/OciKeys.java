@@ -10,7 +10,7 @@ import java.util.Map;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
-/** The keys of callers of OCI Queue. They have no accounts: all of them use the default one. */
+/** The format of the keys for OCI Queue. They have no account of their own: all use the default one. */
 public final class OciKeys implements KeyFormat<PublicKey> {
 
     public static final String BEAN = "ociKeys";

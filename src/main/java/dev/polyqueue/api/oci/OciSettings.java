@@ -14,13 +14,13 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * The settings {@code polyqueue.oci.*}.
  *
  * @param region the region in OCIDs. Queues of other regions are not listed
- * @param publicBaseUrl the {@code messagesEndpoint} of queues, such as {@code https://queues.example/path}. By default, the
- *     address that the request was sent to
- * @param forwardedHeaders whether to build {@code messagesEndpoint} from the {@code Forwarded} and {@code X-Forwarded-*}
- *     headers. Enable it only behind a proxy that sets them
+ * @param publicBaseUrl the {@code messagesEndpoint} of queues, such as {@code https://queues.example/path}. By default,
+ *     the address that the request was sent to
+ * @param forwardedHeaders whether to build {@code messagesEndpoint} from the {@code Forwarded} and
+ *     {@code X-Forwarded-*} headers. Enable it only behind a proxy that sets them
  * @param keys public keys of callers. If any are set, every request must be signed with one of them
- * @param workRequestDelay how long work requests take. Set it to let a test observe a work request in progress, or a queue
- *     that is {@code CREATING}, {@code UPDATING} or {@code DELETING}
+ * @param workRequestDelay how long work requests take. Set it to let a test observe a work request in progress, or a
+ *     queue that is {@code CREATING}, {@code UPDATING} or {@code DELETING}
  */
 @ConfigurationProperties(prefix = OciSettings.PREFIX)
 public record OciSettings(

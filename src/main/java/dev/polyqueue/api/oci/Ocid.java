@@ -28,7 +28,10 @@ public record Ocid(String type, String region, String unique) {
     private static final String ALPHABET = "abcdefghijklmnopqrstuvwxyz234567";
     private static final int LENGTH = 60;
     private static final int MAX_LENGTH = 255;
-    /** A consumer group's unique part begins with this many characters of its queue's, by which the queue is found. */
+    /**
+     * The length of the prefix that a consumer group's unique part shares with its queue's. The queue is looked up by
+     * it.
+     */
     private static final int PREFIX_LENGTH = 30;
 
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -46,7 +49,7 @@ public record Ocid(String type, String region, String unique) {
                 queue.unique.substring(0, PREFIX_LENGTH) + random(LENGTH - PREFIX_LENGTH));
     }
 
-    /** Derives the OCID of a queue from the names that identify it, so that every node computes the same OCID. */
+    /** Derives the OCID of a queue from the names that identify it, so that every server computes the same OCID. */
     public static Ocid deriveQueue(String region, String... names) {
         return new Ocid(QUEUE, region, derived(LENGTH, names));
     }
@@ -94,7 +97,7 @@ public record Ocid(String type, String region, String unique) {
         return new Ocid(QUEUE, key.region(), key.name());
     }
 
-    /** The beginning of the name of the queue that this consumer group belongs to. */
+    /** The prefix of the engine's name for this consumer group's queue. */
     public String queuePrefix() {
         return unique.substring(0, PREFIX_LENGTH);
     }

@@ -3,10 +3,10 @@ package dev.polyqueue.api.oci;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Which account a tenancy has. Queues of different accounts can have the same OCID, so callers see only their own. */
+/** Maps tenancies to accounts. Queues of different accounts can have the same OCID, so callers see only their own. */
 public final class Tenancies {
 
-    /** The account of all tenancies that name none, and of all callers if keys are configured. */
+    /** The account of tenancies that select none, and of all callers if keys are configured. */
     public static final String DEFAULT_ACCOUNT = "oc1";
 
     private static final String PREFIX = "ocid1.tenancy.oc1..";
@@ -20,12 +20,12 @@ public final class Tenancies {
         return account.matches() ? account.group(1) : DEFAULT_ACCOUNT;
     }
 
-    /** Whether any tenancy selects the account. */
+    /** Whether the text is an account that some tenancy selects. */
     public static boolean isAccount(String account) {
         return accountOf(named(account)).equals(account);
     }
 
-    /** The OCID of the tenancy with a name, which selects an account if it has 12 digits. */
+    /** Builds a tenancy OCID from a name. A name of 12 digits selects that account. */
     public static String named(String name) {
         return PREFIX + name;
     }

@@ -1,7 +1,7 @@
 /**
  * The OCI Queue API: REST under {@code /20210201}. Each operation is a method of a controller in {@code queue},
  * {@code consumergroup}, {@code message} or {@code workrequest}. The package {@code web} connects them to the web
- * server. This package has what all of them share, such as the {@linkplain dev.polyqueue.api.oci.OciErrors errors}.
+ * server. This package holds the code that they share, such as the {@linkplain dev.polyqueue.api.oci.OciErrors errors}.
  */
 @NullMarked
 package dev.polyqueue.api.oci;

@@ -1,6 +1,6 @@
 package dev.polyqueue.security.keys;
 
-import dev.polyqueue.api.ApiDescription;
+import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.platform.metrics.DepthCache;
 import org.springframework.beans.factory.ObjectProvider;
@@ -17,7 +17,7 @@ class KeysConfiguration {
 
     @Bean
     MessageQuotas messageQuotas(
-            KeysFile keys, DepthCache depths, QueueService queues, ObjectProvider<ApiDescription> apis) {
+            KeysFile keys, DepthCache depths, QueueService queues, ObjectProvider<QueueAdminAdapter> apis) {
         return new MessageQuotas(keys, depths, queues, apis);
     }
 }

@@ -1,6 +1,6 @@
 package dev.polyqueue.security.keys;
 
-import dev.polyqueue.api.ApiDescription;
+import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
@@ -15,9 +15,9 @@ final class MessageQuotas {
     private final KeysFile keys;
     private final DepthCache depths;
     private final QueueService queues;
-    private final ObjectProvider<ApiDescription> apis;
+    private final ObjectProvider<QueueAdminAdapter> apis;
 
-    MessageQuotas(KeysFile keys, DepthCache depths, QueueService queues, ObjectProvider<ApiDescription> apis) {
+    MessageQuotas(KeysFile keys, DepthCache depths, QueueService queues, ObjectProvider<QueueAdminAdapter> apis) {
         this.keys = keys;
         this.depths = depths;
         this.queues = queues;

@@ -155,6 +155,6 @@ class QueueSettingsIT {
     void queuesOfImpossibleAccountsAreRefused() {
         assertThat(client.sendJson("POST", "/_polyqueue/queues?account=shop", "{\"name\": \"orders\"}")
                         .body())
-                .contains("An account has 12 digits");
+                .contains("The account must have 12 digits");
     }
 }

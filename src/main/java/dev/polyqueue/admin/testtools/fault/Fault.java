@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.testtools.fault;
 
 import dev.polyqueue.api.ActionCatalog;
-import dev.polyqueue.api.ApiDescription;
+import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.web.ApiCall;
@@ -227,7 +227,7 @@ public final class Fault {
     /** Whether it applies to receives from a queue. */
     public boolean matches(Queue queue) {
         return accounts.contains(queue.account())
-                && apis.get(queue.key().dialect()) instanceof ApiDescription api
+                && apis.get(queue.key().dialect()) instanceof QueueAdminAdapter api
                 && (request.queue() == null || request.queue().equals(api.queueName(queue)));
     }
 

@@ -16,10 +16,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a request says about its signature, in the header {@code Authorization} or, if it is presigned, in its query string.
+ * The signature fields of a request, from the {@code Authorization} header or, if it is presigned, from its query
+ * string.
  *
  * @param credential {@code <key id>/<yyyymmdd>/<region>/<service>/aws4_request}
- * @param timestamp the time of the signature, such as {@code 20261130T170456Z}
+ * @param timestamp the signing time, such as {@code 20261130T170456Z}
  * @param expires how long a presigned request is valid, in seconds; null if it is not presigned
  */
 record Authorization(
@@ -37,7 +38,7 @@ record Authorization(
     private static final String PRESIGNED = "X-Amz-Algorithm=";
     private static final String OLD_PRESIGNED = "SignatureVersion=2";
 
-    /** @throws AwsException if the request is not signed, or not completely */
+    /** @throws AwsException if the signature is missing or incomplete */
     static Authorization of(ApiRequest request) {
         String header = request.header("Authorization");
         String query = request.query();
@@ -131,7 +132,7 @@ record Authorization(
         if (credential == null || headers == null || signature == null || date == null || !missing.isEmpty()) {
             throw AwsError.INCOMPLETE_SIGNATURE.exception(String.join(" ", missing));
         }
-        // Each repetition of a name would copy the value of its header
+        // Without distinct(), each repeated name would copy its header's value into the canonical request again
         List<String> names = Stream.of(headers.toLowerCase(Locale.ROOT).split(";"))
                 .distinct()
                 .toList();

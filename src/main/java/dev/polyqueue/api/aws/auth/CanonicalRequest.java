@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.UriUtils;
 
 /**
- * The parts of a request that a signature covers, in the form in which they are signed. Every text has one character for each byte
- * that was sent.
+ * The parts of a request that a signature covers, in canonical form. Strings hold one character for each byte sent
+ * (ISO-8859-1).
  *
  * @param method such as {@code GET}
  * @param path as sent
@@ -46,7 +46,7 @@ record CanonicalRequest(
         return text.append(HexFormat.of().formatHex(SigningSecret.sha256(body))).toString();
     }
 
-    /** Encodes the path, although it is encoded already: all services but S3 expect that. */
+    /** Normalizes the path and encodes it a second time, as all services but S3 expect. */
     private void addPath(StringBuilder text) {
         if (path.length() <= 1) {
             text.append('/');
@@ -84,7 +84,10 @@ record CanonicalRequest(
 
     private record Parameter(String name, String value) {
 
-        /** Clients encode the same text in different ways, but sign it encoded in one way. */
+        /**
+         * Decodes and re-encodes a pair, because clients encode it in different ways but all sign the canonical
+         * encoding.
+         */
         static Parameter of(String pair) {
             int equals = pair.indexOf('=');
             return new Parameter(
@@ -93,7 +96,7 @@ record CanonicalRequest(
         }
     }
 
-    /** Adds values without white space around them, and with one space for several. */
+    /** Appends the values, trimmed and with runs of spaces collapsed. */
     private static void addValues(List<String> values, StringBuilder text) {
         for (int i = 0; i < values.size(); i++) {
             String value = values.get(i).strip();
@@ -101,7 +104,7 @@ record CanonicalRequest(
         }
     }
 
-    /** Returns malformed text unchanged. */
+    /** URL-decodes a text, or returns it unchanged if it is malformed. */
     static String decode(String text) {
         try {
             return URLDecoder.decode(text, StandardCharsets.ISO_8859_1);
@@ -114,7 +117,7 @@ record CanonicalRequest(
         return UriUtils.encode(text, StandardCharsets.ISO_8859_1);
     }
 
-    /** The text that is signed: it contains the digest of the canonical request. */
+    /** The string to sign, which contains the digest of the canonical request. */
     static String stringToSign(String canonicalRequest, String timestamp, String scope) {
         byte[] digest = SigningSecret.sha256(canonicalRequest.getBytes(StandardCharsets.ISO_8859_1));
         return Authorization.ALGORITHM + "\n" + timestamp + "\n" + scope + "\n"

@@ -5,7 +5,8 @@ import dev.polyqueue.api.aws.protocol.QueryParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The access key id and the region that a request names, whether or not its signature is valid (SQS contract section 1.9).
+ * The access key id and the region that a request names, whether or not its signature is valid (SQS contract section
+ * 1.9).
  *
  * @param keyId empty if there is no signature
  * @param region null if the signature names no region

@@ -22,7 +22,7 @@ public final class SignatureVerifier {
     private static final int MAX_EXPIRES_SECONDS = 7 * 24 * 3600;
     private static final String TERMINATOR = "aws4_request";
     private static final String HOST = "host";
-    /** Says which action a request of the JSON protocol is for. */
+    /** The header that names the action in the JSON protocol. */
     private static final String TARGET = "x-amz-target";
 
     private final String service;
@@ -32,8 +32,8 @@ public final class SignatureVerifier {
 
     /**
      * @param service the name for which requests must be signed, such as {@code sqs}
-     * @param publicUrl returns the URL at which a client has reached the server, without a slash at its end. Clients sign it, but a
-     *     proxy may change the host and the path of a request
+     * @param publicUrl returns the URL at which a client reached the server, without a trailing slash. Clients sign
+     *     that URL, but a proxy may change the request's host and path
      */
     public SignatureVerifier(
             String service, Keys<SigningSecret> keys, InstantSource clock, Function<ApiRequest, String> publicUrl) {
@@ -43,7 +43,7 @@ public final class SignatureVerifier {
         this.publicUrl = publicUrl;
     }
 
-    /** Whether a request has only a signature of version 2, which {@link #verify} takes for none. */
+    /** Whether a request has only a version 2 signature, which {@link #verify} treats as missing. */
     public static boolean hasOldSignature(ApiRequest request) {
         return Authorization.isVersion2(request);
     }
@@ -171,7 +171,7 @@ public final class SignatureVerifier {
         return false;
     }
 
-    /** What the path of a request may have been. Clients differ in whether they add a slash to the URL of the server. */
+    /** The paths that the client may have signed. Clients differ in whether they append a slash to the server's URL. */
     private static List<String> publicPaths(String prefix, String path) {
         if (prefix.isEmpty() || path.equals(prefix) || path.startsWith(prefix + "/")) {
             return List.of(path);

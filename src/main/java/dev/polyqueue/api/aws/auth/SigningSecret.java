@@ -8,7 +8,7 @@ import java.security.MessageDigest;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** The secret of an access key. Remembers the keys that are derived from it for each day and region. */
+/** The secret of an access key. Caches the signing keys derived from it for each day and region. */
 public final class SigningSecret {
 
     private static final String HMAC = "HmacSHA256";

@@ -1,6 +1,6 @@
 /**
- * Signature Version 4 of AWS (SQS contract section 1.9). {@code SignatureVerifier} checks requests, {@code Authorization} is what
- * a request says about its signature, and {@code CanonicalRequest} is what the signature covers.
+ * AWS Signature Version 4 (SQS contract section 1.9). {@code SignatureVerifier} checks requests, {@code Authorization}
+ * holds a request's signature fields, and {@code CanonicalRequest} holds the signed parts.
  */
 @NullMarked
 package dev.polyqueue.api.aws.auth;

@@ -2,7 +2,7 @@ package dev.polyqueue.api.aws.error;
 
 import dev.polyqueue.platform.web.ErrorMessages;
 
-/** The errors of protocols and signatures, which all services share. Values replace {@code %s} in the texts. */
+/** The protocol and signature errors that all services share. Values replace {@code %s} in the texts. */
 public enum AwsError {
     UNKNOWN_OPERATION(AwsErrorShape.UNKNOWN_OPERATION, "The action %s is not valid for this endpoint."),
     NOT_JSON(AwsErrorShape.SERIALIZATION, "The request body is not a valid JSON object."),

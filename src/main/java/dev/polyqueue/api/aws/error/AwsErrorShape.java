@@ -1,6 +1,6 @@
 package dev.polyqueue.api.aws.error;
 
-/** The kinds of errors that all services share, and that are in the model of none. */
+/** The error shapes that all services share and that no service model lists. */
 public enum AwsErrorShape implements ErrorShape {
     INVALID_PARAMETER_VALUE("InvalidParameterValueException", "InvalidParameterValue", 400),
     MISSING_PARAMETER("MissingRequiredParameterException", "MissingParameter", 400),
@@ -11,7 +11,7 @@ public enum AwsErrorShape implements ErrorShape {
     UNRECOGNIZED_CLIENT("UnrecognizedClientException", "InvalidClientTokenId", 403),
     INVALID_SIGNATURE("InvalidSignatureException", "SignatureDoesNotMatch", 403),
     UNKNOWN_OPERATION("UnknownOperationException", "InvalidAction", 400),
-    /** Not an error of AWS. Some SDKs would retry the status 501. */
+    /** Polyqueue's own error. Its status is 400 because some SDKs would retry a 501. */
     SERVICE_NOT_SUPPORTED("ServiceNotSupported", "ServiceNotSupported", 400),
     INTERNAL_FAILURE("InternalFailure", "InternalFailure", 500),
     SERVICE_UNAVAILABLE("ServiceUnavailable", "ServiceUnavailable", 503);

@@ -1,6 +1,6 @@
 package dev.polyqueue.api.aws.error;
 
-/** A kind of error, by which SDKs choose their exception. */
+/** A kind of error. SDKs choose their exception class by it. */
 public interface ErrorShape {
 
     /** The {@code __type} in the JSON protocol, with its namespace. */

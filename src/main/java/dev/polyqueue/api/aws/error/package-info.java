@@ -1,6 +1,4 @@
-/**
- * The errors that all services of AWS share, and the form of their own.
- */
+/** The errors shared by all AWS services, and the types with which each service defines its own. */
 @NullMarked
 package dev.polyqueue.api.aws.error;
 

@@ -1,6 +1,6 @@
 package dev.polyqueue.api.aws.policy;
 
-/** What a policy says about a request. */
+/** The result of evaluating a policy for a request. */
 public enum Decision {
     ALLOW,
     DENY,

@@ -4,10 +4,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that a policy decides about.
+ * A request to evaluate against a policy.
  *
- * @param account the account of the caller; null for a service of AWS
- * @param name the name of the caller, which policies can name as a user of its account, or that of the service
+ * @param account the caller's account; null for an AWS service
+ * @param name the caller's IAM user name, or the service name
  * @param action such as {@code sqs:SendMessage}
  * @param resource the ARN of the queue or the topic
  * @param conditionKeys returns the value of a condition key, given in lower case, or null if the request has none

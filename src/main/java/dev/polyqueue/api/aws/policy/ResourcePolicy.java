@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.security.web.util.matcher.IpAddressMatcher;
 import org.springframework.util.StringUtils;
 
-/** The policy of a queue or a topic, by which requests are allowed or denied as in IAM. What is malformed allows nothing. */
+/** A queue or topic policy, which allows or denies requests as in IAM. A malformed statement allows nothing. */
 public final class ResourcePolicy {
 
-    private static final int MAX_KNOWN_CHARS = 4_000_000;
-    private static final LoadingCache<String, ResourcePolicy> KNOWN = Caffeine.newBuilder()
-            .maximumWeight(MAX_KNOWN_CHARS)
+    private static final int MAX_CACHED_CHARS = 4_000_000;
+    private static final LoadingCache<String, ResourcePolicy> CACHE = Caffeine.newBuilder()
+            .maximumWeight(MAX_CACHED_CHARS)
             .<String, ResourcePolicy>weigher((json, policy) -> json.length())
             .build(json -> new ResourcePolicy(Json.read(json)));
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^}]+)}");
@@ -49,12 +49,13 @@ public final class ResourcePolicy {
     }
 
     /**
-     * A statement without a principal or without a resource is ignored (SQS contract section 3.6). An empty
-     * {@code NotPrincipal} or a mistaken {@code NotResource} includes everything, so it may deny, but not allow.
+     * Whether a statement takes part in decisions. One without a principal or a resource is ignored (SQS contract
+     * section 3.6). An empty {@code NotPrincipal} or a malformed {@code NotResource} matches everything, so such a
+     * statement may deny, but not allow.
      */
     private static boolean hasEffect(Map<?, ?> statement) {
-        Object principals = elementOrOpposite(statement, "Principal");
-        Object resources = elementOrOpposite(statement, "Resource");
+        Object principals = elementOrNegation(statement, "Principal");
+        Object resources = elementOrNegation(statement, "Resource");
         if (principals == null || resources == null) {
             return false;
         }
@@ -64,18 +65,18 @@ public final class ResourcePolicy {
                 texts(resources).stream().anyMatch(text -> text.equals("*") || text.startsWith("arn:"));
         boolean isComplete = namesPrincipals
                 && namesResources
-                && elementOrOpposite(statement, "Action") != null
+                && elementOrNegation(statement, "Action") != null
                 && Conditions.areWellFormed(statement.get("Condition"));
         return isComplete && "Allow".equals(statement.get("Effect")) || "Deny".equals(statement.get("Effect"));
     }
 
-    private static @Nullable Object elementOrOpposite(Map<?, ?> statement, String element) {
+    private static @Nullable Object elementOrNegation(Map<?, ?> statement, String element) {
         return statement.get(statement.containsKey(element) ? element : "Not" + element);
     }
 
-    /** Reads a policy. Policies are cached, because that of a queue is needed for every request. */
+    /** Parses a policy. The result is cached, because every request to a queue needs its policy. */
     public static ResourcePolicy of(String json) {
-        return KNOWN.get(json);
+        return CACHE.get(json);
     }
 
     /** Whether IAM has a condition operator of this name, such as {@code StringEquals}. */
@@ -104,7 +105,7 @@ public final class ResourcePolicy {
                         || Conditions.hold(conditions, request));
     }
 
-    /** Whether an element of a statement, or its opposite such as {@code NotAction}, includes the request. */
+    /** Whether an element of a statement, or its negation such as {@code NotAction}, matches the request. */
     private static boolean selects(Map<?, ?> statement, String element, Predicate<String> test) {
         Object values = statement.get(element);
         return values != null
@@ -113,7 +114,7 @@ public final class ResourcePolicy {
     }
 
     private static boolean selectsPrincipal(Map<?, ?> statement, Requester request) {
-        Object principals = elementOrOpposite(statement, "Principal");
+        Object principals = elementOrNegation(statement, "Principal");
         Map<?, ?> kinds = principals instanceof Map<?, ?> byKind ? byKind : Collections.singletonMap("AWS", principals);
         boolean named = texts(kinds.get("AWS")).stream().anyMatch(principal -> isPrincipal(principal, request))
                 || request.isService()
@@ -122,7 +123,7 @@ public final class ResourcePolicy {
         return named == statement.containsKey("Principal");
     }
 
-    /** The texts of an element, which has one or several. */
+    /** The values of an element, which is either one string or a list. */
     static List<String> texts(@Nullable Object values) {
         if (values instanceof List<?> list) {
             return list.stream().map(String::valueOf).toList();
@@ -183,7 +184,7 @@ public final class ResourcePolicy {
         return a == b || ignoreCase && Character.toLowerCase(a) == Character.toLowerCase(b);
     }
 
-    /** The conditions of a statement in a policy, as IAM evaluates them. */
+    /** Evaluates the conditions of a policy statement as IAM does. */
     private static final class Conditions {
 
         private static final String IF_EXISTS = "ifexists";
@@ -202,10 +203,10 @@ public final class ResourcePolicy {
             return isOperator(String.valueOf(operator.getKey())) && operator.getValue() instanceof Map;
         }
 
-        /** Whether all conditions hold. A comparison with a malformed value does not. */
+        /** Whether all conditions hold. A comparison with a malformed value is false. */
         static boolean hold(Map<?, ?> conditions, Requester request) {
             return conditions.entrySet().stream()
-                    .filter(Conditions::isWellFormed) // only a statement that denies has others
+                    .filter(Conditions::isWellFormed) // only a Deny can have malformed ones
                     .allMatch(operator -> ((Map<?, ?>) operator.getValue())
                             .entrySet().stream()
                                     .allMatch(key -> holds(
@@ -241,7 +242,7 @@ public final class ResourcePolicy {
                     case "stringequals", "binaryequals" -> actual.equals(value);
                     case "stringequalsignorecase", "bool" -> actual.equalsIgnoreCase(value);
                     case "stringlike" -> matches(value, actual, false);
-                    case "arnequals", "arnlike" -> isSameArn(value, actual);
+                    case "arnequals", "arnlike" -> matchesArn(value, actual);
                     case "ipaddress" -> contains(value, actual);
                     default ->
                         comparison.startsWith("date")
@@ -274,7 +275,7 @@ public final class ResourcePolicy {
         }
 
         /** Compares the parts of ARNs one by one, so that {@code *} does not match a colon. */
-        private static boolean isSameArn(String pattern, String arn) {
+        private static boolean matchesArn(String pattern, String arn) {
             String[] wanted = pattern.split(":", 6);
             String[] parts = arn.split(":", 6);
             boolean same = wanted.length == parts.length;

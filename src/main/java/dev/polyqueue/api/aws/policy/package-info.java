@@ -1,6 +1,4 @@
-/**
- * The access policies of queues and topics: what they decide about a request, and how permissions are added to them.
- */
+/** Queue and topic access policies: evaluating them, and adding and removing permissions. */
 @NullMarked
 package dev.polyqueue.api.aws.policy;
 

@@ -24,7 +24,7 @@ import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 
-/** Jackson as the JSON protocol needs it (SQS contract sections 1.1, 1.2). */
+/** The Jackson mapper for the JSON protocol (SQS contract sections 1.1, 1.2). */
 final class AwsJsonMapper {
 
     static final JsonMapper INSTANCE = JsonMapper.builder(JsonBody.factory())
@@ -47,7 +47,7 @@ final class AwsJsonMapper {
 
     private AwsJsonMapper() {}
 
-    /** The error for a token where a value of another type is due (SQS contract section 2). */
+    /** The error for a token of the wrong type (SQS contract section 2). */
     static AwsException unexpected(JsonToken token, @Nullable Class<?> wanted) {
         return switch (token) {
             case START_OBJECT -> AwsError.STRUCTURE_NOT_EXPECTED.exception();
@@ -75,7 +75,7 @@ final class AwsJsonMapper {
         return Map.class.isAssignableFrom(type) ? "a Map" : "a List";
     }
 
-    /** Takes numbers only as the values of a map, where some clients send them. */
+    /** Accepts a number in place of a string only as a map value, where some clients send one. */
     private static final class StringDeserializer extends ValueDeserializer<String> {
 
         private final boolean takesNumbers;
@@ -127,7 +127,7 @@ final class AwsJsonMapper {
         }
     }
 
-    /** Writes a lone surrogate, which an error can quote from its request, as a question mark. */
+    /** Writes a lone surrogate as a question mark. An error message can contain one when it quotes the request. */
     private static final class StringSerializer extends ValueSerializer<String> {
 
         @Override

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-/** How the SDKs of any service of AWS expect an error. In another format, they hide its message or retry. */
+/**
+ * The error formats that the SDKs of the various AWS services expect. Given the wrong format, an SDK hides the message
+ * or retries.
+ */
 public enum ErrorFormat {
     /** AWS JSON 1.0 and 1.1, and REST-JSON. */
     JSON,
@@ -77,7 +80,7 @@ public enum ErrorFormat {
         return xml.element("Code", error.code()).element("Message", error.message());
     }
 
-    /** A map of two texts (RFC 8949), which is not worth a library. */
+    /** Encodes a CBOR map with two string entries (RFC 8949), which is too little to need a library. */
     private static byte[] cbor(ErrorResponse error) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.write(CBOR_MAP_OF_TWO);

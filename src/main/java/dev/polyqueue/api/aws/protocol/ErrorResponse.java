@@ -11,7 +11,7 @@ public record ErrorResponse(ErrorShape shape, String message) implements ApiErro
         return shape.code();
     }
 
-    /** Whose fault the error is, in the words of the query protocol. */
+    /** The query protocol's word for who caused the error. */
     String fault() {
         return shape.senderFault() ? "Sender" : "Receiver";
     }

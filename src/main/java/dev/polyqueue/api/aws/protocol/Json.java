@@ -20,12 +20,16 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Reads and writes the JSON documents inside parameters, such as policies, as plain values: {@code Map} in the order read, {@code List}, {@code String}, {@code Long} or
- * {@code BigDecimal}, {@code Boolean}. When reading, members with the value null are dropped.
+ * Reads and writes the JSON documents inside parameters, such as policies, as plain values: {@code Map} in the order
+ * read, {@code List}, {@code String}, {@code Long} or {@code BigDecimal}, {@code Boolean}. When reading, members with
+ * the value null are dropped.
  */
 public final class Json {
 
-    /** The size of the largest document, a filter policy. Other policies are far smaller, but their white space does not count. */
+    /**
+     * The size limit of the largest document, a filter policy. Other policies have far lower limits, but those exclude
+     * white space.
+     */
     private static final int MAX_LENGTH = 256 * 1024;
 
     private static final JsonFactory FACTORY = JsonBody.factory();
@@ -40,13 +44,19 @@ public final class Json {
 
     private Json() {}
 
-    /** @throws tools.jackson.core.JacksonException if the input is not exactly one JSON value, is too long, has too many parts or is nested too deeply */
+    /**
+     * @throws tools.jackson.core.JacksonException if the input is not exactly one JSON value, is too long, has too many
+     *     parts or is nested too deeply
+     */
     public static @Nullable Object read(byte[] utf8) {
         checkLength(utf8.length);
         return document(FACTORY.createParser(ObjectReadContext.empty(), utf8, 0, utf8.length));
     }
 
-    /** @throws tools.jackson.core.JacksonException if the input is not exactly one JSON value, is too long, has too many parts or is nested too deeply */
+    /**
+     * @throws tools.jackson.core.JacksonException if the input is not exactly one JSON value, is too long, has too many
+     *     parts or is nested too deeply
+     */
     public static @Nullable Object read(String text) {
         checkLength(text.length());
         return document(FACTORY.createParser(ObjectReadContext.empty(), text));
@@ -77,8 +87,8 @@ public final class Json {
     }
 
     /**
-     * Reads some string members of an object and skips the rest, so the text can be as large as a message. Any other JSON
-     * value has no members.
+     * Reads some string members of an object and skips the rest, so the text can be as large as a message. Any other
+     * JSON value has no members.
      *
      * @throws tools.jackson.core.JacksonException if the input is not exactly one JSON value
      */
@@ -90,7 +100,7 @@ public final class Json {
                     if (parser.nextToken() == JsonToken.VALUE_STRING && isWanted.test(name)) {
                         strings.put(name, parser.getString());
                     } else {
-                        strings.remove(name); // the last member of a name counts
+                        strings.remove(name); // the last duplicate wins
                         parser.skipChildren();
                     }
                 }

@@ -23,7 +23,7 @@ public final class JsonProtocol implements Protocol {
             @JsonProperty("message") String message) {}
 
     /**
-     * The body of a request as a record. Members that it has no component for are ignored.
+     * Binds a request body to a record, ignoring unknown members.
      *
      * @throws AwsException if the body is neither empty nor a JSON object, or a value has the wrong type
      */
@@ -52,7 +52,7 @@ public final class JsonProtocol implements Protocol {
         }
     }
 
-    /** The value of the header {@code x-amzn-query-error}, from which SDKs take the code of an error. */
+    /** The value of the {@code x-amzn-query-error} header, from which SDKs read the error code. */
     public static String queryError(ErrorResponse error) {
         return error.shape().code() + ";" + error.fault();
     }

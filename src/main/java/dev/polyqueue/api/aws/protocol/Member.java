@@ -12,15 +12,15 @@ import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * A component of a request or a result, with its names in the protocols.
+ * A component of a request or result record, with its name in each protocol.
  *
  * @param position the index among the components of its record
  * @param name the name in the JSON protocol
- * @param queryName the name in the query protocol; of each element if it is a collection
- * @param keyName the query protocol's name for the key of an entry, if it is a map
+ * @param queryName the name in the query protocol; for a collection, the name of each element
+ * @param keyName for a map, the query protocol's name for an entry's key
  * @param queryJsonName the name in the query protocol if the client accepts JSON
  * @param valueType the type of the value, or of the values in the collection
- * @param required whether JSON has it even if it is empty
+ * @param required whether JSON includes it even if it is empty
  */
 public record Member(
         int position,
@@ -41,7 +41,7 @@ public record Member(
         MAP
     }
 
-    /** The member for the component of a record with that name in Java. */
+    /** Finds a member by the Java name of its record component. */
     public static Member of(Class<?> record, String component) {
         return Structure.of(record).members().stream()
                 .filter(member -> member.accessor.getName().equals(component))

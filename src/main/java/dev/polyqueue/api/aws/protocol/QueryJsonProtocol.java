@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ObjectUtils;
 
 /**
- * The query protocol with responses in JSON, for clients that accept only that (SQS contract sections 1.6, 1.7). A map is a list
- * of entries with a name and a value.
+ * The query protocol with responses in JSON, for clients that accept only that (SQS contract sections 1.6, 1.7). A map
+ * is a list of entries with a name and a value.
  */
 public final class QueryJsonProtocol implements Protocol {
 
@@ -21,8 +21,8 @@ public final class QueryJsonProtocol implements Protocol {
     private final boolean namedAsElements;
 
     /**
-     * @param namedAsElements whether members have the names of the XML elements, as in emulators that convert their XML to
-     *     JSON: {@code Message} instead of {@code messages}
+     * @param namedAsElements whether members have the names of the XML elements, as in emulators that convert their XML
+     *     to JSON: {@code Message} instead of {@code messages}
      */
     public QueryJsonProtocol(boolean namedAsElements) {
         this.namedAsElements = namedAsElements;
@@ -50,7 +50,7 @@ public final class QueryJsonProtocol implements Protocol {
         return AwsJsonMapper.INSTANCE.writeValueAsBytes(namedAsElements ? Map.of("ErrorResponse", body) : body);
     }
 
-    /** A record as a map with the names of this protocol; a scalar as it is. */
+    /** Converts a record to a map with this protocol's names. Returns a scalar unchanged. */
     private Object converted(Object value) {
         if (!(value instanceof Record) || value instanceof Utf8Bytes) {
             return value;

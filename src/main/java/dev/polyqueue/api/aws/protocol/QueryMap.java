@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A map of structures that a form has sent with a repeated key (SQS contract section 1.5). The service decides what
- * that fails, which may be a single entry of a batch.
+ * A map of structures in which a form repeated a key (SQS contract section 1.5). The service decides whether that fails
+ * the request or only one batch entry.
  */
 public final class QueryMap extends AbstractMap<String, Object> {
 
@@ -18,7 +18,7 @@ public final class QueryMap extends AbstractMap<String, Object> {
         this.repeated = repeated;
     }
 
-    /** Whether a request has sent a key of one of its maps more than once. */
+    /** Whether the request repeated a key in the given map. */
     public static boolean repeats(Map<String, ?> map, String key) {
         return map instanceof QueryMap sent && sent.repeated.contains(key);
     }

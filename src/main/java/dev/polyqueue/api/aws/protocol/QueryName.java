@@ -6,7 +6,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** How the query protocol names a component of a request or a result, where it differs from the JSON protocol. */
+/** The query protocol's name for a request or result component, where it differs from the JSON protocol's. */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)

@@ -15,18 +15,18 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parameters in a form or a query string (SQS contract section 1.5). Names are words and numbers separated by dots, so a request
- * is a tree, and each node holds the parameters of a structure.
+ * Parameters in a form or a query string (SQS contract section 1.5). Names are words and numbers separated by dots, so
+ * a request is a tree, and each node holds the parameters of a structure.
  */
 public final class QueryParameters {
 
     /** The maximum number of parameters: several times what the largest batch needs. */
     private static final int MAX_PAIRS = 10_000;
 
-    /** The maximum number of parts in a name. The type of a message attribute in a batch entry of SNS has that many. */
+    /** The maximum number of parts in a name, reached by the type of a message attribute in an SNS batch entry. */
     private static final int MAX_NAME_PARTS = 8;
 
-    /** The maximum number of nodes in the tree, of which one parameter can create several. */
+    /** The maximum number of tree nodes. One parameter can create several. */
     private static final int MAX_NODES = 12_000;
 
     private static final int NODE_BYTES = 200;
@@ -37,7 +37,7 @@ public final class QueryParameters {
     private @Nullable String value;
     private Map<String, QueryParameters> children = Map.of();
 
-    /** The number of parameters in the request, at the root of the tree. */
+    /** The number of parameters in the request. Set only on the root. */
     private int pairs;
 
     /** The number of nodes below the root. */
@@ -83,7 +83,7 @@ public final class QueryParameters {
         return new QueryParameters();
     }
 
-    /** About how much memory the tree takes, without its values. That can be many times the size of the request. */
+    /** The approximate memory use of the tree without its values, which can be many times the size of the request. */
     public long treeBytes() {
         return (long) nodes * NODE_BYTES;
     }
@@ -106,9 +106,9 @@ public final class QueryParameters {
     }
 
     /**
-     * The parameters as a record. Those that it has no component for are ignored.
+     * Binds the parameters to a record, ignoring unknown ones.
      *
-     * @throws AwsException if a value has the wrong type, or a map has two different texts for one key
+     * @throws AwsException if a value has the wrong type, or a map has two different values for one key
      */
     public <T> T bind(Class<T> type, QueryStyle style) {
         Structure structure = Structure.of(type);
@@ -129,7 +129,10 @@ public final class QueryParameters {
         return child == null ? null : child.as(member, style);
     }
 
-    /** A wrapped list can be sent empty, so one that is required and absent is null. Any other is empty then. */
+    /**
+     * Binds a list. An absent list is empty, except that a required wrapped list is null, so that validation can tell
+     * it from one that was sent empty.
+     */
     private @Nullable List<Object> list(Member member, QueryStyle style) {
         if (style == QueryStyle.WRAPPED
                 && !children.containsKey(member.queryName())
@@ -166,7 +169,7 @@ public final class QueryParameters {
         return repeated.isEmpty() ? entries : new QueryMap(entries, repeated);
     }
 
-    /** This node as a value of the member; null if it is a scalar without a value. */
+    /** Converts this node to the member's value type; null if it is a scalar without a value. */
     private @Nullable Object as(Member member, QueryStyle style) {
         Class<?> type = member.valueType();
         if (type.isRecord()) {
@@ -202,8 +205,8 @@ public final class QueryParameters {
     }
 
     /**
-     * The elements of a list, in the order of their numbers, which may have gaps; an element without a number comes first.
-     * Also accepts the list's JSON name, which version 1 of the Java SDK sends for the tags of TagQueue.
+     * The elements of a list, in the order of their numbers, which may have gaps; an element without a number comes
+     * first. Also accepts the list's JSON name, which version 1 of the Java SDK sends for the tags of TagQueue.
      */
     private List<QueryParameters> elements(Member member, QueryStyle style) {
         QueryParameters node = children.getOrDefault(member.queryName(), children.get(member.name()));

@@ -2,9 +2,11 @@ package dev.polyqueue.api.aws.protocol;
 
 /** How a service writes lists and maps in the query protocol, in requests and in responses. */
 public enum QueryStyle {
-    /** As in SQS: {@code Attribute.1.Name}. Empty ones are left out of responses. */
+    /** As in SQS: {@code Attribute.1.Name}. Empty collections are left out of responses. */
     FLATTENED,
-    /** As in SNS and STS: {@code Tags.member.1.Key} and {@code Attributes.entry.1.key} (SNS contract sections 1.2, 1.3). */
+    /**
+     * As in SNS and STS: {@code Tags.member.1.Key} and {@code Attributes.entry.1.key} (SNS contract sections 1.2, 1.3).
+     */
     WRAPPED;
 
     /** The name of the key in the entries of a map. */

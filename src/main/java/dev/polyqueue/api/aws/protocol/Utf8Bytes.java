@@ -1,4 +1,4 @@
 package dev.polyqueue.api.aws.protocol;
 
-/** Text in a result that is stored in UTF-8, and so is written without being decoded. */
+/** Result text that is already in UTF-8, so it can be written without decoding. */
 public record Utf8Bytes(byte[] bytes) {}

@@ -8,8 +8,8 @@ import org.springframework.util.ObjectUtils;
 import tools.jackson.core.util.ByteArrayBuilder;
 
 /**
- * Writes a response of the query protocol (SQS contract section 1.6). The
- * contract fixes the bytes, such as {@code &quot;} in text, where XML libraries make their own choices.
+ * Writes a response of the query protocol (SQS contract section 1.6). This is hand-written because the contract fixes
+ * the exact bytes, such as {@code &quot;} in text, where XML libraries make their own choices.
  */
 final class XmlWriter {
 

@@ -3,7 +3,10 @@ package dev.polyqueue.api.aws.sns;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.platform.web.ErrorMessages;
 
-/** A bad attribute of a topic or a subscription, in the words of the actions that set one (contract section 0). */
+/**
+ * An invalid topic or subscription attribute, worded as the actions that set an attribute report it (contract section
+ * 0).
+ */
 public final class InvalidAttributeException extends AwsException {
 
     private final String reason;
@@ -18,7 +21,7 @@ public final class InvalidAttributeException extends AwsException {
         return reason;
     }
 
-    /** The same error in the words of CreateTopic and Subscribe. */
+    /** The same error, worded as CreateTopic and Subscribe report it. */
     public AwsException atCreation() {
         return SnsError.invalidParameter("Attributes Reason: " + reason);
     }

@@ -20,10 +20,10 @@ public record Page<T>(List<T> items, @Nullable String nextToken) {
      * Reads the page that a token asks for.
      *
      * @param token absent or empty for the first page
-     * @param scope identifies what is listed; a token is valid only for the same scope
-     * @param list returns up to a number of items that follow a position, which is null for the first page
+     * @param scope identifies the listing; a token is valid only for the same scope
+     * @param list returns at most the given number of items after a position, which is null for the first page
      * @param position returns the position of an item, in visible ASCII characters
-     * @throws AwsException if the token is not one of this listing
+     * @throws AwsException if the token does not belong to this listing
      */
     public static <T> Page<T> read(
             @Nullable String token,

@@ -13,15 +13,19 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Decides what a caller may do (contract section 8). The entry of its key limits what it may do at all. With the topics of other
- * accounts, it may do only what their policies grant, and with any topic nothing that its policy denies. All methods throw an
- * {@link AwsException} to refuse, and refuse nothing without a verified signer.
+ * Authorizes SNS requests (contract section 8). The rights of the caller's key always apply. In addition, another
+ * account's topic must allow the action in its policy, and no topic's policy may deny it. Methods refuse by throwing an
+ * {@link AwsException}, and allow everything if there is no verified signer.
  */
 @Component
 public class SnsAccessControl {
 
-    /** What the owner of a topic can do whatever its policy denies. Otherwise nobody could correct it. */
-    private static final Set<String> REPAIRS = Set.of("GetTopicAttributes", "SetTopicAttributes", "RemovePermission");
+    /**
+     * The actions that a topic's owner may use even if the policy denies them. Otherwise nobody could correct the
+     * policy.
+     */
+    private static final Set<String> OWNER_RECOVERY_ACTIONS =
+            Set.of("GetTopicAttributes", "SetTopicAttributes", "RemovePermission");
 
     /**
      * Checks that the caller may use its action at all.
@@ -39,7 +43,7 @@ public class SnsAccessControl {
         checkName(caller, caller.action(), topic);
     }
 
-    /** Like {@link #checkName(AwsCaller, TopicKey)}, for another action that the caller's implies. */
+    /** Like {@link #checkName(AwsCaller, TopicKey)}, for another action that the request implies. */
     public void checkName(AwsCaller caller, String action, TopicKey topic) {
         if (caller.signer() != null
                 && !(allows(caller, action) && caller.rights().allowsQueue(topic.name()))) {
@@ -48,10 +52,10 @@ public class SnsAccessControl {
     }
 
     /**
-     * Checks that the caller's key may use a queue to which it lets a topic send. The policy of the queue cannot tell the keys
-     * of an account apart, because the sender is SNS.
+     * Checks that the caller's key may use a queue that it makes a topic send to. The queue's policy cannot tell an
+     * account's keys apart, because the sender is SNS.
      *
-     * @param queue its name; null if there is none
+     * @param queue the queue name; null if there is none
      */
     public void checkQueue(AwsCaller caller, TopicKey topic, @Nullable String queue) {
         if (queue != null && !caller.rights().allowsQueue(queue)) {
@@ -68,7 +72,7 @@ public class SnsAccessControl {
         check(caller, topic, Map.of());
     }
 
-    /** @param conditionKeys those that the action adds, with names in lower case */
+    /** @param conditionKeys additional condition keys of the action, with names in lower case */
     public void check(AwsCaller caller, Topic topic, Map<String, String> conditionKeys) {
         if (caller.signer() == null) {
             return;
@@ -84,7 +88,7 @@ public class SnsAccessControl {
                 caller.account(), caller.name(), "sns:" + action, arn, key -> conditionKey(key, caller, conditionKeys));
         Decision decision =
                 ResourcePolicy.of(TopicAttributes.of(topic).policy()).decide(requester);
-        if (decision == Decision.DENY && !(owned && REPAIRS.contains(action))) {
+        if (decision == Decision.DENY && !(owned && OWNER_RECOVERY_ACTIONS.contains(action))) {
             throw SnsError.NOT_AUTHORIZED.exception(
                     caller.arn(), action, arn, "with an explicit deny in a resource-based policy");
         }
@@ -93,12 +97,15 @@ public class SnsAccessControl {
         }
     }
 
-    /** The source owner of a caller is its own account, so the default policy grants nothing to others. */
-    private static @Nullable String conditionKey(String name, AwsCaller caller, Map<String, String> ofAction) {
+    /**
+     * Resolves a condition key. {@code aws:SourceOwner} is the caller's account, so the default policy grants nothing
+     * to other accounts.
+     */
+    private static @Nullable String conditionKey(String name, AwsCaller caller, Map<String, String> actionKeys) {
         if (name.equals("aws:sourceowner")) {
             return caller.account();
         }
-        return ofAction.containsKey(name) ? ofAction.get(name) : caller.conditionKey(name);
+        return actionKeys.containsKey(name) ? actionKeys.get(name) : caller.conditionKey(name);
     }
 
     private static boolean allows(AwsCaller caller, String action) {
@@ -106,18 +113,18 @@ public class SnsAccessControl {
                 || caller.rights().allowsAction(action);
     }
 
-    /** A batch has no permission of its own. */
+    /** The permission that an action needs. PublishBatch has none of its own. */
     private static String permission(String action) {
         return action.equals("PublishBatch") ? "Publish" : action;
     }
 
-    /** @param base the kind of policy that would have to allow the action */
-    private static AwsException notAllowed(AwsCaller caller, String action, String resource, String base) {
+    /** @param policyKind the kind of policy that would have to allow the action */
+    private static AwsException notAllowed(AwsCaller caller, String action, String resource, String policyKind) {
         String name = permission(action);
         return SnsError.NOT_AUTHORIZED.exception(
                 caller.arn(),
                 name,
                 resource,
-                "because no " + base + "-based policy allows the SNS:" + name + " action");
+                "because no " + policyKind + "-based policy allows the SNS:" + name + " action");
     }
 }

@@ -7,8 +7,8 @@ import dev.polyqueue.api.aws.error.ErrorShape;
 import dev.polyqueue.platform.web.ErrorMessages;
 
 /**
- * The errors of SNS, besides the {@link AwsError}s (contract section 1.4). Values replace {@code %s} in the texts. Errors without a
- * shape are invalid parameters, and their text follows {@code Invalid parameter: }.
+ * The errors of SNS, besides the {@link AwsError}s (contract section 1.4). Values replace {@code %s} in the texts.
+ * Errors without a shape are invalid parameters, and their text follows {@code Invalid parameter: }.
  */
 public enum SnsError {
     // any request
@@ -128,12 +128,12 @@ public enum SnsError {
         this.text = text;
     }
 
-    /** What the contract abbreviates as IP. */
+    /** An invalid parameter error, which the contract abbreviates as IP. */
     public static AwsException invalidParameter(String text) {
         return INVALID_PARAMETER.exception(text);
     }
 
-    /** What the contract abbreviates as IPA. */
+    /** An invalid attribute error, which the contract abbreviates as IPA. */
     public static InvalidAttributeException invalidAttribute(String text) {
         return new InvalidAttributeException(text);
     }

@@ -2,7 +2,7 @@ package dev.polyqueue.api.aws.sns;
 
 import dev.polyqueue.api.aws.error.ErrorShape;
 
-/** The kinds of errors in the model of SNS (contract section 1.4). */
+/** The error shapes in the SNS service model (contract section 1.4). */
 public enum SnsErrorShape implements ErrorShape {
     INVALID_PARAMETER("InvalidParameter", 400),
     PARAMETER_VALUE_INVALID("ParameterValueInvalid", 400),

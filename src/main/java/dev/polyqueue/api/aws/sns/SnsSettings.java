@@ -13,10 +13,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param certificateBaseUrl the base of {@code SigningCertURL} in messages, such as {@code https://sns.example}, for
  *     receivers that accept certificates only from certain hosts. By default, the base of the other links in messages
- * @param enforceQueuePolicies whether a queue gets messages from a topic only if its policy allows that, as on AWS, even
- *     though the server has no keys. With keys, that is always so
- * @param filterTimeout how long the filter policies of a topic may take for one Publish or PublishBatch. After that, it gets
- *     {@code Throttled}, and nothing is published
+ * @param enforceQueuePolicies whether a queue gets messages from a topic only if its policy allows that, as on AWS,
+ *     even though the server has no keys. With keys, that is always so
+ * @param filterTimeout how long the filter policies of a topic may take for one Publish or PublishBatch. After that, it
+ *     gets {@code Throttled}, and nothing is published
  */
 @ConfigurationProperties(prefix = "polyqueue.sns", ignoreUnknownFields = false)
 public record SnsSettings(

@@ -36,7 +36,7 @@ public class SnsTopicFinder {
         return find(arn, parameter, caller, Map.of());
     }
 
-    /** @param conditionKeys those that the action adds for the topic's policy, with names in lower case */
+    /** @param conditionKeys additional condition keys for the topic's policy, with names in lower case */
     public Topic find(@Nullable String arn, String parameter, AwsCaller caller, Map<String, String> conditionKeys) {
         Topic topic = known(keyOf(arn, parameter, caller)).orElseThrow(SnsError.TOPIC_NOT_FOUND::exception);
         access.check(caller, topic, conditionKeys);
@@ -51,9 +51,9 @@ public class SnsTopicFinder {
     }
 
     /**
-     * The key of the topic that {@link #find} searches for.
+     * The key of the topic that {@link #find} looks up.
      *
-     * @throws AwsException if the ARN is absent, malformed or of another region
+     * @throws AwsException if the ARN is absent, malformed or in another region
      */
     public TopicKey keyOf(@Nullable String text, String parameter, AwsCaller caller) {
         TopicArn arn = TopicArn.check(text, parameter);
@@ -63,7 +63,7 @@ public class SnsTopicFinder {
         return new TopicArn(caller.region(), arn.account(), arn.name()).key();
     }
 
-    /** The topic, from the cache if possible, whatever characters its key has. Checks no permission. */
+    /** Looks up a topic, in the cache if possible. Accepts any characters in the key, and checks no permission. */
     public Optional<Topic> known(TopicKey key) {
         return canExist(key) ? topics.known(key) : Optional.empty();
     }
@@ -73,7 +73,7 @@ public class SnsTopicFinder {
         return canExist(key) ? topics.find(key) : Optional.empty();
     }
 
-    /** The database would reject some other keys. */
+    /** Whether the key is visible ASCII, as every topic's is. The database would reject some other characters. */
     private static boolean canExist(TopicKey key) {
         return QueueNames.isVisibleAscii(key.name())
                 && QueueNames.isVisibleAscii(key.account())

@@ -16,7 +16,7 @@ public record SubscriptionArn(TopicArn topic, String id) {
         return new SubscriptionArn(TopicArn.of(topic), id);
     }
 
-    /** Parses an ARN; empty if the text is not that of a subscription. */
+    /** Parses an ARN; empty if the text is not a subscription ARN. */
     public static Optional<SubscriptionArn> parse(String text) {
         return TopicArn.parse(text).flatMap(SubscriptionArn::split);
     }

@@ -16,14 +16,14 @@ public record TopicArn(String region, String account, String name) {
         return new TopicArn(key.region(), key.account(), key.name());
     }
 
-    /** Parses an ARN; empty if the text is not one of SNS. The name need not be one that a topic can have. */
+    /** Parses an ARN; empty if the text is not an SNS ARN. Does not validate the topic name. */
     public static Optional<TopicArn> parse(String text) {
         return Arn.parse(text)
                 .filter(arn -> arn.service().equals(SERVICE))
                 .map(arn -> new TopicArn(arn.region(), arn.account(), arn.resource()));
     }
 
-    /** @throws AwsException if the parameter is absent or not an ARN of SNS */
+    /** @throws AwsException if the parameter is absent or not an SNS ARN */
     static TopicArn check(@Nullable String text, String parameter) {
         if (text == null) {
             throw SnsError.MISSING_ARN.exception(parameter);
@@ -35,7 +35,7 @@ public record TopicArn(String region, String account, String name) {
         return parse(text).orElseThrow(() -> SnsError.invalidParameter(parameter));
     }
 
-    /** Topics are stored with the dialect of the queues that they feed. */
+    /** The engine's key. Topics are stored under the same provider as the SQS queues that they feed. */
     public TopicKey key() {
         return new TopicKey(Dialect.SNS.owner(), account, region, name);
     }

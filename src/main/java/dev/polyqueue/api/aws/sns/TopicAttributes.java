@@ -17,7 +17,7 @@ public record TopicAttributes(TopicKey key, TopicDefinition definition) {
     public static final String ARCHIVE_POLICY = "ArchivePolicy";
     public static final String POLICY = "Policy";
 
-    /** In bytes. A topic that allows more can have only some subscriptions. */
+    /** In bytes. A topic with a higher limit supports only some subscription protocols. */
     public static final int DEFAULT_MAXIMUM_MESSAGE_SIZE = 262_144;
 
     private static final String DEFAULT_POLICY = """

@@ -1,5 +1,5 @@
 /**
- * Amazon SNS: its errors and ARNs, and who may use which topic. The subpackages have the actions by subject. Sections in comments
+ * Amazon SNS: its errors, ARNs and access control. The subpackages hold the actions by subject. Sections in comments
  * are those of {@code docs/contract/sns.md}.
  */
 @NullMarked

@@ -7,8 +7,8 @@ import dev.polyqueue.api.aws.error.ErrorShape;
 import dev.polyqueue.platform.web.ErrorMessages;
 
 /**
- * The errors of SQS, besides the {@link AwsError}s (contract sections 1.4 and 2 to 4). Values replace {@code %s} in the texts. Odd spelling
- * and doubled full stops are copied from SQS. Errors without a shape are invalid parameter values.
+ * The errors of SQS, besides the {@link AwsError}s (contract sections 1.4 and 2 to 4). Values replace {@code %s} in the
+ * texts. Odd spelling and doubled full stops are copied from SQS. Errors without a shape are invalid parameter values.
  */
 public enum SqsError {
     // any request
@@ -101,7 +101,7 @@ public enum SqsError {
             "Invalid value for the parameter RedriveAllowPolicy. Reason: "
                     + "Amazon SQS can't create the redrive allow policy, as it\u2019s in an unsupported format."),
 
-    // sending messages (contract sections 2.11, 2.12, 4.1, 4.2); some texts differ for an entry of a batch
+    // sending messages (contract sections 2.11, 2.12, 4.1, 4.2); some texts differ for a batch entry
     MESSAGE_TOO_LONG("One or more parameters are invalid. Reason: Message must be shorter than %s bytes."),
     ENTRY_TOO_LONG("One or more parameters cannot be validated. Reason: Message must be shorter than %s bytes."),
     MESSAGE_CONTENTS(
@@ -169,7 +169,7 @@ public enum SqsError {
             SqsErrorShape.OVER_LIMIT,
             "Too many messages have been received without being deleted.\n"
                     + "Please delete your received messages or let them timeout before receiving more."),
-    ATTEMPT_SPOILT("Value %s for parameter ReceiveRequestAttemptId is invalid. Reason: "
+    ATTEMPT_NOT_REPEATABLE("Value %s for parameter ReceiveRequestAttemptId is invalid. Reason: "
             + "The receiveRequestAttemptId is not valid anymore since the receive call is not retryable."),
     VISIBILITY_TIMEOUT("Value %s for parameter VisibilityTimeout is invalid. Reason: Must be between 0 and 43200."),
     ENTRY_VISIBILITY_TIMEOUT("Value %s for parameter VisibilityTimeout is invalid. Reason: "

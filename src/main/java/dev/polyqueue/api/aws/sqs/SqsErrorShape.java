@@ -2,7 +2,7 @@ package dev.polyqueue.api.aws.sqs;
 
 import dev.polyqueue.api.aws.error.ErrorShape;
 
-/** The kinds of errors in the model of SQS (contract section 1.4). */
+/** The error shapes in the SQS service model (contract section 1.4). */
 public enum SqsErrorShape implements ErrorShape {
     QUEUE_DOES_NOT_EXIST("QueueDoesNotExist", "AWS.SimpleQueueService.NonExistentQueue", 400),
     QUEUE_NAME_EXISTS("QueueNameExists", "QueueAlreadyExists", 400),

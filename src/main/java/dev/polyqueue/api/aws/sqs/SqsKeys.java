@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
-/** The keys of callers of SQS and SNS. */
+/** The format of the access keys for SQS and SNS. */
 public final class SqsKeys implements KeyFormat<SigningSecret> {
 
     public static final String BEAN = "sqsKeys";

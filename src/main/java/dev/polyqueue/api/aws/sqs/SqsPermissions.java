@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.springframework.util.StringUtils;
 
-/** The names of the permissions, which policies and the entries of keys grant (contract sections 1.9, 2.9). */
+/** The permission names that policies and access keys can grant (contract sections 1.9, 2.9). */
 public final class SqsPermissions {
 
     /**
@@ -53,7 +53,7 @@ public final class SqsPermissions {
         return OWNER_ONLY.contains(action);
     }
 
-    /** Returns a set that ignores case, as SQS does for the names of actions. */
+    /** Returns a case-insensitive set, because SQS ignores case in action names. */
     private static Set<String> names(String... names) {
         Set<String> anyCase = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         Collections.addAll(anyCase, names);

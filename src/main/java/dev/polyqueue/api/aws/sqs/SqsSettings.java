@@ -20,23 +20,23 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param region the region for requests that do not name one
  * @param oneRegion whether to use that region for all requests, whatever region they are signed for, as ElasticMQ does
  * @param account the account for callers whose access key ID is not a 12-digit account number
- * @param publicBaseUrl the base of queue URLs, such as {@code https://queues.example/path}. By default, the address that
- *     the request was sent to
- * @param urlStyle the format of queue URLs. {@code path}: {@code http://host/<account>/<name>}; {@code domain}: {@code
- *     http://sqs.<region>.host/<account>/<name>}; {@code region}: {@code http://host/queue/<region>/<account>/<name>}.
- *     Requests may use any of them
- * @param forwardedHeaders whether to build queue URLs from the {@code Forwarded} and {@code X-Forwarded-*} headers. Enable
- *     it only behind a proxy that sets them
- * @param corsOrigins origins of the web pages that may call the server, such as {@code https://app.example}. {@code
- *     localhost} allows {@code localhost} and {@code 127.0.0.1} on any port, {@code *} allows all, and an empty value allows
- *     none. Browser requests from other pages get a 403, except from pages at the server's own address
+ * @param publicBaseUrl the base of queue URLs, such as {@code https://queues.example/path}. By default, the address
+ *     that the request was sent to
+ * @param urlStyle the format of queue URLs. {@code path}: {@code http://host/<account>/<name>}; {@code domain}:
+ *     {@code http://sqs.<region>.host/<account>/<name>}; {@code region}:
+ *     {@code http://host/queue/<region>/<account>/<name>}. Requests may use any of them
+ * @param forwardedHeaders whether to build queue URLs from the {@code Forwarded} and {@code X-Forwarded-*} headers.
+ *     Enable it only behind a proxy that sets them
+ * @param corsOrigins origins of the web pages that may call the server, such as {@code https://app.example}.
+ *     {@code localhost} allows {@code localhost} and {@code 127.0.0.1} on any port, {@code *} allows all, and an empty
+ *     value allows none. Browser requests from other pages get a 403, except from pages at the server's own address
  * @param keys access keys of callers. If any are set, every request must be signed with one of them
- * @param inFlightLimit the approximate maximum number of messages in flight per queue. Above it, a short poll of a standard
- *     queue fails with {@code OverLimit}, and any other receive returns no messages
- * @param strict whether to reject, as SQS does, a second purge within a minute and the re-creation of a queue that was just
- *     deleted. A server knows only about purges and deletions that it handled itself since it started
- * @param autoCreateQueues whether to create a queue when a request first names it, as ElasticMQ can. With keys, only for
- *     callers that may use {@code CreateQueue}
+ * @param inFlightLimit the approximate maximum number of messages in flight per queue. Above it, a short poll of a
+ *     standard queue fails with {@code OverLimit}, and any other receive returns no messages
+ * @param strict whether to reject, as SQS does, a second purge within a minute and the re-creation of a queue that was
+ *     just deleted. A server knows only about purges and deletions that it handled itself since it started
+ * @param autoCreateQueues whether to create a queue when a request first names it, as ElasticMQ can. With keys, only
+ *     for callers that may use {@code CreateQueue}
  */
 @ConfigurationProperties(prefix = SqsSettings.PREFIX, ignoreUnknownFields = false)
 public record SqsSettings(
@@ -67,7 +67,10 @@ public record SqsSettings(
 
     private static final String REGION = "[A-Za-z0-9-]{1,63}";
 
-    /** A keyword, or scheme, host and port without a trailing slash. Browsers send {@code null} for a page in a local file. */
+    /**
+     * A keyword, or scheme, host and port without a trailing slash. Browsers send {@code null} for a page in a local
+     * file.
+     */
     private static final String ORIGIN = "|\\*|localhost|null|[a-z][a-z0-9+.-]*://[^\\s/?#@,]+";
 
     /** Rejects a base URL that would lead to unusable queue URLs, origins that no browser sends, and invalid keys. */

@@ -15,10 +15,11 @@ import java.util.Set;
 import org.springframework.stereotype.Component;
 
 /**
- * Checks the constraints of a request, and reports a violation as the error that SQS has for it.
+ * Validates a request, and reports a constraint violation as the corresponding SQS error.
  *
- * <p>The {@code message} of a constraint is the name of an {@link SqsError}. A constraint without one requires a parameter, and
- * stands for {@link SqsError#MISSING_PARAMETER}. SQS reports one error only: here, that of the first component of the record.
+ * <p>A constraint's {@code message} is the name of an {@link SqsError}. A constraint without a message marks a required
+ * parameter, and gives {@link SqsError#MISSING_PARAMETER}. SQS reports only one error; this class picks that of the
+ * record's first invalid component.
  */
 @Component
 public class SqsValidator {

@@ -4,7 +4,9 @@ package dev.polyqueue.api.aws.sqs;
 public enum UrlStyle {
     /** {@code http://host:port/<account>/<name>}. */
     PATH,
-    /** {@code http://sqs.<region>.host:port/<account>/<name>}; the same as {@link #PATH} if the host is an IP address. */
+    /**
+     * {@code http://sqs.<region>.host:port/<account>/<name>}; the same as {@link #PATH} if the host is an IP address.
+     */
     DOMAIN,
     /** {@code http://host:port/queue/<region>/<account>/<name>}. */
     REGION

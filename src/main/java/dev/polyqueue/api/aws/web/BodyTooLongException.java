@@ -1,6 +1,8 @@
 package dev.polyqueue.api.aws.web;
 
-/** The body of a request is over the limit of the server. Each service answers with its error for a message that is too long. */
+/**
+ * Thrown when a request body exceeds the server's limit. Each service responds with its own "message too long" error.
+ */
 public final class BodyTooLongException extends RuntimeException {
 
     BodyTooLongException() {

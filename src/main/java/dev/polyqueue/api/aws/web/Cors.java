@@ -14,8 +14,8 @@ import org.springframework.http.HttpMethod;
 
 /**
  * Decides which web pages may call the service: those at the server's own address and those in the setting
- * {@code polyqueue.sqs.cors-origins}, by default pages on the browser's own machine. Requests from other pages are refused,
- * because browsers send some requests without a preflight.
+ * {@code polyqueue.sqs.cors-origins}, by default pages on the browser's own machine. Requests from other pages are
+ * refused, because browsers send some requests without a preflight.
  */
 public final class Cors {
 
@@ -41,15 +41,15 @@ public final class Cors {
     private final boolean any;
 
     /**
-     * @param origins origins such as {@code https://app.example}, {@code localhost} for pages on the browser's own machine,
-     *     or {@code *} for all
+     * @param origins origins such as {@code https://app.example}, {@code localhost} for pages on the browser's own
+     *     machine, or {@code *} for all
      */
     public Cors(List<String> origins) {
         this.origins = origins;
         this.any = origins.contains(ANY);
     }
 
-    /** Whether a request comes from an allowed web page or from none. */
+    /** Whether a request comes from an allowed web page, or not from a web page at all. */
     public boolean admits(ApiRequest request) {
         String origin = request.header(HttpHeaders.ORIGIN);
         return (origin == null ? any : allows(origin))
@@ -79,7 +79,7 @@ public final class Cors {
     }
 
     /**
-     * The headers that the response to an OPTIONS request has besides the {@link #responseHeaders}.
+     * The headers of a preflight response, in addition to the {@link #responseHeaders}.
      *
      * @param wanted the headers that the page wants to send, or null
      */

@@ -8,7 +8,7 @@ import dev.polyqueue.platform.web.ApiRequest;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** What in a request shows its protocol (SQS contract section 1). */
+/** Detects the protocol of a request (SQS contract section 1). */
 public final class ProtocolSignals {
 
     public static final String ACTION = "Action";
@@ -29,8 +29,8 @@ public final class ProtocolSignals {
     }
 
     /**
-     * The action in the header {@code X-Amz-Target}, or a name that no action has if the header is missing or not for
-     * SQS.
+     * The action in the {@code X-Amz-Target} header. If the header is missing or not for SQS, the result matches no
+     * action.
      */
     public static String target(ApiRequest request) {
         String target = request.header(TARGET);
@@ -59,8 +59,8 @@ public final class ProtocolSignals {
     }
 
     /**
-     * The value of a parameter in the form or the query string, still encoded; null if it is absent or the form is unreadable.
-     * Much cheaper than parsing the request.
+     * The value of a parameter in the form or the query string, still encoded; null if it is absent or the form is
+     * unreadable. Much cheaper than parsing the request.
      */
     public static @Nullable String rawParameter(ApiRequest request, String name) {
         try {

@@ -10,13 +10,13 @@ import java.io.InputStream;
 import java.util.Locale;
 import java.util.zip.GZIPInputStream;
 
-/** Reads the bodies of requests within the limits of the server. */
+/** Reads request bodies within the server's limits. */
 public final class RequestBodies {
 
     private RequestBodies() {}
 
     /**
-     * The body of a request, decompressed if it was compressed. The size limit applies to both.
+     * The request body, decompressed if necessary. The size limit applies both before and after decompression.
      *
      * @throws AwsException if the body cannot be decompressed; otherwise as {@link #checkLength}
      */
@@ -34,8 +34,8 @@ public final class RequestBodies {
     }
 
     /**
-     * Checks the limit of the server, which is more than the largest batch needs, even with every character escaped and every
-     * binary value in base64.
+     * Checks the server's body size limit. It leaves room for the largest batch, even with every character escaped and
+     * every binary value in base64.
      *
      * @throws BodyTooLongException if the body was not read, because it is too long
      * @throws Overloaded if there was no memory for it

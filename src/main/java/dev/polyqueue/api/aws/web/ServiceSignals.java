@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What in a request shows which service of AWS it is for (SQS contract section 1.10). */
+/** Detects which AWS service a request is for (SQS contract section 1.10). */
 public final class ServiceSignals {
 
     public static final String SQS = "sqs";
@@ -21,10 +21,13 @@ public final class ServiceSignals {
     /** The end of a credential scope, in a header or a query string. */
     private static final Pattern SCOPE = Pattern.compile("(?:/|%2[Ff])([A-Za-z0-9.-]{1,63})(?:/|%2[Ff])aws4_request");
 
-    /** That of a presigned URL. Other parameters, such as the body of a message, may quote one. */
+    /**
+     * The credential parameter of a presigned URL. Only it is searched for a scope, because other parameters, such as a
+     * message body, may quote one.
+     */
     private static final Pattern CREDENTIAL = Pattern.compile("(?:^|&)X-Amz-Credential=([^&]*)");
 
-    /** Such as {@code DynamoDB_20120810.GetItem}. */
+    /** A JSON protocol target, such as {@code DynamoDB_20120810.GetItem}. */
     private static final Pattern TARGET = Pattern.compile("([A-Za-z0-9]{1,63})(?:_\\d+)?\\.\\w+");
 
     /** Services with the query protocol, by the version of their API. */
@@ -44,8 +47,9 @@ public final class ServiceSignals {
     private ServiceSignals() {}
 
     /**
-     * The name of the service, or null if this server has it or the request does not say. A request that names such a service in its
-     * target or version is for this server, whatever it is signed for: tools for HTTP have a default service, and keys are checked elsewhere.
+     * The name of the unsupported service that a request is for; null if this server has the service, or the request
+     * does not say. A supported service in the target or version wins over the signature's, because HTTP tools sign for
+     * a default service, and keys are checked elsewhere.
      */
     public static @Nullable String otherService(ApiRequest request) {
         String authorization = request.header("Authorization");
@@ -67,7 +71,7 @@ public final class ServiceSignals {
         return isS3(request, authorization) && !ProtocolSignals.namesAction(request) ? S3 : null;
     }
 
-    /** The one of SQS, SNS and STS that a request is signed for, or else names by its version; null if none. */
+    /** Whichever of SQS, SNS and STS a request is signed for, or else names in its target or version; null if none. */
     public static @Nullable String servedService(ApiRequest request) {
         String signed = signedFor(request);
         String service = isServed(signed) ? signed : named(request);
@@ -83,7 +87,7 @@ public final class ServiceSignals {
         return group(SCOPE, authorization != null ? authorization : group(CREDENTIAL, request.query()));
     }
 
-    /** The service in the target of the JSON protocol, or by the version in the query protocol. */
+    /** The service named by the JSON protocol's target, or by the query protocol's version. */
     private static @Nullable String named(ApiRequest request) {
         String target = request.header(ProtocolSignals.TARGET);
         if (target != null && target.startsWith(ProtocolSignals.TARGET_PREFIX)) {
@@ -97,7 +101,7 @@ public final class ServiceSignals {
         return version == null ? null : VERSIONS.get(version);
     }
 
-    /** By S3's own older signature, which boto3 still uses for presigned URLs, or by a virtual host. */
+    /** Recognizes S3 by its older signature, which boto3 still uses for presigned URLs, or by a virtual host. */
     private static boolean isS3(ApiRequest request, @Nullable String authorization) {
         String query = request.query();
         String host = request.header("Host");

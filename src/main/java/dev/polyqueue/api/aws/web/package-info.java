@@ -1,6 +1,4 @@
-/**
- * What the services of AWS read from a request before they choose an action: its service, protocol, origin and body.
- */
+/** Reads the service, protocol, origin and body of an AWS request, before an action is chosen. */
 @NullMarked
 package dev.polyqueue.api.aws.web;
 

@@ -35,7 +35,7 @@ class MnsAccountService {
                 stored.getOrDefault(LOGGING_BUCKET, ""), trace == null ? null : Integer.valueOf(trace));
     }
 
-    /** There is nothing to activate, so the order has only an ID: the present time. */
+    /** There is nothing to activate, so this only returns an order ID, which is the current time. */
     OpenServiceResponse openService(Account account) {
         return new OpenServiceResponse(clocks.now(account.id()));
     }

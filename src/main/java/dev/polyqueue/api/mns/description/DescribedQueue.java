@@ -11,9 +11,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue as in a file of queues. What only the management API can set is null if there is nothing about it.
+ * A queue as in a queue file. The components that only the management API can set are null if their fields are absent.
  *
- * @param attributes the name, and what the 2015 API can set
+ * @param attributes the name, and the attributes of the 2015 API
  */
 record DescribedQueue(
         Map<String, ?> attributes,
@@ -24,7 +24,7 @@ record DescribedQueue(
     private static final String TAGS = "tags";
 
     /**
-     * @throws InvalidRequest if the policy or the tags are no objects
+     * @throws InvalidRequest if the policy or the tags are not objects
      * @throws MnsException if a value is invalid
      */
     static DescribedQueue read(Map<String, ?> fields) {

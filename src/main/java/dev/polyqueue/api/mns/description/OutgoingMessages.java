@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Converts messages that do not come from clients of this API to the body of a SendMessage. */
+/** Converts messages from the console and the test tools to SendMessage bodies. */
 final class OutgoingMessages {
 
     private OutgoingMessages() {}
@@ -48,7 +48,10 @@ final class OutgoingMessages {
         }
     }
 
-    /** Messages of other APIs have other types, or none. Those of SQS may have a label, such as {@code Number.int}. */
+    /**
+     * Maps the attribute types of other APIs to those of MNS, dropping an SQS label such as the one in
+     * {@code Number.int}. The default is STRING.
+     */
     private static String type(@Nullable String type) {
         if (type == null || type.isEmpty()) {
             return "STRING";

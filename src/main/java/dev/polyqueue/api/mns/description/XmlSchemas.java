@@ -28,15 +28,15 @@ import org.springframework.util.ClassUtils;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.method.HandlerMethod;
 
-/** Springdoc describes records as Jackson would bind them to JSON. This corrects that to what {@link XmlBinder} does. */
+/** Corrects Springdoc's schemas, which assume Jackson's JSON binding, to match {@link XmlBinder}. */
 final class XmlSchemas implements OperationCustomizer, OpenApiCustomizer {
 
     private static final String TEXT_XML = "text/xml";
 
-    /** The records and sealed interfaces in the signatures of the controllers, and those in them. */
+    /** The records and sealed interfaces in controller signatures, including nested ones. */
     private final Set<Class<?>> types = ConcurrentHashMap.newKeySet();
 
-    /** These may have unknown elements. */
+    /** The request types, whose schemas allow unknown elements. */
     private final Set<Class<?>> requests = ConcurrentHashMap.newKeySet();
 
     @Override
@@ -51,7 +51,7 @@ final class XmlSchemas implements OperationCustomizer, OpenApiCustomizer {
         if (operation.getParameters() != null) {
             operation.getParameters().stream()
                     .filter(parameter -> parameter.getIn().equals("path"))
-                    .forEach(name -> name.setSchema(new JsonSchema().typesItem("string"))); // not what it resolves to
+                    .forEach(name -> name.setSchema(new JsonSchema().typesItem("string"))); // not the resolved type
         }
         ResolvableType result = ResolvableType.forMethodParameter(handler.getReturnType());
         while (result.hasGenerics()) { // a future or a ResponseEntity

@@ -1,9 +1,9 @@
 package dev.polyqueue.api.mns.error;
 
-/** The errors that the management API has besides those of {@link MnsErrors} (management contract section 4). */
+/** The errors of the management API, in addition to {@link MnsErrors} (management contract section 4). */
 public final class ManagementErrors {
 
-    /** Stands for {@code QpsLimitExceeded}, because the clients of this API retry only codes with this word. */
+    /** Replaces {@code QpsLimitExceeded}, because this API's clients retry only codes that contain this word. */
     public static final String THROTTLING = "Throttling";
 
     private ManagementErrors() {}
@@ -41,7 +41,7 @@ public final class ManagementErrors {
                 "Polyqueue does not support FIFO topics. Send to a FIFO queue instead, or use the TopicType normal");
     }
 
-    /** @param why a sentence without a colon or quotation marks, at which the journal of requests would cut it */
+    /** @param why a sentence without a colon or quotation marks, because the request journal would truncate it there */
     public static ManagementException incompleteSignature(String why) {
         return new ManagementException(400, "IncompleteSignature", why);
     }

@@ -1,8 +1,8 @@
 package dev.polyqueue.api.mns.error;
 
 /**
- * Every error that MNS answers with (contract section 1.11). Texts are those of the service, which some clients
- * compare, except where ours can name the value at fault.
+ * Creates every MNS error (contract section 1.11). The texts are the service's own, because some clients compare them,
+ * except where ours can name the invalid value.
  */
 public final class MnsErrors {
 

@@ -4,7 +4,7 @@ import dev.polyqueue.platform.web.ApiError;
 import dev.polyqueue.platform.web.ErrorMessages;
 import org.jspecify.annotations.Nullable;
 
-/** An MNS error, created by {@link MnsErrors}. It has no stack trace, because it is an answer and not a bug. */
+/** An MNS error, created by {@link MnsErrors}. It has no stack trace, because it is a normal response and not a bug. */
 public final class MnsException extends RuntimeException implements ApiError {
 
     private final ErrorCode errorCode;

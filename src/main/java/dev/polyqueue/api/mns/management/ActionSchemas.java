@@ -26,10 +26,13 @@ import org.springframework.core.MethodParameter;
 import org.springframework.util.StringUtils;
 import org.springframework.web.method.HandlerMethod;
 
-/** Corrects what Springdoc makes of the controllers: records stand for parameters, and results have an envelope. */
+/**
+ * Corrects Springdoc's description of the controllers: request records become query parameters, and results get an
+ * envelope.
+ */
 final class ActionSchemas implements OperationCustomizer, OpenApiCustomizer {
 
-    /** The schema of the envelope, which is in the supplement. */
+    /** The name of the envelope's schema, which the OpenAPI supplement defines. */
     private static final String SUCCESS = "Success";
 
     private final JavadocProvider javadoc;
@@ -62,7 +65,7 @@ final class ActionSchemas implements OperationCustomizer, OpenApiCustomizer {
         return operation;
     }
 
-    /** A list is described by its first item. */
+    /** The query parameters for a record. A list is described by its first item. */
     private List<Parameter> parameters(String prefix, Class<?> record) {
         Map<String, String> descriptions = javadoc.getRecordClassParamJavadoc(record);
         List<Parameter> parameters = new ArrayList<>();

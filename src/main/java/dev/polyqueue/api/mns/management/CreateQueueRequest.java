@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a queue gets only when it is created.
+ * The queue parameters that can be set only at creation.
  *
  * @param queueType {@code normal}, the default, or {@code fifo}
  * @param tag up to 20

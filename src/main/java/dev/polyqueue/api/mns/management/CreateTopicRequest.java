@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a topic gets only when it is created.
+ * The topic parameters that can be set only at creation.
  *
  * @param topicType {@code normal}. FIFO topics are refused
  * @param tag up to 20

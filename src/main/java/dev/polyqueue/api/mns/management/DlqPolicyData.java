@@ -6,7 +6,7 @@ import dev.polyqueue.engine.topic.Subscription;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A dead-letter policy. One that is off has no other members.
+ * A dead-letter policy. A disabled one has no other members.
  *
  * @param maxReceiveCount only for queues: how often a message is delivered before it moves. A number as a string
  */

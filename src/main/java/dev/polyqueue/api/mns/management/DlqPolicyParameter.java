@@ -5,7 +5,7 @@ import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.queue.DlqPolicy;
 import org.jspecify.annotations.Nullable;
 
-/** A dead-letter policy in a request (contract section 6). Subscriptions have no count. */
+/** A dead-letter policy in a request (contract section 6). Subscriptions have no {@code MaxReceiveCount}. */
 record DlqPolicyParameter(
         @Nullable Boolean enabled,
         @Nullable String deadLetterTargetQueue,
@@ -23,7 +23,7 @@ record DlqPolicyParameter(
         return new DlqPolicy(Boolean.TRUE.equals(enabled), deadLetterTargetQueue, maxReceiveCount).checkedTarget();
     }
 
-    /** @throws MnsException if the policy would be a way around the caller's rights to its target */
+    /** @throws MnsException if the caller may not send to the dead-letter queue */
     DlqPolicy forQueue(MnsCaller caller) {
         String target = target();
         if (target == null) {

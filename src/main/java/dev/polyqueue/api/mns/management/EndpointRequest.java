@@ -7,7 +7,7 @@ import jakarta.validation.constraints.Size;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a subscription gets only when it is created.
+ * The subscription parameters that can be set only at creation.
  *
  * @param pushType {@code http} and {@code queue} get the messages. For all others, the server only logs a line
  * @param endpoint for {@code http} a URL, and for {@code queue} a name or {@code acs:mns:region:account:/queues/name}

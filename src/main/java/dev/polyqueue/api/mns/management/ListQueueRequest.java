@@ -5,11 +5,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which queues to list.
+ * The filter for a queue listing.
  *
- * @param queueName the beginning of their names
+ * @param queueName a name prefix
  * @param queueType {@code normal} or {@code fifo}
- * @param tag tags that they all have
+ * @param tag a queue must have all these tags
  */
 record ListQueueRequest(
         @Nullable String queueName, @Nullable String queueType, List<@Valid TagParameter> tag) {}

@@ -4,12 +4,12 @@ import dev.polyqueue.engine.topic.Subscription;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which subscriptions to list.
+ * The filter for a subscription listing.
  *
- * @param topicName the name of their topic. Default: all topics
- * @param subscriptionName the beginning of their names
- * @param endpointType the kind of their endpoints
- * @param endpointValue their endpoint. A queue can also be given by its name
+ * @param topicName the topic name. Default: all topics
+ * @param subscriptionName a name prefix
+ * @param endpointType the endpoint type
+ * @param endpointValue the endpoint. A queue can also be given by its name
  */
 record ListSubscriptionRequest(
         @Nullable String topicName,

@@ -5,11 +5,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which topics to list.
+ * The filter for a topic listing.
  *
- * @param topicName the beginning of their names
- * @param topicType {@code normal}, or {@code fifo}, of which there are none
- * @param tag tags that they all have
+ * @param topicName a name prefix
+ * @param topicType {@code normal}, or {@code fifo}, which matches no topic
+ * @param tag a topic must have all these tags
  */
 record ListTopicRequest(
         @Nullable String topicName, @Nullable TopicType topicType, List<@Valid TagParameter> tag) {}

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The page of a list that a request asks for.
  *
- * @param pageNum from 1, the default, to 100000000. Other numbers count as the nearest of these
- * @param pageSize from 10 to 50, the default. Other numbers count as the nearest of these
+ * @param pageNum from 1, the default, to 100000000. Other numbers are clamped to this range
+ * @param pageSize from 10 to 50, the default. Other numbers are clamped to this range
  */
 record PageRequest(@Nullable Integer pageNum, @Nullable Integer pageSize) {
 
@@ -38,19 +38,19 @@ record PageRequest(@Nullable Integer pageNum, @Nullable Integer pageSize) {
     }
 
     /**
-     * The queues or topics of a listing that the caller may use, read in portions.
+     * Streams the queues or topics that the caller may use, reading them in chunks.
      *
-     * @param list returns up to a number of items that follow a name, sorted by name
+     * @param list returns at most the given number of items after a name, sorted by name
      */
     static <T> Stream<T> all(
             MnsCaller caller, BiFunction<@Nullable String, Integer, List<T>> list, Function<T, String> name) {
-        int portion = Limits.MAX_PAGE_SIZE;
+        int chunkSize = Limits.MAX_PAGE_SIZE;
         return Stream.iterate(
-                        list.apply(null, portion),
+                        list.apply(null, chunkSize),
                         items -> !items.isEmpty(),
-                        items -> items.size() < portion
+                        items -> items.size() < chunkSize
                                 ? List.of()
-                                : list.apply(name.apply(items.get(portion - 1)), portion))
+                                : list.apply(name.apply(items.get(chunkSize - 1)), chunkSize))
                 .flatMap(List::stream)
                 .filter(item -> caller.rights().allowsQueue(name.apply(item)));
     }

@@ -28,7 +28,8 @@ enum PushType {
     }
 
     /**
-     * An endpoint of this kind. It keeps the address as it is, or Terraform would replace the subscription every time.
+     * Parses an endpoint of this kind. The address is kept unchanged, or Terraform would replace the subscription on
+     * every run.
      *
      * @throws MnsException if the address is not of this kind
      */
@@ -46,7 +47,10 @@ enum PushType {
         };
     }
 
-    /** The kind is not stored, so a number is taken both for a phone number and for an app key. */
+    /**
+     * Infers the kind from the address, because it is not stored. So a number matches both a phone number and an app
+     * key.
+     */
     boolean isTypeOf(Subscription.Endpoint endpoint) {
         return (this == QUEUE) == (endpoint.queue() != null)
                 && form.matcher(endpoint.address()).matches();

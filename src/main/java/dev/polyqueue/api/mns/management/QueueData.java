@@ -10,8 +10,8 @@ import java.util.List;
  * A queue with its attributes and message counts.
  *
  * @param queueType {@code normal} or {@code fifo}
- * @param queueUrl the address of the queue in the API of 2015
- * @param queueInternalUrl the same
+ * @param queueUrl the queue's URL in the 2015 API
+ * @param queueInternalUrl the same as {@code QueueUrl}
  * @param createTime in seconds since 1970
  * @param lastModifyTime in seconds since 1970
  * @param maximumMessageSize in bytes

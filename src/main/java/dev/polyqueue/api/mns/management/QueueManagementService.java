@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Service;
 
-/** Translates the actions on queues for {@link MnsQueueService}, which has their rules. */
+/** Translates the queue actions to calls of {@link MnsQueueService}, which enforces the rules. */
 @Service
 class QueueManagementService {
 

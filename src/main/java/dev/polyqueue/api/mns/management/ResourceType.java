@@ -2,7 +2,7 @@ package dev.polyqueue.api.mns.management;
 
 import java.util.Locale;
 
-/** What can have tags. */
+/** The kinds of resources that can have tags. */
 enum ResourceType {
     QUEUE,
     TOPIC;

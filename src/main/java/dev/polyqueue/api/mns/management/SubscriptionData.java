@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A subscription with its attributes.
  *
- * @param subscriptionURL the address of the subscription in the API of 2015
+ * @param subscriptionURL the subscription's URL in the 2015 API
  * @param topicOwner the account of the topic
  * @param endpoint exactly as it was given
  * @param filterTag absent if the subscription gets all messages

@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Service;
 
-/** Translates the actions on subscriptions for {@link MnsSubscriptionService}, which has their rules. */
+/** Translates the subscription actions to calls of {@link MnsSubscriptionService}, which enforces the rules. */
 @Service
 class SubscriptionManagementService {
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A tag in a request.
  *
  * @param key at most 128 characters. Further tags have higher numbers, up to 20
- * @param value at most 128 characters. In a filter, an absent value stands for any
+ * @param value at most 128 characters. In a filter, an absent value matches any value
  */
 record TagParameter(
         @NotEmpty(message = "A tag must have a Key") String key,

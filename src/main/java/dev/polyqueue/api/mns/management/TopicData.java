@@ -9,8 +9,8 @@ import java.util.List;
  * A topic with its attributes.
  *
  * @param topicType always {@code normal}
- * @param topicUrl the address of the topic in the API of 2015
- * @param topicInnerUrl the same
+ * @param topicUrl the topic's URL in the 2015 API
+ * @param topicInnerUrl the same as {@code TopicUrl}
  * @param createTime in seconds since 1970
  * @param lastModifyTime in seconds since 1970
  * @param maxMessageSize in bytes

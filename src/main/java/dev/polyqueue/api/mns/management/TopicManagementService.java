@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Service;
 
-/** Translates the actions on topics for {@link MnsTopicService}, which has their rules. */
+/** Translates the topic actions to calls of {@link MnsTopicService}, which enforces the rules. */
 @Service
 class TopicManagementService {
 

@@ -1,7 +1,7 @@
 /**
- * The management API of MNS, Mns-open in the version 2022-01-19: parameters in a query or a form, and JSON in response.
- * It manages the same queues, topics and subscriptions as the API of 2015, through that API's services, and adds FIFO
- * queues, dead letters and tags. Sections are those of {@code docs/contract/mns-open.md}.
+ * The MNS management API (Mns-open, version 2022-01-19): parameters in a query or a form, and JSON responses. It
+ * manages the same queues, topics and subscriptions as the 2015 API, through that API's services, and adds FIFO queues,
+ * dead letters and tags. Sections are those of {@code docs/contract/mns-open.md}.
  */
 @NullMarked
 package dev.polyqueue.api.mns.management;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 record BatchEntry<T>(@Nullable T content, @Nullable MnsException refusal) {
 
     /**
-     * @param report says which entries a test lets fail
+     * @param report injects faults into entries
      * @param reader throws an {@link MnsException} to refuse an entry
      */
     static <E, T> List<BatchEntry<T>> read(List<E> elements, CallEntries report, Function<E, T> reader) {

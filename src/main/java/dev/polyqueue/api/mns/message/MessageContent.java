@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /**
- * What messages for queues and for topics have in common, in the form in which the engine stores it (contract section
- * 3.1). The message group is stored among the system properties.
+ * The content that queue messages and topic messages share, in the form that the engine stores (contract section 3.1).
+ * The message group is stored among the system properties.
  */
 public record MessageContent(byte[] body, Attributes attributes) {
 
@@ -28,7 +28,10 @@ public record MessageContent(byte[] body, Attributes attributes) {
     /** FIFO queues do not store priorities, so one that is not the default is kept among the system properties. */
     private static final String PRIORITY = "Priority";
 
-    /** The engine puts the name of a group into indexes and receipt handles, so a longer one is replaced by its digest. */
+    /**
+     * The longest group name that is stored as it is. A longer one is replaced by its digest, because the engine puts
+     * it into indexes and receipt handles.
+     */
     private static final int MAX_GROUP_NAME = 128;
 
     /** Converts the elements of a valid request. */
@@ -78,10 +81,10 @@ public record MessageContent(byte[] body, Attributes attributes) {
     }
 
     /**
-     * The message for a queue that must not refuse it, such as a dead-letter queue. In a FIFO queue, a message without a group gets one
-     * of its own, which clients do not see.
+     * The message for a queue that must not refuse it, such as a dead-letter queue. In a FIFO queue, a message without
+     * a group gets one of its own, which clients do not see.
      *
-     * @param id the ID that it had before, or that of its publication
+     * @param id the message's previous ID, or its publication ID
      */
     public NewMessage toForwardedMessage(Queue queue, long delayMillis, int priority, long id) {
         String group = Objects.requireNonNullElseGet(messageGroupId(attributes), () -> Ids.ofMessage(id));

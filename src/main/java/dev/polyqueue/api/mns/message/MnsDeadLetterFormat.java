@@ -12,7 +12,10 @@ import java.util.HashMap;
 import java.util.Map;
 import org.springframework.stereotype.Component;
 
-/** A dead letter keeps its body, properties, priority and group, and says where it comes from (management contract section 6). */
+/**
+ * The MNS dead-letter format: a message keeps its body, properties, priority and group, and gets properties that name
+ * its origin (management contract section 6).
+ */
 @Component
 class MnsDeadLetterFormat implements DeadLetterFormat {
 

@@ -94,8 +94,8 @@ class MnsMessageController {
     }
 
     /**
-     * Peek at a message. Returns what a receive would get now, without changing it. If there is no message, the response
-     * is 404.
+     * Peek at a message. Returns the message that a receive would get now, without changing it. If there is no message,
+     * the response is 404.
      */
     @GetMapping(params = "peekonly=true")
     CompletableFuture<PeekedMessage> peekMessage(@PathVariable("queueName") Queue queue) {
@@ -152,7 +152,7 @@ class MnsMessageController {
             @PathVariable("queueName") Queue queue,
             @Valid @RequestBody(required = false) @Nullable BatchDeleteMessageRequest request) {
         if (request == null) {
-            throw MnsErrors.missingParameter("ReceiptHandle"); // more likely a DeleteMessage without it
+            throw MnsErrors.missingParameter("ReceiptHandle"); // probably a DeleteMessage without its handle
         }
         return messages.deleteBatch(caller, queue, request)
                 .thenApply(response -> response.error().isEmpty()

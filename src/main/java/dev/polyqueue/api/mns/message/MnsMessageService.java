@@ -30,11 +30,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
-/** Sends, receives and deletes messages by the rules of MNS. Refusals are {@link MnsException}s, thrown or in the future. */
+/**
+ * Sends, receives and deletes messages by the rules of MNS. Refusals are {@link MnsException}s, thrown or in the
+ * future.
+ */
 @Service
 class MnsMessageService {
 
-    /** About the size of the elements around a received message. */
+    /** The approximate size of the XML markup around a received message. */
     private static final int MARKUP_BYTES = 512;
 
     private final QueueService queues;
@@ -117,7 +120,7 @@ class MnsMessageService {
         return new BatchSendMessageResponse(results);
     }
 
-    /** Sends again if another server has changed the queue, since its settings apply to the messages. */
+    /** Runs a send, and repeats it if another server has changed the queue, whose settings apply to the messages. */
     private <T> CompletableFuture<T> onCurrent(Queue queue, Function<Queue, CompletableFuture<T>> send) {
         return messages.onCurrentQueue(() -> send.apply(queues.find(queue.key()).orElseThrow(MnsErrors::noQueue)));
     }
@@ -127,9 +130,9 @@ class MnsMessageService {
     }
 
     /**
-     * Receives at least one message, or fails.
+     * Receives at least one message, or fails with {@code MessageNotExist}.
      *
-     * @param waitSeconds null for the wait of the queue
+     * @param waitSeconds null for the queue's wait time
      */
     CompletableFuture<List<ReceivedMessage>> receive(
             MnsCaller caller, Queue queue, int limit, @Nullable Integer waitSeconds) {
@@ -169,7 +172,7 @@ class MnsMessageService {
         var unused = messages.changeVisibility(queue, changes, ReceiptRule.ONCE);
     }
 
-    /** Finds at least one message without receiving it, or fails. */
+    /** Finds at least one message without receiving it, or fails with {@code MessageNotExist}. */
     CompletableFuture<List<PeekedMessage>> peek(Queue queue, int limit) {
         return messages.peek(queue, queue.primary(), limit).thenApply(found -> {
             if (found.isEmpty()) {

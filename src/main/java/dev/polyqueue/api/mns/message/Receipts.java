@@ -21,11 +21,11 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.springframework.stereotype.Component;
 
-/** Reads and writes receipt handles, and deletes and hides the messages that they are for. */
+/** Reads and writes receipt handles, and deletes messages or changes their visibility by them. */
 @Component
 class Receipts {
 
-    /** Older handles of the service start with a number instead of the ID of the message. */
+    /** The format of a handle. The service's older handles start with a number instead of the message ID. */
     private static final Pattern FORM = Pattern.compile("(?:[0-9]+|[0-9A-F]{32})-([A-Za-z0-9_=+/-]+)");
 
     private final MessageService messages;
@@ -40,7 +40,9 @@ class Receipts {
         this.strict = settings.strictHandles();
     }
 
-    /** Returns the receipt handle: the ID of the message, a hyphen and padded, URL-safe Base64 (contract section 3.2). */
+    /**
+     * Returns the receipt handle: the ID of the message, a hyphen and padded, URL-safe Base64 (contract section 3.2).
+     */
     String handle(Receipt receipt) {
         String encoded = handles.encode(receipt);
         return Ids.ofMessage(receipt.id()) + "-" + encoded + "=".repeat(Math.floorMod(-encoded.length(), 4));
@@ -71,8 +73,9 @@ class Receipts {
     }
 
     /**
-     * Unless handles are strict, earlier receipts of a message remain valid until they expire or it is received again (contract
-     * section 3.10). They are accepted only in a second step, so that only one of several requests with a receipt succeeds.
+     * Applies an operation by receipt. Unless handles are strict, a message's earlier receipts remain valid until they
+     * expire or it is received again (contract section 3.10). They are accepted only in a second pass, so that only one
+     * of several requests with the same receipt succeeds.
      */
     private <T> CompletableFuture<List<Settled>> settle(
             List<T> items, BiFunction<List<T>, ReceiptRule, CompletableFuture<List<Settled>>> operation) {

@@ -31,7 +31,7 @@ record ReceivedMessage(
         int priority,
         @Nullable String messageGroupId,
         @Nullable SystemProperties systemProperties,
-        // last, because Alibaba's client for PHP skips what follows them
+        // last, because Alibaba's PHP client skips everything after them
         @Nullable UserProperties userProperties) {
 
     static ReceivedMessage of(Delivery delivery, String receiptHandle) {

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param messageBody any text that XML allows
  * @param delaySeconds default: that of the queue
  * @param priority 1 is received first, 16 last. Default 8; 0 also means 8. FIFO queues only return it
- * @param messageGroupId required by FIFO queues, which deliver a group in order and one message at a time. Other queues only return it
+ * @param messageGroupId required by FIFO queues, which deliver a group in order and one message at a time. Other queues
+ *     only return it
  */
 @XmlRoot("Message")
 public record SendMessageRequest(
@@ -32,7 +33,7 @@ public record SendMessageRequest(
         @Nullable String messageGroupId) {
 
     public SendMessageRequest {
-        if (priority != null && priority == 0) { // what the Go client sends for an unset priority
+        if (priority != null && priority == 0) { // the Go client sends 0 for an unset priority
             priority = null;
         }
     }

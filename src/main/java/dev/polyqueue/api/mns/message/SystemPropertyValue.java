@@ -3,7 +3,9 @@ package dev.polyqueue.api.mns.message;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 
-/** A system property. Other names and types are refused, because they would make a receive fail in Alibaba's clients. */
+/**
+ * A system property. Other names and types are refused, because they would make a receive fail in Alibaba's clients.
+ */
 record SystemPropertyValue(
         @NotNull
         @Pattern(

@@ -21,8 +21,8 @@ import org.springframework.web.util.UriUtils;
 public final class MnsPushRequests {
 
     /**
-     * Where the certificate is served, after any prefix. This is not the path of a topic, whose name begins with a letter
-     * or a digit.
+     * The certificate's path, after any prefix. It cannot collide with a topic's path, because topic names begin with a
+     * letter or a digit.
      */
     public static final String CERTIFICATE_PATH = "/topics/.push/certificate.pem";
 
@@ -84,8 +84,8 @@ public final class MnsPushRequests {
     }
 
     /**
-     * Encodes a text of a publisher for a header, which carries only printable ASCII and loses surrounding blanks. A text
-     * that a header can carry stays as it is; any other is percent-encoded as a whole.
+     * Encodes a publisher's text for a header, which can carry only printable ASCII without surrounding blanks. Such a
+     * text stays unchanged; any other is percent-encoded as a whole.
      */
     static String headerText(String text) {
         boolean carried = text.equals(text.strip()) && text.chars().allMatch(c -> c >= ' ' && c <= '~');

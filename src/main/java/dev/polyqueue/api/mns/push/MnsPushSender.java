@@ -30,18 +30,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/** Delivers messages of MNS topics to their subscribers. */
+/** Delivers MNS topic messages to their subscribers. */
 @Component
 class MnsPushSender implements PushSender {
 
     private static final Logger log = LoggerFactory.getLogger(MnsPushSender.class);
-    private static final int MAX_KEPT_RETRIES = 100;
-    /** Kept requests are outside the memory budget. */
-    private static final int MAX_KEPT_BYTES = 4 << 10;
+    private static final int MAX_CACHED_RETRIES = 100;
+    /** The largest message whose request is cached. Cached requests are outside the memory budget. */
+    private static final int MAX_CACHED_BYTES = 4 << 10;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    /** A retry in some second. */
+    /** The cache key for the retries of a push within one second. */
     private record Retry(long publicationId, Subscription subscription, long second) {}
 
     private final PushLog pushLog;
@@ -62,7 +62,7 @@ class MnsPushSender implements PushSender {
         return Dialect.MNS;
     }
 
-    /** A FIFO queue needs a message group (contract of the management API, section 7). */
+    /** Refuses a message without a group for a FIFO queue (management contract section 7). */
     @Override
     public Optional<String> refusal(Push push, Queue queue) {
         return queue.isFifo() && messageGroup(push) == null
@@ -90,7 +90,9 @@ class MnsPushSender implements PushSender {
         return MessageContent.messageGroupId(push.publication().draft().attributes());
     }
 
-    /** Posts messages to HTTP endpoints. Those for mail, SMS and push endpoints are only logged (contract section 4.5). */
+    /**
+     * Posts messages to HTTP endpoints. Those for mail, SMS and push endpoints are only logged (contract section 4.5).
+     */
     @Override
     public CompletableFuture<AttemptResult> send(Push push) {
         Optional<HttpAddress> to = HttpAddress.of(push.subscription().endpoint().address());
@@ -108,22 +110,22 @@ class MnsPushSender implements PushSender {
     }
 
     /**
-     * Creates a signed request. A push is retried within the same second only if the clock of its account is being moved. Then the
-     * request is used again, because signing takes half as long as sending.
+     * Creates a signed request, or reuses one for a retry within the same second. That happens only when a test
+     * advances the account's clock, and is worthwhile because signing takes half as long as sending.
      */
     private PushRequest request(Push push) {
         long now = clock.millis();
-        if (push.failures() == 0 || push.publication().draft().body().length > MAX_KEPT_BYTES) {
+        if (push.failures() == 0 || push.publication().draft().body().length > MAX_CACHED_BYTES) {
             return MnsPushRequests.of(push, keys.key(), now);
         }
         Retry retry = new Retry(push.publication().id(), push.subscription(), TimeUnit.MILLISECONDS.toSeconds(now));
-        PushRequest known = retries.get(retry);
-        if (known == null) {
-            retries.keySet().removeIf(old -> old.second != retry.second || retries.size() >= MAX_KEPT_RETRIES);
-            known = MnsPushRequests.of(push, keys.key(), now);
-            retries.put(retry, known);
+        PushRequest cached = retries.get(retry);
+        if (cached == null) {
+            retries.keySet().removeIf(old -> old.second != retry.second || retries.size() >= MAX_CACHED_RETRIES);
+            cached = MnsPushRequests.of(push, keys.key(), now);
+            retries.put(retry, cached);
         }
-        return known;
+        return cached;
     }
 
     @Override

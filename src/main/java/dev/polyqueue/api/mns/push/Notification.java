@@ -15,8 +15,8 @@ import tools.jackson.databind.annotation.JsonNaming;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A published message as its subscribers receive it (contract section 4.4). Its namespace ends in a slash, unlike that of
- * responses.
+ * A published message as its subscribers receive it (contract section 4.4). Its namespace ends in a slash, unlike that
+ * of responses.
  *
  * @param publishTime epoch milliseconds
  */

@@ -7,7 +7,7 @@ import dev.polyqueue.platform.web.ApiController;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import org.springframework.web.bind.annotation.GetMapping;
 
-/** Serves the certificate of pushes. It is a public route, because their receivers have no access key. */
+/** Serves the signing certificate. The route is public, because push receivers have no access key. */
 @ApiController(Dialect.MNS)
 @Tag(name = "Subscriptions")
 class SigningCertificateController {

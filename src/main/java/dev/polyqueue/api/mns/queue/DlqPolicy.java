@@ -13,8 +13,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The dead-letter policy of a queue (management contract section 6). One that is off has neither a target nor a count,
- * whatever it was given.
+ * The dead-letter policy of a queue (management contract section 6). A disabled policy has neither a target nor a
+ * count, even if they were given.
  *
  * @param deadLetterTargetQueue the name of another queue of the same account and region, of either type
  * @param maxReceiveCount how often a message is delivered before it moves; at least 1
@@ -49,9 +49,9 @@ public record DlqPolicy(
     }
 
     /**
-     * Reads the policy of a queue file or of the console, which is enabled unless it says otherwise.
+     * Reads a policy from a queue file or the console, where it is enabled by default.
      *
-     * @param members their texts by name
+     * @param members the members' values as text, by name
      * @throws MnsException if one is of the wrong type
      */
     public static DlqPolicy declared(Map<String, String> members) {

@@ -24,7 +24,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
-/** Manages queues by the rules of MNS. Each method makes at most one change, in a transaction of {@link QueueService}. */
+/**
+ * Manages queues by the rules of MNS. Each method makes at most one change, in a transaction of {@link QueueService}.
+ */
 @Service
 public class MnsQueueService {
 
@@ -37,8 +39,8 @@ public class MnsQueueService {
     }
 
     /**
-     * Creates a normal queue without dead letters. The 2015 API knows neither types nor dead-letter policies, so those of
-     * an existing queue do not count as a difference.
+     * Creates a normal queue without dead letters. The 2015 API knows neither types nor dead-letter policies, so those
+     * of an existing queue do not count as a difference.
      *
      * @throws MnsException if the queue exists with other attributes
      */
@@ -48,7 +50,8 @@ public class MnsQueueService {
     }
 
     /**
-     * Creates a queue with what only the management API can set. An existing queue keeps its tags.
+     * Creates a queue with the type, policy and tags that only the management API can set. An existing queue keeps its
+     * tags.
      *
      * @throws MnsException if the policy is invalid, or the queue exists with another type, policy or attributes
      */
@@ -94,7 +97,7 @@ public class MnsQueueService {
         setAttributes(key, attributes, policy, null);
     }
 
-    /** @param tags replace all that the queue has; null to keep those */
+    /** @param tags the tags that replace all existing ones; null to keep them */
     public void setAttributes(
             QueueKey key, QueueAttributes attributes, @Nullable DlqPolicy policy, @Nullable Map<String, String> tags) {
         Optional<Queue> changed = queues.change(key, before -> {

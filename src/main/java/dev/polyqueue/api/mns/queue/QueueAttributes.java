@@ -19,10 +19,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param delaySeconds the delay of messages without one of their own; default 0
  * @param maximumMessageSize in bytes, including the properties of a message; default 65536
- * @param messageRetentionPeriod in seconds; default 345600. At most 604800 if {@code polyqueue.mns.strict-retention} is set
+ * @param messageRetentionPeriod in seconds; default 345600. At most 604800 if {@code polyqueue.mns.strict-retention} is
+ *     set
  * @param visibilityTimeout for how many seconds a received message is hidden; default 30
  * @param pollingWaitSeconds how long a receive without {@code waitseconds} waits; default 0
- * @param loggingEnabled in any case. It is stored, but has no effect
+ * @param loggingEnabled case-insensitive. It is stored, but has no effect
  */
 @XmlRoot("Queue")
 public record QueueAttributes(

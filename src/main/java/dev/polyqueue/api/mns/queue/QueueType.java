@@ -24,7 +24,7 @@ public enum QueueType {
         return queue.isFifo() ? FIFO : NORMAL;
     }
 
-    /** @throws MnsException unless the text is {@code normal} or {@code fifo}, in any case */
+    /** @throws MnsException unless the text is {@code normal} or {@code fifo}, ignoring case */
     public static QueueType parse(String text) {
         for (QueueType type : values()) {
             if (type.text().equalsIgnoreCase(text)) {

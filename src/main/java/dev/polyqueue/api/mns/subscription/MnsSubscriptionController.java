@@ -54,8 +54,8 @@ class MnsSubscriptionController {
     }
 
     /**
-     * Configure a subscription. Changes the strategy and the tag, if they are in the request. The endpoint and its format
-     * cannot be changed.
+     * Configure a subscription. Changes the strategy and the tag, if they are in the request. The endpoint and its
+     * format cannot be changed.
      */
     @PutMapping(path = "/{subscriptionName}", params = "metaoverride=true")
     @ResponseStatus(HttpStatus.NO_CONTENT)
@@ -74,8 +74,8 @@ class MnsSubscriptionController {
     }
 
     /**
-     * Delete a subscription. Also drops its undelivered messages. Succeeds even if the subscription or the topic does not
-     * exist.
+     * Delete a subscription. Also drops its undelivered messages. Succeeds even if the subscription or the topic does
+     * not exist.
      */
     @DeleteMapping("/{subscriptionName}")
     @ResponseStatus(HttpStatus.NO_CONTENT)

@@ -41,7 +41,9 @@ public class MnsSubscriptionService {
         this.pushPolicy = pushPolicy;
     }
 
-    /** Subscribes on behalf of a caller, for whom a subscription must be no way around the rights to a queue. */
+    /**
+     * Subscribes on behalf of a caller, who must be allowed to send to the subscribed queue and the dead-letter queue.
+     */
     public Creation subscribe(MnsCaller caller, TopicKey topic, Subscription.Draft wanted) {
         Stream.of(wanted.endpoint().queue(), wanted.definition().deadLetterQueue())
                 .filter(Objects::nonNull)
@@ -50,8 +52,8 @@ public class MnsSubscriptionService {
     }
 
     /**
-     * Subscribes. A draft without a dead-letter queue matches an existing subscription that has one, because the API of
-     * 2015 cannot name it.
+     * Subscribes without checking access. A draft without a dead-letter queue matches an existing subscription that has
+     * one, because the 2015 API cannot name it.
      *
      * @throws MnsException if the endpoint or the dead-letter queue is not allowed, or the subscription exists with
      *     other attributes
@@ -102,7 +104,7 @@ public class MnsSubscriptionService {
     }
 
     /**
-     * Checks the dead-letter queue of a subscription (contract of the management API, section 6).
+     * Checks the dead-letter queue of a subscription (management contract section 6).
      *
      * @throws MnsException if the queue is the subscribed one, or does not exist
      */
@@ -122,9 +124,9 @@ public class MnsSubscriptionService {
     /**
      * Changes attributes and the dead-letter queue of a subscription in one transaction.
      *
-     * @param deadLetterQueue name of the queue, or null for none
-     * @throws MnsException if the subscription does not exist, the caller may not send to the queue, or by
-     *     {@link #checkDeadLetterQueue}
+     * @param deadLetterQueue the queue name, or null for none
+     * @throws MnsException if the subscription does not exist, the caller may not send to the queue, or
+     *     {@link #checkDeadLetterQueue} fails
      */
     public void setAttributes(
             MnsCaller caller,
@@ -138,7 +140,7 @@ public class MnsSubscriptionService {
         setAttributes(topic, name, attributes, deadLetterQueue);
     }
 
-    /** The same on behalf of an operator, who may send to every queue. */
+    /** Changes attributes and the dead-letter queue of a subscription without checking access. */
     public void setAttributes(
             TopicKey topic, String name, SubscriptionAttributes attributes, @Nullable String deadLetterQueue) {
         if (deadLetterQueue != null) {

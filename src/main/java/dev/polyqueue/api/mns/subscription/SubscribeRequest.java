@@ -70,7 +70,7 @@ public record SubscribeRequest(
         return toDraft(name, parseEndpoint(endpoint.strip()));
     }
 
-    /** The subscription of an endpoint that the caller has parsed. */
+    /** The subscription for an endpoint that is already parsed. */
     public Subscription.Draft toDraft(String name, Subscription.Endpoint parsed) {
         if (parsed.address().length() > MAX_ENDPOINT_CHARS) {
             throw MnsErrors.invalidEndpoint(parsed.address());
@@ -83,7 +83,7 @@ public record SubscribeRequest(
                 attributes().applyTo(DEFAULTS));
     }
 
-    /** @throws MnsException if the API of 2015 has no such kind of endpoint */
+    /** @throws MnsException if the 2015 API has no such kind of endpoint */
     public static Subscription.Endpoint parseEndpoint(String address) {
         Matcher queue = QUEUE.matcher(address);
         if (queue.matches()) {

@@ -9,10 +9,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The dead-letter policy of a subscription in a file of queues or in the console (management contract section 6). It is
- * that of a queue without the count.
+ * The dead-letter policy of a subscription in a queue file or the console (management contract section 6). It is like a
+ * queue's, without {@code MaxReceiveCount}.
  *
- * @param queue name of the dead-letter queue; null if the policy is off
+ * @param queue the name of the dead-letter queue; null if the policy is off
  */
 public record SubscriptionDlqPolicy(@Nullable String queue) {
 
@@ -20,7 +20,7 @@ public record SubscriptionDlqPolicy(@Nullable String queue) {
     public static final List<String> MEMBERS = List.of(DlqPolicy.ENABLED, DlqPolicy.TARGET);
 
     /**
-     * Reads the members of a policy. It is enabled unless it says otherwise.
+     * Reads the members of a policy, which is enabled by default.
      *
      * @throws MnsException if a member is unknown, invalid or missing
      */

@@ -89,8 +89,8 @@ class MnsTopicController {
     }
 
     /**
-     * Publish a message. When the response arrives, the message is in all subscribed queues, with a separate ID in each.
-     * It is posted to HTTP endpoints in the background.
+     * Publish a message. When the response arrives, the message is in all subscribed queues, with a separate ID in
+     * each. It is posted to HTTP endpoints in the background.
      */
     @PostMapping("/{topicName}/messages")
     @ResponseStatus(HttpStatus.CREATED)

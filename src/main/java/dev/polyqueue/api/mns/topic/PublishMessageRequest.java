@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * A message for a topic. {@code MessageAttributes} are ignored: they are meant for mail and SMS, which are not sent.
  *
  * @param messageBody any text that XML allows
- * @param messageTag what subscriptions filter by
- * @param messageGroupId stored and returned, but has no effect
+ * @param messageTag the tag that subscriptions filter by
+ * @param messageGroupId required for delivery to subscribed FIFO queues. Otherwise it is only stored and returned
  */
 @XmlRoot("Message")
 record PublishMessageRequest(

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The attributes of a topic that a request sets.
  *
  * @param maximumMessageSize in bytes, including the properties of a message; default 65536
- * @param loggingEnabled in any case. It is stored, but has no effect
+ * @param loggingEnabled case-insensitive. It is stored, but has no effect
  */
 @XmlRoot("Topic")
 public record TopicAttributes(

@@ -22,7 +22,7 @@ public abstract class AlibabaCall extends ApiCall {
     private static final Pattern CLOUD_HOST =
             Pattern.compile("[^:]*://([0-9]{1,20})\\.mns\\.([a-z0-9-]{1,60}?)(-internal(-vpc)?)?([.:/].*)?");
 
-    /** An access key of 12 digits selects an account, as in SQS. Only an open API may believe it. */
+    /** An access key ID of 12 digits selects an account, as in SQS, but only on a server without keys. */
     private static final Pattern ACCOUNT_KEY = Pattern.compile("[0-9]{12}");
 
     protected final MnsSettings settings;
@@ -33,13 +33,13 @@ public abstract class AlibabaCall extends ApiCall {
         this.settings = settings;
     }
 
-    /** The ID that the response has. */
+    /** The request ID for the response. */
     protected abstract String requestId();
 
     /** The ID of the access key that the request names, not verified; null if it names none. */
     protected abstract @Nullable String claimedKeyId();
 
-    /** The part of the path that belongs to the client's endpoint, without a slash at the end. */
+    /** The part of the path that belongs to the client's endpoint, without a trailing slash. */
     protected abstract String pathPrefix();
 
     /** The code by which this API reports an error. */
@@ -70,10 +70,10 @@ public abstract class AlibabaCall extends ApiCall {
     }
 
     /**
-     * Takes account and region from a host name like those of Alibaba Cloud, and otherwise from the key and the settings
-     * (contract section 1.2).
+     * Takes account and region from a host name like those of Alibaba Cloud, and otherwise from the key and the
+     * settings (contract section 1.2).
      *
-     * @param key null if the API is open
+     * @param key null on a server without keys
      */
     private Account addressedAccount(@Nullable Key<?> key) {
         String own = key == null ? null : key.account();
@@ -93,7 +93,7 @@ public abstract class AlibabaCall extends ApiCall {
         return keyId != null && ACCOUNT_KEY.matcher(keyId).matches() ? keyId : null;
     }
 
-    /** Does not create the caller, which would keep all rights if this was asked before the request is authenticated. */
+    /** Does not create the caller: one created before authentication would be cached with all rights. */
     @Override
     public final String account() {
         return (caller != null ? caller.account() : addressedAccount((Key<?>) principal())).id();

@@ -32,7 +32,10 @@ sealed interface Authorization {
     Pattern V4_FORM = Pattern.compile(
             "(\\S+)\\s+Credential=([^/,\\s]+)/([0-9]{8})/([^/,\\s]+)/mns/([^/,\\s]+)_request,\\s*Signature=([0-9a-f]+)");
 
-    /** The versions of the scheme by algorithm. The public and the private cloud use the same with different names. */
+    /**
+     * The signature version for each algorithm name. The public and the private cloud use the same scheme under
+     * different names.
+     */
     Map<String, String> VERSIONS = Map.of("MNS4-HMAC-SHA256", "aliyun_v4", "APSARA-MNS4-HMAC-SHA256", "apsara_v4");
 
     /** @throws MnsException if the header has neither form */

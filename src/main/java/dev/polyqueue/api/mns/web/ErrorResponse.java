@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An error.
  *
- * @param code what clients distinguish errors by
+ * @param code the code by which clients distinguish errors
  * @param message for humans. May change
  * @param requestId the same as in the header {@code x-mns-request-id}
  * @param hostId the scheme and host that the request was sent to

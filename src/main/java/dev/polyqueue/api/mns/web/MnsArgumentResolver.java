@@ -10,7 +10,7 @@ import org.springframework.web.bind.support.WebDataBinderFactory;
 import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.method.support.ModelAndViewContainer;
 
-/** Resolves some of the arguments of MNS controllers. */
+/** The base class of the argument resolvers for MNS controllers. */
 abstract class MnsArgumentResolver implements ApiArgumentResolver {
 
     @Override

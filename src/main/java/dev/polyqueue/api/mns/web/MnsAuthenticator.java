@@ -13,7 +13,10 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
 
-/** Authenticates and authorizes MNS requests for Spring Security. {@link MnsCaller} checks the rights to queues and topics. */
+/**
+ * Authenticates and authorizes MNS requests for Spring Security. {@link MnsCaller} checks the rights to queues and
+ * topics.
+ */
 @Component
 class MnsAuthenticator implements ApiAuthenticator<MnsCall> {
 
@@ -42,7 +45,7 @@ class MnsAuthenticator implements ApiAuthenticator<MnsCall> {
         return signatures.check(call.signedRequest());
     }
 
-    /** Whoever may use an operation on one message may also use the one on several. */
+    /** The right to a single-message operation includes its batch form. */
     @Override
     public void authorize(MnsCall call, Key<?> key) {
         String action = Objects.requireNonNull(call.action());

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 
 /**
- * A request to the API of 2015. It is checked in the order of contract section 1.12: route and version here, then the credentials by
- * {@link MnsAuthenticator}, then the arguments of the controller method from left to right.
+ * A request to the 2015 API. It is checked in the order of contract section 1.12: route and version here, then the
+ * credentials by {@link MnsAuthenticator}, then the arguments of the controller method from left to right.
  */
 final class MnsCall extends AlibabaCall {
 
@@ -36,7 +36,7 @@ final class MnsCall extends AlibabaCall {
     private static final Pattern KEY_ID = Pattern.compile("\\S+\\s+(?:Credential=)?([^:/]+)[:/]");
 
     private final String requestId = Ids.newRequestId();
-    private final long begun = System.nanoTime();
+    private final long startNanos = System.nanoTime();
     private MnsPath path = new MnsPath("", "/");
     private Query query = new Query(Map.of());
     private @Nullable XmlElement document;
@@ -100,7 +100,7 @@ final class MnsCall extends AlibabaCall {
     }
 
     /**
-     * The body. It is parsed once, so the document that has selected the operation is the one that it gets.
+     * The parsed body. It is parsed only once, so routing and binding see the same document.
      *
      * @throws MnsException if the body is not XML
      */
@@ -147,7 +147,7 @@ final class MnsCall extends AlibabaCall {
                 .header("x-mns-account-type", "")
                 .header(
                         "x-mns-netty-total-time",
-                        Long.toString(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun)))
+                        Long.toString(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos)))
                 .header("x-mns-threadpool-wait-time", "0");
         if (body instanceof SigningCertificate certificate) {
             response.contentType(SigningCertificate.CONTENT_TYPE)

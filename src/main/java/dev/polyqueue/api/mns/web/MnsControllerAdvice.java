@@ -25,13 +25,16 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.method.annotation.HandlerMethodValidationException;
 
-/** Answers every failure of a request to either API of MNS with an error document (contract section 1.10). */
+/** Turns every failure of a request to either MNS API into an error document (contract section 1.10). */
 @RestControllerAdvice(basePackageClasses = MnsCaller.class)
 class MnsControllerAdvice {
 
     private static final Logger log = LoggerFactory.getLogger(MnsControllerAdvice.class);
 
-    /** Reads numbers in parameters and headers like those in documents. Spring would accept {@code 0x10} or nothing at all. */
+    /**
+     * Parses numbers in parameters and headers as strictly as those in documents. Spring would accept {@code 0x10} or
+     * an empty value.
+     */
     @InitBinder
     void readNumbersStrictly(WebDataBinder binder) {
         binder.registerCustomEditor(Integer.class, new PropertyEditorSupport() {

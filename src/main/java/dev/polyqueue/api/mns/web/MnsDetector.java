@@ -14,16 +14,16 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
 
 /**
- * Distinguishes MNS requests from those of the other dialects on the same port. Requests of SDKs have the MNS version
- * header or an MNS signature. Others are recognized by their path, with two exceptions: requests marked as SQS, since
- * an SQS queue or path prefix may have the same name, and requests from web pages, since browsers send some of them
- * without a preflight.
+ * Distinguishes MNS requests from those of the other APIs on the same port. SDK requests have the MNS version header or
+ * an MNS signature. Others are recognized by their path, with two exceptions: requests marked as SQS, since an SQS
+ * queue or path prefix may have the same name, and requests from web pages, since browsers send some of them without a
+ * preflight.
  */
 @Component
 @Order(ApiDetector.MNS)
 class MnsDetector implements ApiDetector {
 
-    /** Complete paths, so that paths of other dialects with the same beginning do not match. */
+    /** Matches complete paths only, so that other APIs' paths with the same beginning do not match. */
     private static final Pattern RESOURCE = Pattern.compile("(" + MnsPath.RESOURCES + ")/*");
 
     /** The beginning of an XML document, with or without a byte order mark. */
@@ -47,12 +47,18 @@ class MnsDetector implements ApiDetector {
         return request.header(MnsCall.VERSION_HEADER) != null || authorization != null && isSigned(authorization);
     }
 
-    /** Receivers of pushes are no MNS clients, and use the prefix that the publisher has used. */
+    /**
+     * Recognizes the certificate's path under any prefix. Push receivers send no MNS headers, and use the publisher's
+     * prefix.
+     */
     private static boolean asksForCertificate(ApiRequest request) {
         return request.method().equals("GET") && request.path().endsWith(MnsPushRequests.CERTIFICATE_PATH);
     }
 
-    /** The content type of a form does not prove that a request is for SQS, since curl sends it by default. */
+    /**
+     * Whether a request without MNS headers is for MNS. A form content type alone does not mean SQS, since curl sends
+     * it by default.
+     */
     private static boolean isUnmarked(ApiRequest request) {
         return isResource(request)
                 && !isSqs(request)

@@ -15,17 +15,17 @@ import org.springframework.web.util.UriUtils;
  * The path of a request: any prefix, which is part of the client's endpoint, and then a resource. Empty segments are
  * dropped, since clients send {@code //} if their endpoint ends in a slash (contract section 1.2).
  *
- * @param prefix as the client wrote it, without a slash at the end; empty for none
+ * @param prefix as the client wrote it, without a trailing slash; empty for none
  * @param resource the rest, with all but unreserved characters percent-encoded; {@code /} for the account
  */
 record MnsPath(String prefix, String resource) {
 
-    /** The forms that the paths of resources have. */
+    /** A regular expression for all resource paths. */
     static final String RESOURCES = "/+queues(/+[^/]+(/+messages)?)?"
             + "|/+topics(/+[^/]+(/+messages|/+subscriptions(/+[^/]+)?)?)?"
             + "|/+commonbuy/openservice";
 
-    /** The longest end of a path that has such a form. */
+    /** Finds the longest suffix of a path that is a resource path. */
     private static final Pattern RESOURCE =
             Pattern.compile("(" + RESOURCES + "|" + Pattern.quote(MnsPushRequests.CERTIFICATE_PATH) + ")$");
 
@@ -38,7 +38,7 @@ record MnsPath(String prefix, String resource) {
      * Reads the path of a request.
      *
      * @param query null for none
-     * @throws MnsException if the URL is too long, leads upwards, or is not properly percent-encoded
+     * @throws MnsException if the URL is too long, contains {@code ..}, or is not properly percent-encoded
      */
     static MnsPath parse(String path, @Nullable String query) {
         String target = query == null ? path : path + "?" + query;

@@ -9,8 +9,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.bind.annotation.RequestBody;
 
 /**
- * Resolves a {@code @Valid @RequestBody} to a record. Unlike a message converter, it ignores the content type, as MNS does,
- * and uses the document that the handler mapping may already have parsed.
+ * Resolves a {@code @Valid @RequestBody} to a record. Unlike a message converter, it ignores the content type, as MNS
+ * does, and uses the document that the handler mapping may already have parsed.
  */
 @Component
 class MnsRequestBodyResolver extends MnsArgumentResolver {

@@ -18,8 +18,8 @@ import org.springframework.web.bind.annotation.PathVariable;
 
 /**
  * Resolves a {@code @PathVariable} to the queue, topic or subscription that it names, or only to its key. Controllers
- * declare these before the body, because an invalid name, a missing right and a missing resource are reported before
- * anything that is wrong with the body (contract section 1.12).
+ * declare these before the body, because MNS reports an invalid name, a missing right or a missing resource before an
+ * invalid body (contract section 1.12).
  */
 @Component
 class MnsResourceResolver extends MnsArgumentResolver {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Query(Map<String, String> parameters) {
 
-    /** How the controllers spell the names that are not in lower case. */
+    /** The controllers' spelling of the parameter names that have capitals. */
     private static final Map<String, String> SPELLINGS = Map.of(
             "numofmessages", "numOfMessages",
             "receipthandle", "ReceiptHandle",

@@ -17,8 +17,8 @@ import org.hibernate.validator.constraints.Range;
 import org.springframework.util.StringUtils;
 
 /**
- * Makes valid request records of XML documents. The API, the console and the queue files all use it, and so follow the
- * same rules. Of several errors it reports the first in the order of contract section 1.12.
+ * Binds XML documents to request records and validates them. The API, the console and queue files all use it, and so
+ * follow the same rules. If there are several errors, it reports the first in the order of contract section 1.12.
  */
 public final class RequestReader {
 
@@ -40,7 +40,7 @@ public final class RequestReader {
                 : new Class<?>[] {Default.class};
     }
 
-    /** @throws MnsException if the document is not that of the record, or violates one of its constraints */
+    /** @throws MnsException if the root element does not match the record, or a constraint is violated */
     public <T> T read(XmlElement document, Class<T> type) {
         String root = XmlBinder.root(type).value();
         if (!document.name().equals(root)) {
@@ -65,9 +65,9 @@ public final class RequestReader {
     }
 
     /**
-     * Reads the children of an element that stands for no document of a client, and so cannot be malformed.
+     * Binds an element that the server built from request parameters, and which therefore cannot be malformed XML.
      *
-     * @throws MnsException if they are no values of the record's components, or violate a constraint
+     * @throws MnsException if a value does not fit its record component, or violates a constraint
      */
     public <T> T bind(XmlElement parameters, Class<T> type) {
         return validate(XmlBinder.bind(parameters, type, error -> {

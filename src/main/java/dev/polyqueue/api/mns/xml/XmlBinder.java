@@ -20,10 +20,10 @@ import org.springframework.util.StringUtils;
 /**
  * Converts between XML and records (contract section 1.9).
  *
- * <p>Each component of a record is a child element whose name is that of the component, capitalized. Null stands for an
- * absent element, and a list for a repeated one. Other components are records, strings, enums, numbers or booleans.
- * Elements are written in the order of the components. When reading, their order does not matter, unknown ones are
- * ignored, and of two with the same name the first counts.
+ * <p>Each record component is a child element with the component's name, capitalized. Null stands for an absent
+ * element, and a list for a repeated one. Other components are records, strings, enums, numbers or booleans. Elements
+ * are written in component order. When reading, their order does not matter, unknown ones are ignored, and the first of
+ * two duplicates wins.
  */
 public final class XmlBinder {
 
@@ -95,8 +95,8 @@ public final class XmlBinder {
     /**
      * Creates a record from an element, without checking its constraints. Numbers are read by {@link Numbers#parse}.
      *
-     * @param errors receives an error for each text that is no value of its component, which is then null
-     * @throws MnsException if there is markup instead of a text
+     * @param errors receives an error for each invalid enum or boolean value, whose component is then null
+     * @throws MnsException if an element has markup instead of text
      */
     static <T> T bind(XmlElement element, Class<T> record, Consumer<MnsException> errors) {
         RecordType type = TYPES.get(record);
@@ -168,7 +168,7 @@ public final class XmlBinder {
         }
     }
 
-    /** The texts of the elements of a record that has only single values, by name and in their order. */
+    /** The values of a flat record as text, by element name and in component order. */
     public static Map<String, String> texts(Object record) {
         Map<String, String> texts = new LinkedHashMap<>();
         for (Property property : properties(record.getClass())) {

@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record XmlElement(String name, String text, List<XmlElement> children) {
 
-    /** @throws MnsException if the text contains a null character, which is possible only if it does not come from XML */
+    /**
+     * @throws MnsException if the text contains a null character, which is possible only if it does not come from XML
+     */
     public XmlElement {
         if (text.indexOf('\0') >= 0) {
             throw MnsErrors.invalidArgument(name + " must not contain a null character");

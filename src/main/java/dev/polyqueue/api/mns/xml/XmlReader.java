@@ -46,7 +46,7 @@ public final class XmlReader {
     public static XmlElement read(byte[] document) {
         try {
             XMLStreamReader in = FACTORY.createXMLStreamReader(new StringReader(decode(document)));
-            // XML 1.1 allows characters that answers cannot carry
+            // XML 1.1 allows characters that responses cannot carry
             if (in.getVersion() != null && !in.getVersion().equals("1.0")) {
                 throw MnsErrors.malformedXml("The body must be XML 1.0");
             }

@@ -10,7 +10,7 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 public @interface XmlRoot {
 
-    /** The namespace of responses. Alibaba's client for Java cannot read errors if it ends in a slash. */
+    /** The namespace of responses. Alibaba's Java client cannot read errors if it ends in a slash. */
     String NAMESPACE = "http://mns.aliyuncs.com/doc/v1";
 
     String value();

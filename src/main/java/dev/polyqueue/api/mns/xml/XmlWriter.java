@@ -6,9 +6,9 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the XML of answers (contract section 1.9): one default namespace without a trailing slash, no prefixes. Each
- * element has a line of its own, as in the service's answers; Alibaba's client for PHP skips elements without white space
- * between them. Carriage returns become character references, because parsers turn literal ones into line feeds.
+ * Writes XML responses (contract section 1.9): one default namespace without a trailing slash, and no prefixes. Each
+ * element is on its own line, as in the service's responses, because Alibaba's PHP client skips elements without white
+ * space between them. Carriage returns become character references, because parsers turn literal ones into line feeds.
  */
 public final class XmlWriter {
 
@@ -90,7 +90,9 @@ public final class XmlWriter {
         return text.codePoints().allMatch(XmlWriter::isLegal);
     }
 
-    /** Whether XML allows a character. Message bodies contain only such characters, but URLs quoted in errors may not. */
+    /**
+     * Whether XML allows a character. Message bodies contain only such characters, but URLs quoted in errors may not.
+     */
     private static boolean isLegal(int c) {
         return c >= ' ' && c < Character.MIN_SURROGATE
                 || c > Character.MAX_SURROGATE && c != 0xFFFE && c != 0xFFFF

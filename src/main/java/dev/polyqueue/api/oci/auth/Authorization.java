@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
 record Authorization(String keyId, List<String> headers, byte[] signature) {
 
     private static final String SCHEME = "signature ";
-    /** Each repetition of a name copies the value of its header into the signed text. */
+    /**
+     * The limit on repeated header names, because each repetition copies the header's value into the signed text again.
+     */
     private static final int MAX_REPEATED_HEADERS = 4;
 
     private static final Pattern PARAMETER = Pattern.compile("\\s*([A-Za-z]+)\\s*=\\s*\"([^\"]*)\"\\s*(,|$)");

@@ -1,6 +1,6 @@
 package dev.polyqueue.api.oci.auth;
 
-/** The reason why a request is refused. */
+/** Thrown for a missing or invalid signature. The message is the reason. */
 public final class NotAuthenticatedException extends Exception {
 
     NotAuthenticatedException(String reason) {

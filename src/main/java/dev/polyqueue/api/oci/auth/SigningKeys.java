@@ -29,8 +29,8 @@ public final class SigningKeys {
     /**
      * An entry of the list {@code polyqueue.oci.keys}.
      *
-     * @param id the {@code keyId} that a caller sends, {@code tenancy/user/fingerprint}. If any keys are set, every request
-     *     must be signed with one of them
+     * @param id the {@code keyId} that a caller sends, {@code tenancy/user/fingerprint}. If any keys are set, every
+     *     request must be signed with one of them
      * @param key the public key of that caller in PEM format, or the path of a file that contains it
      */
     public record Setting(@Nullable String id, @Nullable String key) {}
@@ -88,7 +88,7 @@ public final class SigningKeys {
     /**
      * Reads an RSA public key in PEM format (SubjectPublicKeyInfo), as written by {@code openssl rsa -pubout}.
      *
-     * @param name what the text is, for error messages
+     * @param name the source of the text, for error messages
      * @param pem {@code \n} may stand for line ends
      * @throws BadSetting if it is not an RSA public key; the message does not quote the text, which may be a secret
      */

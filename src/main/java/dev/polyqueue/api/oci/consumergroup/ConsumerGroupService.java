@@ -33,8 +33,8 @@ import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Creates, finds, changes and deletes consumer groups. Each change is one transaction, which also records a work request
- * and returns its OCID. The methods without a caller are for the console.
+ * Creates, finds, changes and deletes consumer groups. Each change is one transaction, which also records a work
+ * request and returns its OCID. The methods without a caller are for the console.
  */
 @Service
 public class ConsumerGroupService {
@@ -164,7 +164,7 @@ public class ConsumerGroupService {
     public String update(
             OciConsumerGroup consumerGroup, UpdateConsumerGroupDetails details, Precondition precondition) {
         if (consumerGroup.isPrimary()) {
-            checkFitsPrimary(details, consumerGroup);
+            checkPrimaryUpdate(details, consumerGroup);
         }
         Work work = workRequests.accept(consumerGroup.queue().account(), OperationType.UPDATE_CONSUMER_GROUP);
         resources.change(consumerGroup, work, precondition, before -> {
@@ -194,21 +194,24 @@ public class ConsumerGroupService {
         return work.id();
     }
 
-    /** An update may repeat the count that the primary consumer group was created with, or return to the queue's. */
-    private static void checkFitsPrimary(UpdateConsumerGroupDetails details, OciConsumerGroup primary) {
+    /**
+     * Checks an update of the primary consumer group. It may not set a filter, and may only repeat the current delivery
+     * count or reset it to the queue's.
+     */
+    private static void checkPrimaryUpdate(UpdateConsumerGroupDetails details, OciConsumerGroup primary) {
         if (details.filter() != null && !details.filter().isEmpty()) {
             throw OciErrors.invalid("The primary consumer group cannot have a filter");
         }
         Integer count = details.deadLetterQueueDeliveryCount();
         if (count != null
-                && count != UpdateConsumerGroupDetails.COUNT_OF_THE_QUEUE
+                && count != UpdateConsumerGroupDetails.INHERIT_QUEUE_COUNT
                 && !count.equals(primary.definition().maxReceiveCount())) {
             throw OciErrors.invalid(
                     "The dead-letter delivery count of the primary consumer group can only be set with the capability");
         }
     }
 
-    /** Display names are unique within a queue, ignoring case. The OCID is that of the one that is to have the name. */
+    /** Checks that no consumer group but the one with this OCID has the display name, ignoring case. */
     private static void checkNameIsFree(OciQueue queue, @Nullable String displayName, String id, long now) {
         for (OciConsumerGroup other : queue.consumerGroups(now)) {
             if (other.displayName().equalsIgnoreCase(displayName) && !other.id().equals(id)) {

@@ -15,7 +15,7 @@ import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of UpdateConsumerGroup. What is null stays unchanged.
+ * The body of UpdateConsumerGroup. Fields that are absent or null stay unchanged.
  *
  * @param filter as in CreateConsumerGroup. An empty one matches all messages
  * @param deadLetterQueueDeliveryCount 0 means no dead letters, -1 the queue's value
@@ -31,7 +31,7 @@ public record UpdateConsumerGroupDetails(
 
         @Tags @Nullable DefinedTags definedTags) {
 
-    static final int COUNT_OF_THE_QUEUE = -1;
+    static final int INHERIT_QUEUE_COUNT = -1;
 
     /** Returns the definition of a consumer group with these attributes changed. */
     public ConsumerGroupDefinition applyTo(ConsumerGroupDefinition before) {
@@ -54,6 +54,6 @@ public record UpdateConsumerGroupDetails(
         if (deadLetterQueueDeliveryCount == null) {
             return before;
         }
-        return deadLetterQueueDeliveryCount == COUNT_OF_THE_QUEUE ? null : deadLetterQueueDeliveryCount;
+        return deadLetterQueueDeliveryCount == INHERIT_QUEUE_COUNT ? null : deadLetterQueueDeliveryCount;
     }
 }

@@ -1,6 +1,4 @@
-/**
- * What the console and the test tools know of OCI Queue.
- */
+/** Adapts OCI Queue for the console and the test tools. */
 @NullMarked
 package dev.polyqueue.api.oci.description;
 

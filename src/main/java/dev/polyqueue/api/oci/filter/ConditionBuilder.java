@@ -58,7 +58,7 @@ final class ConditionBuilder extends FilterBaseVisitor<Condition> {
     }
 
     private static Condition comparison(String key, ComparisonContext comparison) {
-        // The tokens of the operators have the names of the relations.
+        // The operator tokens are named like the Relation constants.
         Relation relation = Relation.valueOf(FilterParser.VOCABULARY.getSymbolicName(comparison.operator.getType()));
         String literal = comparison.literal.getText();
         return comparison.literal.getType() == FilterParser.NUMBER

@@ -10,19 +10,19 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Runs a batch whose entries succeed or fail one by one (contract section 3.5). */
+/** Runs a batch whose entries succeed or fail independently (contract section 3.5). */
 final class BatchEntries {
 
     private BatchEntries() {}
 
     /**
-     * Returns a result for each entry, in their order.
+     * Returns a result for each entry, in request order.
      *
-     * @param report says which entries a test lets fail, and is told the outcome
+     * @param report injects faults into entries, and records the outcome
      * @param prepare converts an entry for the engine, or throws an {@link OciException}
      * @param settle hands all valid entries to the engine at once
      * @param succeeded converts the engine's outcome, or throws an {@link OciException}
-     * @param failed the result of an entry for which one of the two has thrown
+     * @param failed builds an entry's result if {@code prepare} or {@code succeeded} throws
      */
     static <E, V, R> CompletableFuture<List<R>> run(
             List<E> entries,
@@ -62,7 +62,7 @@ final class BatchEntries {
         });
     }
 
-    /** Counts the entries that have failed because of the server, given the statuses of all that have failed. */
+    /** Counts the server errors (5xx) among the statuses of the failed entries. */
     static long serverFailures(List<Integer> statuses) {
         return statuses.stream().filter(status -> status >= 500).count();
     }

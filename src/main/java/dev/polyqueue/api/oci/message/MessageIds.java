@@ -3,35 +3,36 @@ package dev.polyqueue.api.oci.message;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** Converts between the engine's ids of messages and those that clients see. */
+/** Converts between the engine's message IDs and those that clients see. */
 public final class MessageIds {
 
     private static final int COUNTER_BITS = 12;
-    private static final int NODE_BITS = 10;
+    private static final int SERVER_BITS = 10;
 
     private MessageIds() {}
 
     /**
-     * The id of a message as clients see it: below 2^53, so that JavaScript can represent it (contract section 3.3).
+     * The message ID that clients see: below 2^53, so that JavaScript can represent it (contract section 3.3).
      *
-     * <p>Keeps the time and the counter of an engine id, and combines the counter with the node number in reverse bit
-     * order. In a small cluster, ids therefore differ unless a node creates thousands in a millisecond. Duplicates are
-     * harmless, because no request refers to a message by its id.
+     * <p>Keeps the time and the counter of an engine ID, and XORs the counter with the bit-reversed server number. In a
+     * small cluster, IDs therefore differ unless a server creates thousands in a millisecond. Duplicates are harmless,
+     * because no request refers to a message by its ID.
      */
     public static long toApi(long id) {
         long counter = id & (1 << COUNTER_BITS) - 1;
-        int node = (int) (id >>> COUNTER_BITS) & (1 << NODE_BITS) - 1;
-        long time = id >>> COUNTER_BITS + NODE_BITS;
-        return time << COUNTER_BITS | counter ^ Integer.reverse(node) >>> Integer.SIZE - COUNTER_BITS;
+        int server = (int) (id >>> COUNTER_BITS) & (1 << SERVER_BITS) - 1;
+        long time = id >>> COUNTER_BITS + SERVER_BITS;
+        return time << COUNTER_BITS | counter ^ Integer.reverse(server) >>> Integer.SIZE - COUNTER_BITS;
     }
 
-    /** The engine ids that clients see as the given one: one for each node that may have created it. */
+    /** The engine IDs that map to a client's ID: one for each server that may have created it. */
     public static List<Long> toEngine(long id) {
         long time = id >>> COUNTER_BITS;
-        return LongStream.range(0, 1 << NODE_BITS)
-                .map(node -> time << COUNTER_BITS + NODE_BITS
-                        | node << COUNTER_BITS
-                        | (id ^ Integer.reverse((int) node) >>> Integer.SIZE - COUNTER_BITS) & (1 << COUNTER_BITS) - 1)
+        return LongStream.range(0, 1 << SERVER_BITS)
+                .map(server -> time << COUNTER_BITS + SERVER_BITS
+                        | server << COUNTER_BITS
+                        | (id ^ Integer.reverse((int) server) >>> Integer.SIZE - COUNTER_BITS)
+                                & (1 << COUNTER_BITS) - 1)
                 .boxed()
                 .toList();
     }

@@ -27,15 +27,16 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
 /**
- * Puts, delivers, updates and deletes messages. The methods are no transactions: the engine commits the requests that wait
- * together as one batch, and completes their futures afterwards. A null {@code consumerGroupId} is the primary one.
+ * Puts, delivers, updates and deletes messages. The methods are not transactional: the engine commits concurrent
+ * requests as one batch, and then completes their futures. A null {@code consumerGroupId} means the primary consumer
+ * group.
  */
 @Service
 class OciMessageService {
 
     static final int MAX_VISIBILITY_SECONDS = 43_200;
 
-    /** About the size in JSON of what a delivered message has besides its content and attributes. */
+    /** The approximate JSON size of a delivered message without its content and attributes. */
     private static final int ENVELOPE_BYTES = 400;
 
     private final OciQueueDirectory directory;

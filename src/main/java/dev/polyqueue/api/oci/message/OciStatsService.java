@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
 /**
- * Tells what a consumer group holds. Messages that have reached their delivery limit are moved to the dead letters first,
- * as the next receive would.
+ * Reports a consumer group's message statistics and channels. Messages that have reached their delivery limit are moved
+ * to the dead letters first, as the next receive would.
  */
 @Service
 class OciStatsService {

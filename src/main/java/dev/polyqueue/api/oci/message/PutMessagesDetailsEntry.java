@@ -23,7 +23,8 @@ public record PutMessagesDetailsEntry(
         @NotNull String content, @Valid @Nullable MessageMetadata metadata) {
 
     /**
-     * Creates the message for the engine. Its size is no constraint, because the limit depends on the queue.
+     * Creates the message for the engine. The size is checked here and not by a constraint, because the limit depends
+     * on the queue.
      *
      * @throws OciException if content and attributes are larger than the queue allows
      */

@@ -9,17 +9,17 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The parameters of GetMessages. Durations that are null are those of the queue. */
+/** The parameters of GetMessages. A null duration means the queue's default. */
 record ReceiveOptions(
         @Nullable Integer visibilityInSeconds,
         @Nullable Integer timeoutInSeconds,
         int limit,
         @Nullable String channelFilter) {
 
-    /** The limit of a response (contract section 6.1). Messages that would exceed it stay visible. */
+    /** The maximum response size (contract section 6.1). Messages that would exceed it stay visible. */
     private static final int MAX_RESPONSE_BYTES = 2 * 1024 * 1024;
 
-    /** Room for what 20 messages have besides content and attributes, such as receipts and channels. */
+    /** The space reserved for the other fields of 20 messages, such as receipts and channels. */
     private static final int MAX_ENVELOPES_BYTES = 20 * 1024;
 
     Receive toReceive(OciConsumerGroup source, OciCaller caller) {
@@ -36,7 +36,7 @@ record ReceiveOptions(
                 null);
     }
 
-    private static long millis(@Nullable Integer seconds, Duration ofQueue) {
-        return seconds == null ? ofQueue.toMillis() : TimeUnit.SECONDS.toMillis(seconds);
+    private static long millis(@Nullable Integer seconds, Duration queueDefault) {
+        return seconds == null ? queueDefault.toMillis() : TimeUnit.SECONDS.toMillis(seconds);
     }
 }

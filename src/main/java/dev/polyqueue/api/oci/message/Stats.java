@@ -1,6 +1,6 @@
 package dev.polyqueue.api.oci.message;
 
-/** The number and the size of some messages. */
+/** Message counts and their total size. */
 record Stats(long visibleMessages, long inFlightMessages, long sizeInBytes) {
 
     static final Stats NONE = new Stats(0, 0, 0);

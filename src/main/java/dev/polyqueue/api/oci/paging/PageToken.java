@@ -7,11 +7,11 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The end of a page, where the next one continues. Clients see it as opaque text.
+ * The position after which the next page begins. Clients see it as opaque text.
  *
- * @param list the list and its order; the token is not valid for any other
- * @param id id of the last entry
- * @param key sort key of the last entry
+ * @param list identifies the list and its order; the token is not valid for any other
+ * @param id the ID of the last entry
+ * @param key the sort key of the last entry
  */
 public record PageToken(String list, String id, String key) {
 

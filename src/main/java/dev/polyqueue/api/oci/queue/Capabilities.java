@@ -12,11 +12,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the capabilities in a request mean for a queue (contract section 2.3). The fields for a new primary consumer group
- * are null where the request has none.
+ * The capabilities of a queue, as a request specifies them (contract section 2.3). The fields for a new primary
+ * consumer group are null if the request omits them.
  *
- * @param types in the order of the request, which Terraform compares
- * @param primaryDeliveryCount its dead-letter delivery count
+ * @param types in request order, because Terraform compares the order
+ * @param primaryDeliveryCount the primary consumer group's dead-letter delivery count
  */
 public record Capabilities(
         List<QueueCapability> types,
@@ -26,7 +26,7 @@ public record Capabilities(
 
     private static final String DEFAULT_PRIMARY_NAME = "Primary Consumer Group";
 
-    // The attributes in which the primary consumer group keeps what it was created with
+    // The attributes in which the primary consumer group keeps its initial settings
     private static final String INITIALLY_ENABLED = "initiallyEnabled";
     private static final String INITIAL_NAME = "initialDisplayName";
     private static final String INITIAL_DELIVERY_COUNT = "initialDeliveryCount";
@@ -50,7 +50,7 @@ public record Capabilities(
                 .orElseGet(() -> new Capabilities(types, null, null, null));
     }
 
-    /** The capabilities of a queue as they were added, whatever has become of its primary consumer group since. */
+    /** The capabilities of a queue as they were added, ignoring later changes to its primary consumer group. */
     static Capabilities ofQueue(OciQueue queue) {
         Map<String, String> primary = queue.engineQueue().primary().definition().attributes();
         String enabled = primary.get(INITIALLY_ENABLED);
@@ -76,7 +76,7 @@ public record Capabilities(
         return types.stream().map(QueueCapability::name).collect(Collectors.joining(","));
     }
 
-    /** As GetQueue returns them. */
+    /** The capabilities as GetQueue returns them. */
     List<Queue.Capability> toResponse() {
         return types.stream()
                 .map(type -> type == QueueCapability.CONSUMER_GROUPS

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
 /**
- * Purges the messages or dead letters of a queue. The method is no transaction, because it waits for steps that the engine
- * takes on other threads; holding the lock of the queue meanwhile would block PutMessages (contract section 2.2).
+ * Purges the messages or dead letters of a queue. The method is not transactional, because it waits for engine steps on
+ * other threads, and holding the queue lock meanwhile would block PutMessages (contract section 2.2).
  */
 @Service
 class OciPurgeService {

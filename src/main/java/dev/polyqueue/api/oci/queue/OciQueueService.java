@@ -35,7 +35,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /**
  * Creates, finds, changes and deletes queues. Each change is one transaction, which also records a work request. The
- * methods for clients return its OCID; those without a caller are for the console.
+ * methods with a caller return the work request's OCID; those without one are for the console.
  */
 @Service
 public class OciQueueService {
@@ -143,7 +143,10 @@ public class OciQueueService {
         return work.id();
     }
 
-    /** If the deletion takes time, {@link OciQueueDirectory} removes the queue at the first lookup after that time. */
+    /**
+     * Starts a deletion. If work requests are delayed, {@link OciQueueDirectory} removes the queue at the first lookup
+     * after the delay.
+     */
     @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
     String delete(String queueId, Precondition precondition, OciCaller caller) {
         Work work = workRequests.accept(caller.account(), OperationType.DELETE_QUEUE);
@@ -154,12 +157,12 @@ public class OciQueueService {
         return work.id();
     }
 
-    /** Deletes a queue at once, whatever is being done with it. */
+    /** Deletes a queue at once, even if another operation on it is in progress. */
     @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
     public void delete(OciQueue queue) {
         Work work =
                 workRequests.accept(queue.account(), OperationType.DELETE_QUEUE).immediately();
-        if (queue.lifecycle().isDeleted(work.acceptedAt())) { // but no lookup has removed it yet
+        if (queue.lifecycle().isDeleted(work.acceptedAt())) { // already deleted, but not yet removed
             resources.remove(queue);
         } else {
             resources.remove(resources.markBusy(queue, work, Precondition.NONE));

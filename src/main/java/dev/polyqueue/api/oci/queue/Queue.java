@@ -38,7 +38,7 @@ public record Queue(
         int channelConsumptionLimit,
         List<Capability> capabilities) {
 
-    /** A capability. It has the fields for the primary consumer group that it was added with. */
+    /** A capability. Its fields for the primary consumer group show the values with which the capability was added. */
     public record Capability(
             QueueCapability type,
             @Nullable Boolean isPrimaryConsumerGroupEnabled,

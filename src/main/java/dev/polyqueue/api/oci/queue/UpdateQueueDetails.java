@@ -26,7 +26,7 @@ import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of UpdateQueue. What is null stays unchanged.
+ * The body of UpdateQueue. Fields that are absent or null stay unchanged.
  *
  * @param visibilityInSeconds how long a delivered message stays hidden
  * @param timeoutInSeconds how long GetMessages waits
@@ -52,7 +52,7 @@ public record UpdateQueueDetails(
     /**
      * Applies these attributes to a queue and its primary consumer group.
      *
-     * @throws OciException if the capability for consumer groups is removed while others than the primary one exist
+     * @throws OciException if the consumer group capability is removed while non-primary groups exist
      */
     public Revision revise(OciQueue before, Work work) {
         Revision revision = Revision.of(before.engineQueue()).withDefinition(applyTo(before.definition()));

@@ -44,7 +44,7 @@ public record DefinedTags(@JsonValue Map<String, Map<String, Object>> namespaces
         return scalars;
     }
 
-    /** Reads what {@link #addTo} has stored; null stands for no tags. */
+    /** Parses the text that {@link #addTo} stored; null means no tags. */
     static DefinedTags parse(@Nullable String stored) {
         return stored == null ? NONE : new DefinedTags(JsonMapper.shared().readValue(stored, STORED));
     }

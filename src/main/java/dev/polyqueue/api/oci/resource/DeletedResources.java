@@ -50,7 +50,10 @@ class DeletedResources implements DeletionRecords {
         workRequests.forgetDeletions(account);
     }
 
-    /** The queue at the end of the work, whatever a test then does to the clock. */
+    /**
+     * The queue with all its operations marked as finished, so that it stays deleted even if a test sets the clock
+     * back.
+     */
     private static Queue finished(Queue queue) {
         List<ConsumerGroup> consumerGroups = queue.consumerGroups().stream()
                 .map(each -> new ConsumerGroup(
@@ -77,7 +80,7 @@ class DeletedResources implements DeletionRecords {
                 queue.version());
     }
 
-    /** The given queues, followed by the deleted ones of the account that have other OCIDs. */
+    /** The given queues, followed by the account's deleted queues that are not among them. */
     Stream<OciQueue> addToQueues(String account, List<OciQueue> existing) {
         return distinct(existing, deletions(account).flatMap(deletion -> {
             OciQueue queue = lastState(deletion);
@@ -85,7 +88,7 @@ class DeletedResources implements DeletionRecords {
         }));
     }
 
-    /** Like {@link #addToQueues}. Consumer groups are deleted by themselves or with their queue. */
+    /** Like {@link #addToQueues}, for consumer groups. Includes those that were deleted with their queue. */
     Stream<OciConsumerGroup> addToConsumerGroups(String account, List<OciConsumerGroup> existing) {
         return distinct(existing, deletions(account).flatMap(deletion -> {
             OciQueue queue = lastState(deletion);
@@ -103,7 +106,10 @@ class DeletedResources implements DeletionRecords {
         return new OciQueue(MAPPER.readValue(deletion.lastState(), Queue.class));
     }
 
-    /** A resource still exists while it is being deleted, and a file of queues creates it again with the same OCID. */
+    /**
+     * Drops deleted resources that also exist: one exists while it is being deleted, and a queue file can create it
+     * again with the same OCID.
+     */
     private static <T extends OciResource> Stream<T> distinct(List<T> existing, Stream<T> deleted) {
         Set<String> seen = existing.stream().map(OciResource::id).collect(Collectors.toCollection(HashSet::new));
         return Stream.concat(existing.stream(), deleted.filter(resource -> seen.add(resource.id())));

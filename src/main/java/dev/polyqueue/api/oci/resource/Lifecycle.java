@@ -17,7 +17,7 @@ public record Lifecycle(LifecycleState state, @Nullable String details, long unt
     /** No operation is in progress. */
     static final Lifecycle IDLE = new Lifecycle(LifecycleState.ACTIVE, null, 0);
 
-    /** The lifecycle of a resource from the moment at which work on it is accepted. */
+    /** The lifecycle of a resource once work on it is accepted. */
     static Lifecycle during(Work work) {
         LifecycleState state = switch (work.operation()) {
             case CREATE_QUEUE, CREATE_CONSUMER_GROUP -> LifecycleState.CREATING;
@@ -39,7 +39,7 @@ public record Lifecycle(LifecycleState state, @Nullable String details, long unt
                 LifecycleState.valueOf(parts[0]), parts.length == 3 ? parts[2] : null, Long.parseLong(parts[1]));
     }
 
-    /** The same operation after its end. */
+    /** The same operation, marked as finished. */
     Lifecycle finished() {
         return new Lifecycle(state, details, 0);
     }

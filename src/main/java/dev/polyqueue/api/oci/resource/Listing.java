@@ -18,7 +18,7 @@ public record Listing(
     /**
      * Reads the parameters of a request. By default, the newest entries come first, and names are in ascending order.
      *
-     * @throws OciException if the page is not one of a list in this order
+     * @throws OciException if the page token belongs to another sort order
      */
     public static Listing of(@Nullable SortBy sortBy, @Nullable SortOrder sortOrder, int limit, @Nullable String page) {
         SortBy by = Objects.requireNonNullElse(sortBy, SortBy.TIME_CREATED);

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/** Ends the lifecycle states of work requests that take time, such as {@code CREATING}. */
+/** Finishes an account's delayed work requests at once, which ends lifecycle states such as {@code CREATING}. */
 @Component
 class OciPendingWork implements PendingWork {
 

@@ -58,13 +58,13 @@ public record OciQueue(Queue engineQueue) implements OciResource {
         return lifecycle().state(now, LifecycleState.ACTIVE);
     }
 
-    /** What is being done with the queue, for people; null if there is nothing to say. */
+    /** A human-readable description of the operation in progress; null if there is none. */
     public @Nullable String lifecycleDetails(long now) {
         Lifecycle lifecycle = lifecycle();
         return lifecycle.isInProgress(now) ? lifecycle.details() : null;
     }
 
-    /** The capabilities, in the order of the last request that had them. */
+    /** The capabilities, in the order of the last request that set them. */
     public List<QueueCapability> capabilities() {
         String names = attributes().getOrDefault(ResourceAttributes.CAPABILITIES, "");
         return names.isEmpty()

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Finds queues and consumer groups. The methods that take a caller also check that it may use the queue, and throw an
- * {@link OciException} if it may not, or there is no such resource.
+ * Finds queues and consumer groups. The methods that take a caller throw an {@link OciException} if the resource does
+ * not exist, or the caller may not use the queue.
  *
  * <p>Lookups for management operations remove resources whose deletion is complete. Message operations use the methods
  * that begin with {@code open}, which never write to the database.
@@ -66,7 +66,7 @@ public class OciQueueDirectory {
     public OciConsumerGroup openConsumerGroup(String queueId, @Nullable String consumerGroupId, OciCaller caller) {
         OciQueue queue = openQueue(queueId, caller);
         return queue.findConsumerGroup(consumerGroupId, now(queue))
-                .or(() -> queues.findAgain(queue.engineQueue()) // another node may have just created it
+                .or(() -> queues.findAgain(queue.engineQueue()) // another server may have just created it
                         .flatMap(found -> new OciQueue(found).findConsumerGroup(consumerGroupId, now(queue))))
                 .orElseThrow(() -> OciErrors.notFound("consumer group " + consumerGroupId));
     }
@@ -152,12 +152,12 @@ public class OciQueueDirectory {
                         .findFirst());
     }
 
-    /** Like {@link #queues}, with the deleted ones. */
+    /** Like {@link #queues}, including deleted ones. */
     public Stream<OciQueue> queuesAndDeleted(String account) {
         return deleted.addToQueues(account, queues(account)).filter(this::isInRegion);
     }
 
-    /** The consumer groups of all queues of an account in the server's region, with the deleted ones. */
+    /** The consumer groups of all queues of an account in the server's region, including deleted ones. */
     public Stream<OciConsumerGroup> consumerGroupsAndDeleted(String account) {
         List<OciConsumerGroup> existing = queues(account).stream()
                 .flatMap(queue -> consumerGroups(queue).stream())
@@ -165,7 +165,7 @@ public class OciQueueDirectory {
         return deleted.addToConsumerGroups(account, existing).filter(each -> isInRegion(each.queue()));
     }
 
-    /** The consumer groups of a queue, with the deleted ones; empty if {@link #findQueueOrDeleted} is. */
+    /** The consumer groups of a queue, including deleted ones; empty if {@link #findQueueOrDeleted} finds no queue. */
     public Optional<Stream<OciConsumerGroup>> consumerGroupsAndDeleted(String account, String queueId) {
         return findQueue(account, queueId)
                 .map(this::consumerGroups)

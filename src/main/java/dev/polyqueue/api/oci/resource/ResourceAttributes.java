@@ -42,7 +42,7 @@ public final class ResourceAttributes {
         return marked;
     }
 
-    /** The attributes of a resource after the end of the work that is in progress. */
+    /** The attributes of a resource with its current operation marked as finished. */
     static Map<String, String> finished(Map<String, String> attributes) {
         Map<String, String> marked = new HashMap<>(attributes);
         marked.computeIfPresent(

@@ -1,6 +1,4 @@
-/**
- * What queues and consumer groups share: lookups with the rights of the caller, lifecycle, etags, tags and lists.
- */
+/** The code shared by queues and consumer groups: lookups with access checks, lifecycle, etags, tags and lists. */
 @NullMarked
 package dev.polyqueue.api.oci.resource;
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Reads what the console and queue files say about queues by the same rules as the bodies of requests. */
+/** Binds and validates the fields from the console and from queue files by the same rules as request bodies. */
 public final class DetailsReader {
 
     private final Validator validator;
@@ -31,7 +31,7 @@ public final class DetailsReader {
         return details;
     }
 
-    /** Like {@link #read}, but accepts that required fields are absent, so that each field can be checked alone. */
+    /** Like {@link #read}, but allows required fields to be absent, so that each field can be checked alone. */
     public <T> T readPart(Map<String, ?> fields, Class<T> type) {
         T details = OciJson.convert(fields, type);
         Violations.throwIfAny(validator.validate(details).stream()

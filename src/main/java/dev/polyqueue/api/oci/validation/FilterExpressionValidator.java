@@ -7,7 +7,10 @@ import jakarta.validation.ConstraintValidatorContext;
 import org.hibernate.validator.constraintvalidation.HibernateConstraintValidatorContext;
 import org.jspecify.annotations.Nullable;
 
-/** Reports the position of a mistake as the dynamic payload, because a message would be read as a template. */
+/**
+ * Validates a filter. The error text is passed as the dynamic payload, because a message would be interpolated as a
+ * template.
+ */
 public final class FilterExpressionValidator implements ConstraintValidator<FilterExpression, String> {
 
     private final FilterLanguage language = new FilterLanguage();

@@ -17,7 +17,7 @@ import org.hibernate.validator.engine.HibernateConstraintViolation;
 /** Turns violations of constraints into the errors of OCI Queue. */
 public final class Violations {
 
-    /** A missing value comes first. Otherwise the order only has to be the same for the same request. */
+    /** The order of violations: missing values first, and then an arbitrary but stable order. */
     private static final Comparator<ConstraintViolation<?>> ORDER = Comparator.comparing(
                     (ConstraintViolation<?> violation) -> !(constraint(violation) instanceof NotNull))
             .thenComparing(violation -> violation.getPropertyPath().toString())

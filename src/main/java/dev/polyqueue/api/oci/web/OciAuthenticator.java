@@ -22,8 +22,8 @@ import org.springframework.stereotype.Component;
 @Component
 class OciAuthenticator implements ApiAuthenticator<OciCall> {
 
-    /** Whoever may use an operation on one message may also use the one on several. */
-    private static final Map<String, String> SINGLE =
+    /** The single-message operation for each batch operation. The right to the former includes the latter. */
+    private static final Map<String, String> SINGLE_ACTION_OF_BATCH =
             Map.of("DeleteMessages", "DeleteMessage", "UpdateMessages", "UpdateMessage");
 
     private final Keys<PublicKey> keys;
@@ -61,7 +61,8 @@ class OciAuthenticator implements ApiAuthenticator<OciCall> {
     public void authorize(OciCall call, Key<?> key) {
         String action = Objects.requireNonNull(call.action());
         key.use(action.equals("PutMessages"), OciErrors::tooManyRequests);
-        if (!key.rights().allowsAction(action) && !key.rights().allowsAction(SINGLE.getOrDefault(action, action))) {
+        if (!key.rights().allowsAction(action)
+                && !key.rights().allowsAction(SINGLE_ACTION_OF_BATCH.getOrDefault(action, action))) {
             throw OciErrors.notAllowed("use " + action);
         }
     }

@@ -30,8 +30,8 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 
 /**
- * A request to OCI Queue. Its checks follow the order of contract section 5.2, after that of its size: authentication, route, body, and then the
- * rest. Controllers see only its {@link OciCaller} side.
+ * A request to OCI Queue. After the size, it is checked in the order of contract section 5.2: authentication, route,
+ * body, and then the rest. Controllers see it only as an {@link OciCaller}.
  */
 final class OciCall extends ApiCall implements OciCaller {
 
@@ -45,8 +45,8 @@ final class OciCall extends ApiCall implements OciCaller {
     private final OciQueueDirectory directory;
     private Map<String, String> parameters = Map.of();
 
-    /** Why no operation is run. It is kept until the caller is authenticated. */
-    private @Nullable OciException refusal;
+    /** A routing error, which is reported only after the caller is authenticated. */
+    private @Nullable OciException routingError;
 
     OciCall(ApiRequest request, OciPath path, OciSettings settings, OciQueueDirectory directory) {
         super(Dialect.OCI, request);
@@ -72,8 +72,8 @@ final class OciCall extends ApiCall implements OciCaller {
             parameters.values().removeIf(String::isEmpty); // an empty parameter counts as absent
             return normalized;
         } catch (OciException malformed) {
-            refusal = malformed;
-            return OciHttp.VERSION; // the path of no operation
+            routingError = malformed;
+            return OciHttp.VERSION; // matches no operation
         }
     }
 
@@ -90,14 +90,14 @@ final class OciCall extends ApiCall implements OciCaller {
         }
     }
 
-    /** Notes that the path has operations, but none for the method of the request. */
+    /** Records that the path exists, but not for the request's HTTP method. */
     void refuseMethod() {
-        refusal = OciErrors.methodNotAllowed(request().method());
+        routingError = OciErrors.methodNotAllowed(request().method());
     }
 
     @Override
     protected RuntimeException noSuchOperation() {
-        return refusal == null ? OciErrors.noSuchPath() : refusal;
+        return routingError == null ? OciErrors.noSuchPath() : routingError;
     }
 
     @Override
@@ -116,13 +116,13 @@ final class OciCall extends ApiCall implements OciCaller {
                 : id;
     }
 
-    /** Keys have no accounts, so the tenancy selects one only if the API is open. */
+    /** Keys have no accounts, so the tenancy selects one only on a server without keys. */
     @Override
     public String account() {
         return principal() == null ? Tenancies.accountOf(tenancy()) : Tenancies.DEFAULT_ACCOUNT;
     }
 
-    /** The display name. The OCID of a primary consumer group is that of its queue. */
+    /** Finds the queue's display name, also for a primary consumer group, whose OCID is that of its queue. */
     @Override
     protected @Nullable String findQueueName() {
         if ("CreateQueue".equals(action())) {
@@ -135,7 +135,7 @@ final class OciCall extends ApiCall implements OciCaller {
                 .orElse(null);
     }
 
-    /** The OCID if the request has ended before anything looked for its queue. */
+    /** The queue's display name, or its OCID if the request ended before the queue was looked up. */
     @Override
     public @Nullable String knownQueueName() {
         String name = recordedQueueName();
@@ -146,7 +146,7 @@ final class OciCall extends ApiCall implements OciCaller {
         return id != null && id.endsWith(Ocid.DEAD_LETTERS) ? name + Ocid.DEAD_LETTERS : name;
     }
 
-    /** Every operation on a queue makes this check. */
+    /** Also records the queue's name, since every operation on a queue calls this. */
     @Override
     public void checkMayUseQueue(String displayName) {
         recordQueue(displayName, null);

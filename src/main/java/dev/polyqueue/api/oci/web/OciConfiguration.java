@@ -17,12 +17,12 @@ import org.springframework.core.annotation.Order;
 import org.springframework.format.FormatterRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** The beans of OCI Queue that are not components of their own. */
+/** The beans of OCI Queue that component scanning does not find. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(OciSettings.class)
 class OciConfiguration implements WebMvcConfigurer {
 
-    /** Claims the requests that have the version of the API in their path. */
+    /** Recognizes requests by the API version in their path. */
     @Bean
     @Order(ApiDetector.OCI)
     ApiDetector ociDetector(OciSettings settings, OciQueueDirectory directory) {
@@ -49,7 +49,7 @@ class OciConfiguration implements WebMvcConfigurer {
         addConverter(registry, SortOrder.class);
     }
 
-    /** Query parameters name the constants of an enum in any case, with or without underscores. */
+    /** Registers a converter that matches enum constants ignoring case and underscores. */
     private static <E extends Enum<E>> void addConverter(FormatterRegistry registry, Class<E> type) {
         registry.addConverter(
                 String.class,

@@ -20,7 +20,7 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.method.annotation.HandlerMethodValidationException;
 import org.springframework.web.method.annotation.MethodArgumentTypeMismatchException;
 
-/** Turns every failure of a request into an error of OCI Queue (contract section 5.2). */
+/** Turns every failure of a request into an OCI Queue error (contract section 5.2). */
 @RestControllerAdvice(basePackageClasses = OciErrors.class)
 class OciExceptionHandler {
 
@@ -76,7 +76,7 @@ class OciExceptionHandler {
         return refused(OciErrors.internal());
     }
 
-    /** Spring would also read {@code 0x10} and {@code 1 0} as numbers. */
+    /** Accepts only decimal numbers. Spring would also accept {@code 0x10} and {@code 1 0}. */
     @InitBinder({"limit", "timeoutInSeconds", "visibilityInSeconds"})
     void readOnlyDecimalNumbers(WebDataBinder binder) {
         PropertyEditorSupport decimal = new PropertyEditorSupport() {

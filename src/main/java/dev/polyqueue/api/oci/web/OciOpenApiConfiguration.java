@@ -38,7 +38,7 @@ class OciOpenApiConfiguration {
                 .build();
     }
 
-    /** A {@code @Nullable} parameter can be absent, but a URL or a header has no null. */
+    /** Removes the type null: a {@code @Nullable} parameter can be absent, but a URL or a header cannot hold null. */
     private static void removeNull(Schema<?> schema) {
         if (schema.getTypes() != null) {
             schema.setTypes(schema.getTypes().stream()

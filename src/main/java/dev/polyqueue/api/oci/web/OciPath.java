@@ -22,7 +22,7 @@ import org.springframework.web.util.UriUtils;
  */
 record OciPath(String prefix, String operation) {
 
-    /** Returns null if the path is not one of OCI Queue. */
+    /** Splits a path; null if it is not an OCI Queue path. */
     static @Nullable OciPath of(String uri) {
         int at = uri.equals(OciHttp.VERSION) ? 0 : uri.indexOf(OciHttp.VERSION + "/");
         return at < 0
@@ -31,7 +31,8 @@ record OciPath(String prefix, String operation) {
     }
 
     /**
-     * The path of the operation in one spelling. Semicolons are encoded, because Spring would drop what follows them.
+     * The operation's path in canonical encoding. Semicolons are encoded, because Spring would drop everything after
+     * them.
      *
      * @throws OciException if it is not properly encoded UTF-8
      */

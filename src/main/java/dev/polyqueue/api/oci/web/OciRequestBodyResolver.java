@@ -17,8 +17,8 @@ import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.method.support.ModelAndViewContainer;
 
 /**
- * Reads and validates the {@code @RequestBody} of OCI's controllers. Unlike Spring's resolver it does not negotiate: a
- * body is JSON whatever its content type, and is already in memory.
+ * Reads and validates the {@code @RequestBody} of OCI's controllers. Unlike Spring's resolver, it does no content
+ * negotiation: a body is JSON whatever its content type, and is already in memory.
  */
 @Component
 class OciRequestBodyResolver implements ApiArgumentResolver {

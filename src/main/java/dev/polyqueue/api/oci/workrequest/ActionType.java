@@ -1,6 +1,6 @@
 package dev.polyqueue.api.oci.workrequest;
 
-/** What a work request has done to its resource. */
+/** The effect of a work request on its resource. */
 enum ActionType {
     CREATED,
     UPDATED,

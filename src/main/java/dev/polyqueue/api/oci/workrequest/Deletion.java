@@ -1,9 +1,9 @@
 package dev.polyqueue.api.oci.workrequest;
 
 /**
- * What the work request of a deletion remembers.
+ * A deleted resource, as recorded in the work request of its deletion.
  *
- * @param resourceId OCID of the queue or consumer group
+ * @param resourceId the OCID of the queue or consumer group
  * @param lastState as given to {@link OciWorkRequestService#recordDeletion}
  */
 public record Deletion(String resourceId, String lastState) {}

@@ -56,13 +56,13 @@ public class OciWorkRequestService {
                 id, account, operation, now, now + settings.workRequestDelay().toMillis());
     }
 
-    /** Records the work request of a change to the resource with an OCID. */
+    /** Records the work request of a change to a resource. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void record(Work work, String compartment, String resourceId) {
         add(work, compartment, Map.of(RESOURCE, resourceId), null);
     }
 
-    /** Records the work request of a deletion, with a text from which the resource can be described afterwards. */
+    /** Records the work request of a deletion, with the resource's serialized last state. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void recordDeletion(Work work, String compartment, String resourceId, String lastState) {
         add(work, compartment, Map.of(RESOURCE, resourceId, LAST_STATE, lastState), null);
@@ -74,7 +74,7 @@ public class OciWorkRequestService {
         store.remove(Dialect.OCI, account, DELETIONS);
     }
 
-    /** The latest deletions, finished or not, that were accepted within a time before now; newest first. */
+    /** The deletions accepted within the given period, finished or not, newest first. */
     public List<Deletion> deletions(String account, Duration within, int limit) {
         return store.latest(Dialect.OCI, account, DELETIONS, clocks.now(account) - within.toMillis(), limit).stream()
                 .flatMap(request -> Stream.ofNullable(request.attributes().get(LAST_STATE))
@@ -83,12 +83,12 @@ public class OciWorkRequestService {
     }
 
     /**
-     * Creates a resource, only one for each retry token. The work request is recorded first, so that concurrent requests
-     * with the same token wait for each other.
+     * Creates a resource at most once for each retry token. The work request is recorded first, so that concurrent
+     * requests with the same token wait for each other.
      *
      * @param token null if the caller will not retry
-     * @param resource not called if the request is a retry
-     * @param create creates the resource with an OCID unless it exists; throws an {@link OciException} if it is refused
+     * @param resource supplies the new OCID and compartment; not called for a retry
+     * @param create creates the resource with the given OCID unless it exists, or throws an {@link OciException}
      * @return the OCID of the work request; for a retry, that of the first request
      */
     @Transactional(propagation = Propagation.MANDATORY)
@@ -119,13 +119,14 @@ public class OciWorkRequestService {
         try {
             create.accept(resourceId(first), work(first));
         } catch (OciException refused) {
-            // The first request was valid, so a resource it names has been deleted since, and the created one with it.
+            // The first request was valid, so a 400 now means that the parent resource has been deleted, and the
+            // created one with it.
             throw refused.status() == HttpStatus.BAD_REQUEST.value() ? OciErrors.invalidatedRetryToken() : refused;
         }
         return first.id();
     }
 
-    /** Invalidates the retry token of a work request, because what it has created is removed. */
+    /** Invalidates the retry token of a work request, because the resource that it created is being removed. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void invalidateRetryToken(String workRequestId) {
         store.spendToken(Dialect.OCI, workRequestId);

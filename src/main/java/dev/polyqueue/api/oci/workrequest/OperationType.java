@@ -1,6 +1,6 @@
 package dev.polyqueue.api.oci.workrequest;
 
-/** What a work request does. The names of the constants are part of the API. */
+/** The operation of a work request. The names of the constants are part of the API. */
 public enum OperationType {
     CREATE_QUEUE(true, ActionType.CREATED, "created Queue"),
     UPDATE_QUEUE(true, ActionType.UPDATED, "updated Queue"),
@@ -26,7 +26,7 @@ public enum OperationType {
         return logText;
     }
 
-    /** Describes what the operation does, or has done, to the resource with an OCID. */
+    /** The work request's entry for its resource, with the action done or in progress. */
     WorkRequestResource resource(String ocid, boolean finished) {
         return new WorkRequestResource(
                 ofQueue ? "queue" : "consumergroup",

@@ -9,11 +9,11 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies repetitions of a request to create a resource (contract section 5.3).
+ * Identifies retries of a request to create a resource (contract section 5.3).
  *
  * @param tenancy tokens are unique within a tenancy and an operation
  * @param value the header {@code opc-retry-token}
- * @param fingerprint of the body, which repetitions must not change
+ * @param fingerprint the digest of the body, which a retry must not change
  */
 public record RetryToken(String tenancy, String value, String fingerprint) {
 

@@ -3,8 +3,8 @@ package dev.polyqueue.api.oci.workrequest;
 /**
  * An operation that has been accepted.
  *
- * @param id OCID of the work request
- * @param account whose queue it is about, and whose clock it follows
+ * @param id the OCID of the work request
+ * @param account the account that owns the queue, and whose clock applies
  * @param acceptedAt epoch milliseconds
  * @param finishedAt epoch milliseconds; may be in the future
  */

@@ -2,5 +2,5 @@ package dev.polyqueue.api.oci.workrequest;
 
 import java.time.Instant;
 
-/** Why a work request has failed. Only its shape matters, because none fails. */
+/** An error of a work request. None is ever returned, because work requests never fail. */
 record WorkRequestError(String code, String message, Instant timestamp) {}

@@ -6,7 +6,7 @@ import org.springframework.http.ResponseEntity;
 /**
  * A work request at the moment of a query.
  *
- * @param millisLeft until it is finished; 0 if it is
+ * @param millisLeft the time until it finishes; 0 if it has
  */
 record WorkRequestProgress(WorkRequest workRequest, long millisLeft) {
 

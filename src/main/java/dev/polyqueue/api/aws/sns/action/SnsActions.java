@@ -2,10 +2,10 @@ package dev.polyqueue.api.aws.sns.action;
 
 import java.util.Set;
 
-/** The names of the actions of SNS (contract section 1.3). */
+/** The SNS action names (contract section 1.3). */
 public final class SnsActions {
 
-    /** The action of STS, which needs no permission. */
+    /** The only supported STS action. It needs no permission. */
     public static final String GET_CALLER_IDENTITY = "GetCallerIdentity";
 
     public static final Set<String> SUPPORTED = Set.of(
@@ -31,7 +31,7 @@ public final class SnsActions {
             "Unsubscribe",
             "UntagResource");
 
-    /** Those for SMS and mobile push. */
+    /** The SMS and mobile push actions. */
     public static final Set<String> UNSUPPORTED = Set.of(
             "CheckIfPhoneNumberIsOptedOut",
             "CreatePlatformApplication",

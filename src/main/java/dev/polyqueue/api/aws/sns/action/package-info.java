@@ -1,6 +1,4 @@
-/**
- * The names of the actions of SNS, which the keys of SQS can name too.
- */
+/** The SNS action names. They have their own package because the access keys, which SQS shares, can name them too. */
 @NullMarked
 package dev.polyqueue.api.aws.sns.action;
 

@@ -47,7 +47,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Changes topics and subscriptions by the rules of SNS. As in a file of queues, a subscription needs no confirmation. */
+/** Changes topics and subscriptions by the rules of SNS. As in a queue file, a subscription needs no confirmation. */
 @Component
 class SnsTopicActions implements TopicActions {
 
@@ -77,7 +77,7 @@ class SnsTopicActions implements TopicActions {
         Map<String, String> attributes = Described.attributes(fields);
         String name = Described.text(fields.get(Described.NAME));
         TopicKey key = new TopicArn(owner.region(), owner.id(), name).key();
-        TopicDefinition definition = answer(() -> TopicTags.added(
+        TopicDefinition definition = translateErrors(() -> TopicTags.added(
                 TopicDefinitions.create(name, attributes, clocks.now(owner.id())),
                 Objects.requireNonNullElse(Described.tags(fields), Map.of())));
         return topics.create(key, definition)
@@ -85,7 +85,7 @@ class SnsTopicActions implements TopicActions {
                 .key();
     }
 
-    /** By their endpoints, because their names are random. */
+    /** Sorts by endpoint, because subscription names are random. */
     @Override
     public List<Subscription> subscriptions(Topic topic) {
         long now = clocks.now(topic.account());
@@ -110,11 +110,11 @@ class SnsTopicActions implements TopicActions {
                 attributes.protocol().wireName() + (attributes.raw() ? ", raw" : ""),
                 shown.get(FILTER_POLICY),
                 attributes.status() == SubscriptionStatus.PENDING,
-                whyIdle(attributes),
+                whyNoDeliveries(attributes),
                 shown);
     }
 
-    private static @Nullable String whyIdle(SubscriptionAttributes attributes) {
+    private static @Nullable String whyNoDeliveries(SubscriptionAttributes attributes) {
         if (attributes.status() == SubscriptionStatus.PENDING) {
             return "Pending confirmation. It never gets what is published meanwhile.";
         }
@@ -135,7 +135,7 @@ class SnsTopicActions implements TopicActions {
                 new Arn(Arn.partitionOf(topic.key().region()), "iam", "", topic.account(), "root").toString();
         Function<Topic, Subscription.Draft> draft =
                 current -> rules(current).draft(protocol, endpoint, attributes, topic.account(), principal);
-        Subscription.Draft wanted = answer(() -> draft.apply(topic));
+        Subscription.Draft wanted = translateErrors(() -> draft.apply(topic));
         pushPolicy.checkEndpoint(wanted.endpoint(), InvalidRequest::new);
         edit(topic, locked -> {
             Topic current = locked.topic();
@@ -176,7 +176,7 @@ class SnsTopicActions implements TopicActions {
     }
 
     /**
-     * The attributes of a subscription as in a request to the API.
+     * Converts the console's fields to the subscription attributes of the API.
      *
      * @param owner the account of the subscription, and so of its dead-letter queue
      */
@@ -204,10 +204,10 @@ class SnsTopicActions implements TopicActions {
     }
 
     private void edit(Topic topic, Function<LockedTopic, Subscription> edit) {
-        answer(() -> topics.edit(topic.key(), edit).orElseThrow(SnsError.TOPIC_NOT_FOUND::exception));
+        translateErrors(() -> topics.edit(topic.key(), edit).orElseThrow(SnsError.TOPIC_NOT_FOUND::exception));
     }
 
-    private static <T> T answer(Supplier<T> action) {
+    private static <T> T translateErrors(Supplier<T> action) {
         try {
             return action.get();
         } catch (AwsException refused) {

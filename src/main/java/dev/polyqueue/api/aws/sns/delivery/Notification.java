@@ -20,12 +20,14 @@ import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Renders a publication for its subscribers, once for each text and format (contract sections 5.1, 5.2). Thread-safe. */
+/**
+ * Renders a publication for its subscribers, once for each text and format (contract sections 5.1, 5.2). Thread-safe.
+ */
 final class Notification {
 
     static final String TYPE = "Notification";
 
-    /** What comes before it in an envelope has a fixed length. */
+    /** The offset of the sequence number in an envelope. Everything before it has a fixed length. */
     private static final int SEQUENCE_OFFSET = "{\"Type\":\"%s\",\"MessageId\":\"%s\",\"SequenceNumber\":\""
             .formatted(TYPE, MessageIds.messageId(0))
             .length();
@@ -63,12 +65,12 @@ final class Notification {
         return bytes;
     }
 
-    /** The bytes that an envelope takes for control characters without a short escape. Needs no rendering. */
+    /** The bytes that six-character escapes of control characters take in an envelope. Known without rendering it. */
     long escapeBytes() {
         return escapeBytes;
     }
 
-    /** The first envelope of a standard topic costs a signature. */
+    /** The payload for a protocol and format, rendered on first use. Rendering a standard topic's envelope signs it. */
     synchronized Payload payload(SubscriptionProtocol protocol, boolean raw) {
         return payloads.computeIfAbsent(
                 new Format(message.variant(protocol), raw),

@@ -12,12 +12,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * A message as subscribers with the same text and format get it. Only the link in an envelope differs between them.
+ * A rendered message, shared by the subscribers with the same text and format. Only an envelope's unsubscribe link
+ * differs between them.
  *
- * @param head the body, or an envelope up to the ID of the subscription in its {@code UnsubscribeURL}
+ * @param head the body, or an envelope up to the subscription ID in its {@code UnsubscribeURL}
  * @param tail the rest of an envelope; null if the head is the whole body
- * @param attributes those that a message in a queue gets
- * @param whyInvalid why no queue takes it; computed at most once
+ * @param attributes the attributes of the message when it goes to a queue
+ * @param whyInvalid the reason why every queue would refuse it, if any; computed at most once
  */
 record Payload(byte[] head, byte @Nullable [] tail, List<Attribute> attributes, Supplier<Optional<String>> whyInvalid) {
 
@@ -40,7 +41,7 @@ record Payload(byte[] head, byte @Nullable [] tail, List<Attribute> attributes, 
                 head, tail, List.of(), once(() -> SqsServiceSender.whyInvalid(text(head) + text(tail), List.of())));
     }
 
-    /** A new array if it is an envelope. */
+    /** The body for one subscription: a new array for an envelope, else the shared one. */
     byte[] body(Subscription subscription) {
         if (tail == null) {
             return head;
@@ -53,7 +54,7 @@ record Payload(byte[] head, byte @Nullable [] tail, List<Attribute> attributes, 
                 .array();
     }
 
-    /** In bytes, as a queue counts them. */
+    /** The size in bytes, as a queue counts it. */
     long size(Subscription subscription) {
         return head.length
                 + (tail == null ? 0 : subscription.name().length() + tail.length)

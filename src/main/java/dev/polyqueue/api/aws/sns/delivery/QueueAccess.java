@@ -45,7 +45,9 @@ class QueueAccess {
         this.settings = settings;
     }
 
-    /** Why the queue's policy keeps the message out; empty if it does not, or if policies are not enforced. */
+    /**
+     * The reason why the queue's policy refuses the message; empty if it allows it, or if policies are not enforced.
+     */
     Optional<String> refusal(Push push, Queue queue) {
         if (keys.areRequired() || settings.enforceQueuePolicies()) {
             return whyForbidden(push.topic(), queue);

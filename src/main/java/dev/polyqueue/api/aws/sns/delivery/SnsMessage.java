@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
-/** A published message, read from the form in which the engine keeps it (contract section 4.1). Thread-safe. */
+/** A view of a published message in the form that the engine stores (contract section 4.1). Thread-safe. */
 public final class SnsMessage {
 
     // names of the system attributes of the draft
@@ -34,7 +34,7 @@ public final class SnsMessage {
     private final Map<String, String> textsByProtocol;
     private final Map<String, FilterInput> filterInputs = new ConcurrentHashMap<>(2);
 
-    /** @throws AwsException if the message is to have a structure and has none */
+    /** @throws AwsException if {@code MessageStructure} is set but the body is not a valid structure */
     public SnsMessage(Publication.Draft draft) {
         this.draft = draft;
         this.textsByProtocol = system(STRUCTURE) == null ? Map.of() : parseStructure(body());
@@ -59,7 +59,7 @@ public final class SnsMessage {
         } catch (JacksonException malformed) {
             throw SnsError.STRUCTURE_NOT_JSON.exception();
         }
-        // an escape can give half a surrogate pair, which no text in UTF-8 has
+        // a JSON escape can produce a lone surrogate, which UTF-8 cannot encode
         texts.replaceAll((protocol, text) -> new String(utf8(text), StandardCharsets.UTF_8));
         if (!texts.containsKey(DEFAULT)) {
             throw SnsError.STRUCTURE_WITHOUT_DEFAULT.exception();
@@ -76,17 +76,17 @@ public final class SnsMessage {
         return draft.attributes().system().get(name);
     }
 
-    /** What subscriptions with a protocol get as the message. */
+    /** The message text for subscriptions with the given protocol. */
     String text(SubscriptionProtocol protocol) {
         return textsByProtocol.isEmpty() ? body() : Objects.requireNonNull(textsByProtocol.get(variant(protocol)));
     }
 
-    /** Like {@link #text}, in UTF-8. Without a structure, this is the array of the draft. */
+    /** Like {@link #text}, in UTF-8. Without a structure, this is the draft's own array, not a copy. */
     byte[] bytes(SubscriptionProtocol protocol) {
         return textsByProtocol.isEmpty() ? draft.body() : utf8(text(protocol));
     }
 
-    /** A key that is the same for protocols that get the same member of the structure. */
+    /** The name of the structure member that a protocol gets: its own, or {@code default}. */
     String variant(SubscriptionProtocol protocol) {
         return textsByProtocol.containsKey(protocol.wireName()) ? protocol.wireName() : DEFAULT;
     }

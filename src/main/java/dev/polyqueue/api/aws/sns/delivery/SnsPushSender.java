@@ -43,7 +43,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/** Delivers messages of SNS topics to queues and HTTP endpoints (contract section 5). */
+/** Delivers SNS messages to queues and HTTP endpoints (contract section 5). */
 @Component
 class SnsPushSender implements PushSender {
 
@@ -52,7 +52,7 @@ class SnsPushSender implements PushSender {
     /** The {@code SenderId} of messages in queues. */
     private static final String SENDER_ID = "AIDAPOLYQUEUESNS00000";
 
-    private static final int MAX_REMEMBERED = 10_000;
+    private static final int MAX_LOGGED_SUBSCRIPTIONS = 10_000;
 
     private final QueueAccess access;
     private final SqsServiceSender sqs;
@@ -62,19 +62,19 @@ class SnsPushSender implements PushSender {
     private final SnsSettings settings;
 
     /**
-     * By the ID of the publication, so that its subscribers share one signature. The values are weak because nothing
-     * accounts for their memory; after a garbage collection, rendering again gives the same bytes.
+     * Rendered notifications by publication ID, so that all subscribers share one signature. The values are weak
+     * because their memory is not reserved; after a garbage collection, rendering again gives the same bytes.
      */
     private final Cache<Long, Notification> notifications =
             Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
 
-    /** The effective ones, by the identity of a snapshot and the ID of a subscription. */
+    /** The effective delivery policies, by topic snapshot (compared by identity) and subscription ID. */
     private final LoadingCache<Topic, Map<Long, DeliveryPolicy>> policies =
             Caffeine.newBuilder().weakKeys().executor(Runnable::run).build(topic -> new ConcurrentHashMap<>());
 
-    /** The IDs of the subscriptions of which the log has said that they get nothing. */
-    private final Set<Long> announced = Collections.newSetFromMap(Caffeine.newBuilder()
-            .maximumSize(MAX_REMEMBERED)
+    /** The IDs of the subscriptions that have already been logged as getting no messages. */
+    private final Set<Long> loggedAsUndeliverable = Collections.newSetFromMap(Caffeine.newBuilder()
+            .maximumSize(MAX_LOGGED_SUBSCRIPTIONS)
             .<Long, Boolean>build()
             .asMap());
 
@@ -104,20 +104,20 @@ class SnsPushSender implements PushSender {
                 subscription, new SnsMessage(draft), new FilterDeadline(settings.filterTimeout()));
     }
 
-    /** What SendMessage would refuse (contract sections 5.2, 8). */
+    /** Refuses a message that SendMessage would refuse (contract sections 5.2, 8). */
     @Override
     public Optional<String> refusal(Push push, Queue queue) {
         return access.refusal(push, queue)
-                .or(() -> whyUnfit(push, queue)
+                .or(() -> whyQueueRefuses(push, queue)
                         .map(reason -> "the queue " + queue.key().name() + " refuses it: " + reason));
     }
 
-    private Optional<String> whyUnfit(Push push, Queue queue) {
+    private Optional<String> whyQueueRefuses(Push push, Queue queue) {
         if (queue.isFifo() && !push.topic().isFifo()) {
             return Optional.of("a FIFO queue takes only messages of FIFO topics");
         }
         int limit = queue.settings().maximumMessageSize();
-        // Rendering such an envelope would take many times the memory that its request has reserved
+        // Checked first: rendering such an envelope would take many times the memory that its request reserved
         if (!isConfirmation(push)
                 && !attributes(push).raw()
                 && notification(push).escapeBytes() > limit) {
@@ -137,7 +137,7 @@ class SnsPushSender implements PushSender {
         return refusal(push, queue);
     }
 
-    /** With group and deduplication ID as contract section 5.3 says. */
+    /** Builds the queue message, with the group ID and deduplication ID of contract section 5.3. */
     @Override
     public NewMessage write(Push push, Queue queue) {
         String group = system(push, SnsMessage.MESSAGE_GROUP_ID);
@@ -172,7 +172,10 @@ class SnsPushSender implements PushSender {
         }
     }
 
-    /** Posts messages to HTTP endpoints. Those for other protocols count as delivered (contract section 3.1). */
+    /**
+     * Posts a message to an HTTP endpoint. Messages for other protocols are discarded without an error (contract
+     * section 3.1).
+     */
     @Override
     public CompletableFuture<AttemptResult> send(Push push) {
         SubscriptionAttributes attributes = attributes(push);
@@ -189,7 +192,7 @@ class SnsPushSender implements PushSender {
 
     private AttemptResult discard(Push push, SubscriptionProtocol protocol) {
         String reason = "Polyqueue sends nothing by the protocol " + protocol.wireName();
-        if (announced.add(push.subscription().id())) {
+        if (loggedAsUndeliverable.add(push.subscription().id())) {
             log.info(
                     "Subscription {} of topic {} gets no messages: {}",
                     push.subscription().name(),
@@ -222,7 +225,7 @@ class SnsPushSender implements PushSender {
                 : AttemptResult.failed(failure);
     }
 
-    /** What a queue refuses is not retried (contract section 5.7). */
+    /** Retries only HTTP deliveries. A message that a queue refuses is not retried (contract section 5.7). */
     @Override
     public OptionalLong retryDelayMillis(Push push) {
         return attributes(push).protocol().isHttp()

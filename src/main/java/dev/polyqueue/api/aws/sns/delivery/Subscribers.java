@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 /** Chooses the subscriptions that get a message (contract sections 3.3, 6.1). */
 public final class Subscribers {
 
-    /** By the identity of a snapshot, so that a publish reads no attributes of subscriptions. */
+    /**
+     * The confirmed subscribers by topic snapshot (compared by identity), so that a publish parses no subscription
+     * attributes.
+     */
     private static final LoadingCache<Topic, List<Subscriber>> CONFIRMED =
             Caffeine.newBuilder().weakKeys().executor(Runnable::run).build(Subscribers::confirmed);
 
@@ -45,7 +48,9 @@ public final class Subscribers {
         return chosen;
     }
 
-    /** Why a subscription is not among them, for people; empty if it is, or if it takes too long to tell. */
+    /**
+     * Explains to a user why a subscription would not get the message; empty if it would, or if the filter times out.
+     */
     static Optional<String> whySkipped(Subscription subscription, SnsMessage message, FilterDeadline deadline) {
         SubscriptionAttributes attributes = SubscriptionAttributes.of(subscription);
         if (attributes.status() != SubscriptionStatus.CONFIRMED) {

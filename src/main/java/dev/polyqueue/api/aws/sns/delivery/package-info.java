@@ -1,4 +1,4 @@
-/** Brings messages to the subscribers of topics (contract section 5). */
+/** Delivers messages to the subscribers of topics (contract section 5). */
 @NullMarked
 package dev.polyqueue.api.aws.sns.delivery;
 

@@ -13,12 +13,12 @@ import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keys that must all match: one way through the {@code $or}s of a policy. Their paths form a tree, so that the keys below
- * an array are matched in the same item, and each part of a document is visited once.
+ * A set of keys that must all match: one combination of a policy's {@code $or} branches. The key paths form a tree, so
+ * that keys below an array are matched in the same item, and each part of a document is visited once.
  */
 final class Alternative {
 
-    /** How many characters of a key, its values or its conditions an explanation quotes. */
+    /** The maximum length of a key, its values or its conditions when an explanation quotes them. */
     private static final int MAX_QUOTE = 120;
 
     private final List<Key> keys;
@@ -40,9 +40,9 @@ final class Alternative {
     }
 
     /**
-     * Says why a document does not match.
+     * Explains why a document does not match.
      *
-     * @param noun what a key is called, such as "attribute"
+     * @param noun the word for a key, such as "attribute"
      */
     String explainMismatch(Element document, String noun, FilterDeadline deadline) {
         for (Key key : keys) {

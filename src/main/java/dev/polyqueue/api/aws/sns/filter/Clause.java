@@ -22,7 +22,7 @@ sealed interface Clause {
 
     Stream<Key> keys();
 
-    /** The ways to match, each as its keys by path. There are at most as many as {@link #complexity()} says. */
+    /** The alternative ways to match, each a map from path to key. There are at most {@link #complexity()} of them. */
     List<Map<String, Key>> alternatives();
 
     /** @throws dev.polyqueue.api.aws.sns.InvalidAttributeException if the syntax is wrong */
@@ -33,7 +33,10 @@ sealed interface Clause {
         return parse(policy, List.of(), 1);
     }
 
-    /** @param level of the object in the JSON text. Each one adds to the complexity, so the limit bounds the recursion */
+    /**
+     * @param level the object's nesting depth. Each level adds to the complexity, so that limit also bounds the
+     *     recursion
+     */
     private static Clause parse(JsonNode object, List<String> parents, int level) {
         if (level > FilterPolicy.MAX_COMPLEXITY) {
             throw FilterPolicy.tooComplex();
@@ -66,7 +69,7 @@ sealed interface Clause {
                 .orElseThrow();
     }
 
-    /** @param names of the members that lead to the conditions, from the top; they may contain dots */
+    /** @param names the member names that lead to the conditions, from the top; they may contain dots */
     record Key(List<String> names, Conditions conditions) implements Clause {
 
         String path() {
@@ -117,7 +120,7 @@ sealed interface Clause {
             return clauses.stream().flatMap(Clause::keys);
         }
 
-        /** Of a key that occurs twice the last wins, as in Event Ruler. */
+        /** If a key occurs twice, the last one wins, as in Event Ruler. */
         @Override
         public List<Map<String, Key>> alternatives() {
             List<Map<String, Key>> combinations = List.of(Map.of());

@@ -28,12 +28,12 @@ final class Conditions {
     private final JsonNode array;
     private final boolean acceptsAbsence;
 
-    /** Built only when the limits have been checked, because it can be large. */
+    /** The compiled matcher. It can be large, so it is built only after the limits have been checked. */
     private final SingletonSupplier<Predicate<String>> accepts;
 
     /** @throws dev.polyqueue.api.aws.sns.InvalidAttributeException if a condition is malformed */
     Conditions(JsonNode array) {
-        array.forEach(Conditions::refuseWhatOnlyEventRulerKnows);
+        array.forEach(Conditions::refuseEventBridgeOperators);
         String problem = JsonRuleCompiler.check(rule(array.toString()));
         if (problem != null) {
             throw invalid(problem.replaceFirst("(?s)\n at \\[Source.*", ""));
@@ -95,7 +95,7 @@ final class Conditions {
         return array.toString();
     }
 
-    /** Operators do not share a machine, where they would disturb each other. */
+    /** Gives each operator its own Event Ruler machine, because operators interfere with each other in a shared one. */
     private static Predicate<String> anyOf(List<JsonNode> conditions) {
         List<Predicate<String>> tests = new ArrayList<>();
         Set<String> strings = new HashSet<>();
@@ -110,7 +110,7 @@ final class Conditions {
             }
         }
         if (!strings.isEmpty()) {
-            tests.add(strings::contains); // a machine takes far more time for each value, and memory for each character
+            tests.add(strings::contains); // a machine needs far more time and memory than a set
         }
         if (!otherValues.isEmpty()) {
             tests.add(machine(otherValues));
@@ -123,7 +123,7 @@ final class Conditions {
         JsonNode operand = operator.getValue();
         return switch (operator.getKey()) {
             case EXISTS -> value -> operand.booleanValue() && !value.equals("null") && !value.equals("\"\"");
-            // the library's own takes time in the square of the length of a list
+            // Event Ruler's own anything-but takes quadratic time in the length of the list
             case ANYTHING_BUT ->
                 anyOf(operand.isArray() ? operand.valueStream().toList() : List.of(operand))
                         .negate();
@@ -136,7 +136,7 @@ final class Conditions {
         };
     }
 
-    /** The library takes some numbers for IP addresses. */
+    /** Applies a test to strings only, because Event Ruler mistakes some numbers for IP addresses. */
     private static Predicate<String> forStrings(Predicate<String> test) {
         return value -> value.startsWith("\"") && test.test(value);
     }
@@ -155,8 +155,8 @@ final class Conditions {
         return "{\"" + FIELD + "\":" + conditions + "}";
     }
 
-    /** The library also serves EventBridge, which has more operators than SNS (contract section 6.3). */
-    private static void refuseWhatOnlyEventRulerKnows(JsonNode condition) {
+    /** Refuses the operators that Event Ruler supports for EventBridge but SNS lacks (contract section 6.3). */
+    private static void refuseEventBridgeOperators(JsonNode condition) {
         if (condition.has("exactly")) {
             throw invalid("Unrecognized match type exactly");
         }

@@ -15,8 +15,8 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * Everything that a document has under one key (contract section 6.1). Arrays within arrays are flattened, and a dot in a
- * name counts as nesting, so one key can have values, members and array items at once.
+ * Everything that a document has under one key (contract section 6.1). Arrays within arrays are flattened, and a dot in
+ * a name counts as nesting, so one key can have values, members and array items at once.
  */
 final class Element {
 
@@ -39,12 +39,12 @@ final class Element {
         this.items = items;
     }
 
-    /** Empty if the text is not a JSON object. */
+    /** Parses a message body; empty if it is not a JSON object. */
     static Optional<Element> ofBody(String text) {
         return parse(text, JsonToken.START_OBJECT);
     }
 
-    /** Empty if there are no attributes. */
+    /** Turns message attributes into a document; empty if there are none. */
     static Optional<Element> ofAttributes(List<FilterInput.Attribute> attributes) {
         List<Member> members = new ArrayList<>();
         for (FilterInput.Attribute attribute : attributes) {

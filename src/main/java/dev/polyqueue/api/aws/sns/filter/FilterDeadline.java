@@ -3,8 +3,8 @@ package dev.polyqueue.api.aws.sns.filter;
 import java.time.Duration;
 
 /**
- * Limits how long filter policies may take for one request. Within the limits of SNS, the conditions of all subscriptions
- * times the values of a message can still be hours of work (contract section 6.3). Not thread-safe.
+ * Limits how long filter policies may take for one request. Even within the limits of SNS, matching every
+ * subscription's conditions against every value of a message can take hours (contract section 6.3). Not thread-safe.
  */
 public final class FilterDeadline {
 

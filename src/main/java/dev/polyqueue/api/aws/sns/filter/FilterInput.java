@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * A message as filter policies see it (contract section 6.1). Body and attributes are parsed when the first policy needs
- * them, so all subscriptions should share one instance. Thread-safe.
+ * A message as filter policies see it (contract section 6.1). Body and attributes are parsed when the first policy
+ * needs them, so all subscriptions should share one instance. Thread-safe.
  */
 public final class FilterInput {
 
@@ -30,7 +30,7 @@ public final class FilterInput {
         this.attributes = SingletonSupplier.of(() -> Element.ofAttributes(attributes))::obtain;
     }
 
-    /** Empty if no policy of this scope can match. */
+    /** The document that policies of this scope are matched against; empty if none can match. */
     Optional<Element> document(FilterPolicyScope scope) {
         return scope == FilterPolicyScope.MESSAGE_BODY ? body.get() : attributes.get();
     }

@@ -93,7 +93,7 @@ public final class FilterPolicy {
         if (policy.keyCount() > MAX_KEYS) {
             throw invalid("Filter policy can not have more than " + MAX_KEYS + " keys");
         }
-        // a dot is the same as nesting, and matching recurses once for each
+        // a dot counts as nesting, and matching recurses once for each level
         if (policy.complexity() > MAX_COMPLEXITY
                 || policy.keys().anyMatch(key -> key.steps().size() > MAX_COMPLEXITY)) {
             throw tooComplex();

@@ -1,8 +1,8 @@
 package dev.polyqueue.api.aws.sns.filter;
 
 /**
- * Whether and how a part of a document matches. One item of an array is enough for a value to match, but a key is absent
- * only if no item has it.
+ * Whether and how a part of a document matches. One item of an array is enough for a value to match, but a key is
+ * absent only if no item has it.
  */
 enum Match {
     NONE,
@@ -10,7 +10,7 @@ enum Match {
     BY_ABSENCE,
     BY_VALUE;
 
-    /** For two keys that must both match. */
+    /** Combines the results of two keys that must both match. */
     Match and(Match other) {
         if (this == NONE || other == NONE) {
             return NONE;

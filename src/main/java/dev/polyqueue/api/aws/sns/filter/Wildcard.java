@@ -4,13 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A pattern in which {@code *} stands for any run of characters. Event Ruler can take seconds to match one against a long text.
+ * A pattern in which {@code *} stands for any run of characters. It is matched here because Event Ruler can take
+ * seconds on a long text.
  *
  * @param parts the texts before, between and after the wildcards
  */
 record Wildcard(List<String> parts) {
 
-    /** @param pattern that Event Ruler has checked; a backslash escapes an asterisk or another backslash */
+    /** @param pattern a pattern that Event Ruler has validated; a backslash escapes an asterisk or another backslash */
     static Wildcard parse(String pattern) {
         List<String> parts = new ArrayList<>();
         StringBuilder part = new StringBuilder();
@@ -48,7 +49,10 @@ record Wildcard(List<String> parts) {
         return position <= text.length() - last.length() && text.endsWith(last);
     }
 
-    /** By Knuth, Morris and Pratt: {@link String#indexOf} can take the product of the two lengths. */
+    /**
+     * A Knuth-Morris-Pratt search, because {@link String#indexOf} can take time proportional to the product of both
+     * lengths.
+     */
     private static int indexOf(String text, String part, int from) {
         if (part.length() > text.length() - from) {
             return -1;
@@ -67,7 +71,7 @@ record Wildcard(List<String> parts) {
         return end - part.length();
     }
 
-    /** How many characters of the part match after one more of the text. */
+    /** The length of the part's matched prefix after the next character of the text. */
     private static int extend(String part, int[] borders, int matched, char next) {
         int length = matched;
         while (length > 0 && part.charAt(length) != next) {

@@ -1,6 +1,7 @@
 /**
- * Filter policies of subscriptions (contract section 6). AWS's library Event Ruler checks the conditions of each key and
- * matches single values. It never sees a whole document, because its time grows with the product of the lengths of arrays.
+ * Subscription filter policies (contract section 6). AWS's Event Ruler library validates each key's conditions and
+ * matches single values. It never sees a whole document, because its running time grows with the product of the array
+ * lengths.
  */
 @NullMarked
 package dev.polyqueue.api.aws.sns.filter;

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How messages are posted to HTTP endpoints: the {@code DeliveryPolicy} of a topic or of a subscription (contract section
- * 5.6). Immutable. What it does not set has the default.
+ * The {@code DeliveryPolicy} of a topic or a subscription, which controls how messages are posted to HTTP endpoints
+ * (contract section 5.6). Immutable. Absent members have their defaults.
  */
 public final class DeliveryPolicy {
 
@@ -63,7 +63,9 @@ public final class DeliveryPolicy {
     private final @Nullable Integer rate;
     private final @Nullable String contentType;
 
-    /** Of a topic: whether the policies of its subscriptions are ignored. Of a subscription: only stored. */
+    /**
+     * For a topic, {@code disableSubscriptionOverrides}. For a subscription, {@code guaranteed}, which is only stored.
+     */
     private final boolean flag;
 
     private DeliveryPolicy(
@@ -134,7 +136,7 @@ public final class DeliveryPolicy {
                 + (RAW_TYPES.contains(type) ? " without raw message delivery" : ""));
     }
 
-    /** The effective policy of a subscription that has this one, given that of its topic. */
+    /** Merges this subscription policy with the topic's policy into the effective one. */
     public DeliveryPolicy under(DeliveryPolicy topic) {
         DeliveryPolicy first = topic.flag ? topic : this;
         return new DeliveryPolicy(
@@ -155,7 +157,7 @@ public final class DeliveryPolicy {
         return retryPolicy().pauseMillis(failures);
     }
 
-    /** How many messages a second the endpoint gets on average; empty if there is no limit. */
+    /** The endpoint's average rate limit in messages per second; empty if there is none. */
     public OptionalInt maxReceivesPerSecond() {
         return rate == null ? OptionalInt.empty() : OptionalInt.of(rate);
     }
@@ -185,7 +187,7 @@ public final class DeliveryPolicy {
         members.put(names.healthy, healthyMembers);
         members.put(names.sickly, sicklyMembers);
         if (names.equals(TOPIC)) {
-            members.put(names.flag, flag); // a topic has it here, a subscription at the end
+            members.put(names.flag, flag); // fixes the member order: here for a topic, last for a subscription
         }
         members.put(names.throttle, rate == null ? null : Map.of(RATE, rate));
         members.put(names.request, request);

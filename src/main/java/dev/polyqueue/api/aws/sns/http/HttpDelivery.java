@@ -37,7 +37,7 @@ public class HttpDelivery {
         });
     }
 
-    /** Whether a failed attempt is not retried: the endpoint has answered, but neither 429 nor 5xx. */
+    /** Whether a failure is permanent: the endpoint responded with a status other than 429 or 5xx. */
     public static boolean isPermanent(PushResult failed) {
         int status = failed.status();
         return status != 0 && status != HttpStatus.TOO_MANY_REQUESTS.value() && status / 100 != 5;

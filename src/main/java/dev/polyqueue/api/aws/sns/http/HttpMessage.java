@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  * A message for an HTTP endpoint (contract section 5.5).
  *
  * @param type {@code Notification}, {@code SubscriptionConfirmation} or {@code UnsubscribeConfirmation}
- * @param body the envelope, or if raw the bare message, in UTF-8
- * @param raw whether the subscription has {@code RawMessageDelivery}; it means nothing to confirmations
+ * @param body the envelope, or the bare message if raw, in UTF-8
+ * @param raw whether the subscription has {@code RawMessageDelivery}; ignored for confirmations
  * @param traceHeader the {@code X-Amzn-Trace-Id} of the publisher's request, or null
  */
 public record HttpMessage(
@@ -21,7 +21,7 @@ public record HttpMessage(
         boolean raw,
         @Nullable String traceHeader) {
 
-    /** @param contentType of notifications */
+    /** @param contentType the content type to use if this is a notification */
     Map<String, String> headers(String contentType) {
         boolean notification = type.equals("Notification");
         Map<String, String> headers = new LinkedHashMap<>();

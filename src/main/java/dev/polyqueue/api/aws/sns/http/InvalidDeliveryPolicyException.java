@@ -1,6 +1,6 @@
 package dev.polyqueue.api.aws.sns.http;
 
-/** A delivery policy is refused. The message is the reason, which follows {@code DeliveryPolicy: } in the error. */
+/** An invalid delivery policy. The message is the reason, which follows {@code DeliveryPolicy: } in the API error. */
 public final class InvalidDeliveryPolicyException extends RuntimeException {
 
     InvalidDeliveryPolicyException(String reason) {

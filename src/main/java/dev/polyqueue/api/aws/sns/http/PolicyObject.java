@@ -11,7 +11,7 @@ import tools.jackson.core.JacksonException;
 /** A JSON object in a delivery policy. Every method throws {@link InvalidDeliveryPolicyException} for a bad value. */
 record PolicyObject(Map<?, ?> members) {
 
-    /** @param names of the members that it may have */
+    /** @param names the allowed member names */
     static PolicyObject parse(String text, String... names) {
         try {
             return of("the policy", Json.read(text), names);
@@ -32,7 +32,7 @@ record PolicyObject(Map<?, ?> members) {
         return new PolicyObject(members);
     }
 
-    /** @param names of the members that it may have */
+    /** @param names the member names allowed in the nested object */
     Optional<PolicyObject> object(String name, String... names) {
         return Optional.ofNullable(members.get(name)).map(value -> of(name, value, names));
     }
@@ -51,7 +51,7 @@ record PolicyObject(Map<?, ?> members) {
         });
     }
 
-    /** False if it is absent. */
+    /** A boolean member; false if it is absent. */
     boolean flag(String name) {
         String text = text(name).orElse("false");
         if (!text.equalsIgnoreCase("true") && !text.equalsIgnoreCase("false")) {

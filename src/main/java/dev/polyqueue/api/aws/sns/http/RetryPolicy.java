@@ -9,7 +9,7 @@ import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** When failed deliveries to an HTTP endpoint are retried (contract section 5.6). Delays are in seconds. */
+/** The retry schedule for failed deliveries to an HTTP endpoint (contract section 5.6). Delays are in seconds. */
 final class RetryPolicy {
 
     private static final String MIN_DELAY = "minDelayTarget";

@@ -1,4 +1,4 @@
-/** Posts messages to HTTP endpoints, as their delivery policies say (contract sections 5.5 and 5.6). */
+/** Posts messages to HTTP endpoints according to their delivery policies (contract sections 5.5 and 5.6). */
 @NullMarked
 package dev.polyqueue.api.aws.sns.http;
 

@@ -37,7 +37,7 @@ record MessageAttributeValue(
         return binary ? Attribute.bytes(name, dataType, bytes) : Attribute.text(name, dataType, text);
     }
 
-    /** The bytes that it adds to its message, whether it is valid or not. */
+    /** The bytes that the attribute adds to the message size, whether or not it is valid. */
     long size(String name) {
         return Limits.utf8Length(name)
                 + Limits.utf8Length(dataType)

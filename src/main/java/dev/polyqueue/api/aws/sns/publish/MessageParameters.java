@@ -3,7 +3,7 @@ package dev.polyqueue.api.aws.sns.publish;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What Publish and an entry of PublishBatch say about a message. */
+/** The message parameters that Publish and a PublishBatch entry share. */
 interface MessageParameters {
 
     String message();

@@ -24,12 +24,15 @@ final class MessageRules {
     private static final Pattern SUBJECT = Pattern.compile("\\P{Cc}{1,100}");
     private static final Pattern ID = Pattern.compile(Limits.ID);
 
-    /** So many can be stored with a message. They fit only into a topic that allows more than the default size. */
+    /**
+     * The most attributes that can be stored with a message. Only a topic with a raised size limit has room for that
+     * many.
+     */
     private static final int MAX_ATTRIBUTES = Short.MAX_VALUE;
 
     private MessageRules() {}
 
-    /** The bytes of the message and its attributes. */
+    /** The size of the message and its attributes, in bytes. */
     static long size(MessageParameters sent) {
         return sent.message().getBytes(StandardCharsets.UTF_8).length + attributesSize(sent);
     }
@@ -40,7 +43,7 @@ final class MessageRules {
                 .sum();
     }
 
-    /** @throws AwsException if the topic does not take the message */
+    /** @throws AwsException if the message is not valid for the topic */
     static SnsMessage check(Topic topic, MessageParameters sent, AwsCaller caller) {
         if (sent.message().isEmpty()) {
             throw SnsError.EMPTY_MESSAGE.exception();

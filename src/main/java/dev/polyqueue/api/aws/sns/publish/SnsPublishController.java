@@ -17,7 +17,7 @@ class SnsPublishController {
         this.messages = messages;
     }
 
-    /** Publishes a message, which is in all subscribed queues when the answer comes: contract section 4.1. */
+    /** Publishes a message, which is in all subscribed queues when the response is sent: contract section 4.1. */
     @AwsAction("Publish")
     CompletableFuture<PublishResult> publish(@Valid PublishRequest request, AwsCaller caller) {
         return messages.publish(request, caller);

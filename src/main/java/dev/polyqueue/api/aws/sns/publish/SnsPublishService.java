@@ -23,7 +23,10 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.springframework.stereotype.Service;
 
-/** Checks messages by the rules of SNS, chooses their subscribers, and hands them to the {@link Publisher} for one commit. */
+/**
+ * Checks messages by the rules of SNS, chooses their subscribers, and hands them to the {@link Publisher} for one
+ * commit.
+ */
 @Service
 class SnsPublishService {
 
@@ -64,7 +67,10 @@ class SnsPublishService {
         return finder.find(target, "TargetArn", caller);
     }
 
-    /** One invalid entry fails the whole request. An entry fails by itself only if a test lets it. */
+    /**
+     * Publishes a batch. One invalid entry fails the whole request; a single entry fails only through an injected
+     * fault.
+     */
     CompletableFuture<PublishBatchResult> publishBatch(PublishBatchRequest request, AwsCaller caller) {
         Topic topic = finder.find(request.topicArn(), "TopicArn", caller);
         List<PublishBatchRequestEntry> entries = request.publishBatchRequestEntries();

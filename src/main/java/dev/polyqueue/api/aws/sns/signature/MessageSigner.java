@@ -14,7 +14,7 @@ import org.springframework.util.function.SingletonSupplier;
 @Component
 public class MessageSigner {
 
-    /** In the order of the signed text. No type of message has all of them. */
+    /** The signed members, in signing order. No message type has all of them. */
     private static final List<String> SIGNED_MEMBERS =
             List.of("Message", "MessageId", "Subject", "SubscribeURL", "Timestamp", "Token", "TopicArn", "Type");
 
@@ -33,9 +33,9 @@ public class MessageSigner {
     /**
      * Signs a message, which takes about 2 ms of processor time. Blocks until the key is ready.
      *
-     * @param members of the message by name, with unescaped values; those that are not signed are ignored
+     * @param members the message's members by name, with unescaped values; unsigned ones are ignored
      * @param version the topic's {@code SignatureVersion}, {@code 1} or {@code 2}
-     * @param base URL of the service, without a slash at the end; the settings may have another for the certificate
+     * @param base the service URL without a trailing slash; {@code certificate-base-url} overrides it
      */
     public MessageSignature sign(Map<String, ?> members, String version, String base) {
         StringBuilder text = new StringBuilder();

@@ -6,7 +6,7 @@ import dev.polyqueue.platform.push.SigningKeyService;
 import dev.polyqueue.platform.web.ApiController;
 import org.springframework.web.bind.annotation.GetMapping;
 
-/** Serves the certificate of messages. It is a public route, because their receivers have no access key. */
+/** Serves the signing certificate. The route is public, because message receivers have no access key. */
 @ApiController(Dialect.SNS)
 class SnsCertificateController {
 

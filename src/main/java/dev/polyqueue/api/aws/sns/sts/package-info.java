@@ -1,6 +1,4 @@
-/**
- * The one action of AWS Security Token Service that clients of SNS need to learn their account.
- */
+/** GetCallerIdentity, the one AWS Security Token Service action that SNS clients need to find their account. */
 @NullMarked
 package dev.polyqueue.api.aws.sns.sts;
 

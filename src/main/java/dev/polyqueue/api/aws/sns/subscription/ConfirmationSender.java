@@ -47,16 +47,20 @@ class ConfirmationSender {
         this.clocks = clocks;
     }
 
-    /** Must be called before the transaction of {@link #send}: the signing key is generated and committed by itself. */
+    /**
+     * Makes sure that the signing key exists. Call it before the transaction of {@link #send}, because a new key is
+     * committed in a transaction of its own.
+     */
     void prepare() {
         keys.key();
     }
 
     /**
-     * Stores the message in the transaction that has locked the topic. If nothing is sent to such endpoints, logs the link.
+     * Stores the confirmation message in the transaction that holds the topic lock. For a protocol that Polyqueue does
+     * not deliver to, logs the link instead.
      *
-     * @param subscription pending or unsubscribed
-     * @param base URL of the service, without a slash at the end
+     * @param subscription a pending or unsubscribed subscription
+     * @param base the service URL without a trailing slash
      */
     void send(LockedTopic locked, Subscription subscription, String base) {
         Topic topic = locked.topic();

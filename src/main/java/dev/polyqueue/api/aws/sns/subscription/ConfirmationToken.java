@@ -39,7 +39,7 @@ record ConfirmationToken(String text) {
         return new ConfirmationToken(text);
     }
 
-    /** Empty if no topic has issued it. */
+    /** The topic named in the token; empty if it names none. */
     Optional<TopicKey> topic() {
         if (text.length() <= 2 * RANDOM_BYTES || text.length() % 2 != 0) {
             return Optional.empty();

@@ -18,7 +18,7 @@ class SnsSubscriptionController {
         this.queries = queries;
     }
 
-    /** Subscribes an endpoint, or returns the equal subscription that it has: contract section 3.1. */
+    /** Subscribes an endpoint, or returns its existing identical subscription: contract section 3.1. */
     @AwsAction("Subscribe")
     SubscribeResult subscribe(@Valid SubscribeRequest request, AwsCaller caller) {
         return subscriptions.subscribe(request, caller);
@@ -30,7 +30,7 @@ class SnsSubscriptionController {
         return subscriptions.confirm(request, caller);
     }
 
-    /** Ends a subscription, and succeeds if it is gone: contract section 3.4. */
+    /** Ends a subscription, and also succeeds if it does not exist: contract section 3.4. */
     @AwsAction("Unsubscribe")
     void unsubscribe(@Valid UnsubscribeRequest request, AwsCaller caller) {
         subscriptions.unsubscribe(request, caller);

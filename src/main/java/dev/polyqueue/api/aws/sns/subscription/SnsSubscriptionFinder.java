@@ -35,7 +35,7 @@ class SnsSubscriptionFinder {
         return topics.current(topics.keyOf(arn.topic().toString(), "SubscriptionArn", caller));
     }
 
-    /** Empty if there is none, or if it is only waiting for its removal. */
+    /** Finds a subscription in a topic; empty if there is none, or if it has expired or was unsubscribed. */
     Optional<Subscription> in(Topic topic, SubscriptionArn arn) {
         return topic.subscription(arn.id()).filter(subscription -> exists(topic.key(), subscription));
     }
@@ -44,7 +44,10 @@ class SnsSubscriptionFinder {
         return SubscriptionAttributes.exists(subscription, clocks.now(topic.account()));
     }
 
-    /** A subscriber from another account needs no permission in the topic's policy for its own subscription. */
+    /**
+     * Checks the caller's access. A subscriber from another account needs no permission in the topic's policy for its
+     * own subscription.
+     */
     void checkAccess(AwsCaller caller, Topic topic, Subscription subscription) {
         if (isSubscriber(caller, subscription) && !caller.account().equals(topic.account())) {
             access.checkName(caller, topic.key());

@@ -103,7 +103,10 @@ class SnsSubscriptionQueryService {
                 (afterId, limit) -> ownedBy(caller, afterId, limit));
     }
 
-    /** At least as many as the limit, unless there are no more. A key sees only the topics that it may use. */
+    /**
+     * Reads the account's subscriptions until there are at least {@code limit}, or no more. Skips topics that the
+     * caller's key may not use.
+     */
     private List<TopicSubscription> ownedBy(AwsCaller caller, long afterId, int limit) {
         List<TopicSubscription> found = new ArrayList<>();
         long lastId = afterId;

@@ -71,7 +71,7 @@ class SnsSubscriptionService {
         Topic topic = topicFinder
                 .current(topicFinder.keyOf(request.topicArn(), "TopicArn", caller))
                 .orElseThrow(SnsError.TOPIC_NOT_FOUND::exception);
-        // first, so that the policy compares and substitutes only texts of a bounded length
+        // checked first, so that policy evaluation sees only texts of a bounded length
         SubscriptionRules.checkLength(request.protocol(), addressOf(request));
         access.check(
                 caller,
@@ -109,7 +109,7 @@ class SnsSubscriptionService {
         Draft wanted = draft(topic, request, caller); // again, because the topic may have changed
         Subscription existing = findEqual(topic, wanted, request, caller).orElse(null);
         if (existing == null) {
-            SubscriptionRules.findByEndpoint(topic, wanted).ifPresent(locked::unsubscribe); // one that does not count
+            SubscriptionRules.findByEndpoint(topic, wanted).ifPresent(locked::unsubscribe); // an obsolete one
         } else if (statusOf(existing) == CONFIRMED) {
             return existing;
         }
@@ -133,11 +133,14 @@ class SnsSubscriptionService {
         }
     }
 
-    /** @throws dev.polyqueue.api.aws.error.AwsException if the endpoint has a subscription with other attributes or owners */
+    /**
+     * @throws dev.polyqueue.api.aws.error.AwsException if the endpoint has a subscription with other attributes or
+     *     another owner
+     */
     private Optional<Subscription> findEqual(Topic topic, Draft wanted, SubscribeRequest request, AwsCaller caller) {
         Optional<Subscription> existing = SubscriptionRules.findByEndpoint(topic, wanted)
                 .filter(subscription -> finder.exists(topic.key(), subscription))
-                .filter(subscription -> !yieldsTo(caller, topic, subscription));
+                .filter(subscription -> !isReplaceableBy(caller, topic, subscription));
         if (caller.signer() != null && existing.isPresent() && !mayDelete(caller, topic, existing.get())) {
             throw SnsError.SUBSCRIPTION_EXISTS.exception(); // its ARN would let the caller unsubscribe it
         }
@@ -152,10 +155,10 @@ class SnsSubscriptionService {
     }
 
     /**
-     * What a third account has asked for gives way to the owner of the topic or the queue. They would otherwise confirm its
-     * filter and its dead-letter queue unawares, and leave it in control.
+     * Whether the caller's request replaces a third account's pending subscription. Otherwise the owner of the topic or
+     * the queue would unknowingly confirm that account's filter and dead-letter queue, and leave it in control.
      */
-    private static boolean yieldsTo(AwsCaller caller, Topic topic, Subscription subscription) {
+    private static boolean isReplaceableBy(AwsCaller caller, Topic topic, Subscription subscription) {
         String owner = SubscriptionAttributes.of(subscription).owner();
         return statusOf(subscription) == PENDING
                 && !owner.equals(caller.account())
@@ -219,7 +222,7 @@ class SnsSubscriptionService {
         });
     }
 
-    /** False if nothing has changed. */
+    /** Returns false if nothing changed. */
     private boolean unsubscribe(LockedTopic locked, SubscriptionArn arn, AwsCaller caller) {
         Topic topic = locked.topic();
         Subscription subscription = topic.subscription(arn.id()).orElse(null);
@@ -242,7 +245,10 @@ class SnsSubscriptionService {
         return true;
     }
 
-    /** Whether a caller ends a subscription for good, and without a message. On a server without keys, all who sign do. */
+    /**
+     * Whether the caller may delete a subscription permanently, without a message to its endpoint. On a server without
+     * keys, every signed request may.
+     */
     private static boolean mayDelete(AwsCaller caller, Topic topic, Subscription subscription) {
         return caller.isSigned()
                 && (caller.signer() == null
@@ -272,7 +278,9 @@ class SnsSubscriptionService {
         }
     }
 
-    /** Sends the endpoint a token, and lets the subscription expire with it. One that is pending keeps its token. */
+    /**
+     * Sends the endpoint a token, and makes the subscription expire with it. A pending subscription keeps its token.
+     */
     private Subscription awaitConfirmation(
             LockedTopic locked, Subscription subscription, SubscriptionStatus status, AwsCaller caller) {
         TopicKey topic = locked.topic().key();

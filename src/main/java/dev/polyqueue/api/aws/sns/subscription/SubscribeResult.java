@@ -1,4 +1,4 @@
 package dev.polyqueue.api.aws.sns.subscription;
 
-/** @param subscriptionArn or {@code pending confirmation} */
+/** @param subscriptionArn the ARN, or {@code pending confirmation} */
 record SubscribeResult(String subscriptionArn) {}

@@ -45,8 +45,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Checks the endpoints and attributes of a topic's subscriptions (contract sections 3.1, 3.2). It needs no database, and
- * refuses with an {@link dev.polyqueue.api.aws.error.AwsException}. Attributes with their default value are not stored.
+ * Checks the endpoints and attributes of a topic's subscriptions (contract sections 3.1, 3.2). It needs no database,
+ * and refuses with an {@link dev.polyqueue.api.aws.error.AwsException}. Attributes with their default value are not
+ * stored.
  *
  * @param oneRegion whether all queues are in the region of the topic, whatever their ARNs say
  */
@@ -59,11 +60,11 @@ public record SubscriptionRules(TopicAttributes topic, boolean oneRegion) {
     private static final Pattern MAIL_ADDRESS = Pattern.compile("[^\\p{Cntrl} @]+@[^\\p{Cntrl} @]+");
 
     /**
-     * A new, confirmed subscription with a random name.
+     * Drafts a new, confirmed subscription with a random name.
      *
      * @param owner the subscriber's account
      * @param principal the subscriber's ARN
-     * @throws InvalidAttributeException for a bad attribute, in the words of SetSubscriptionAttributes
+     * @throws InvalidAttributeException for an invalid attribute, worded as by SetSubscriptionAttributes
      */
     public Subscription.Draft draft(
             String protocolName, String address, Map<String, String> attributes, String owner, String principal) {
@@ -90,9 +91,9 @@ public record SubscriptionRules(TopicAttributes topic, boolean oneRegion) {
     }
 
     /**
-     * A definition with other values of some attributes. An empty value removes a policy.
+     * Applies attribute changes to a definition. An empty value removes a policy.
      *
-     * @throws InvalidAttributeException for a bad attribute, or one that does not fit the others
+     * @throws InvalidAttributeException if an attribute is invalid or conflicts with the others
      */
     public Definition change(Endpoint endpoint, Definition definition, Map<String, String> changes) {
         SubscriptionAttributes attributes = SubscriptionAttributes.of(definition.attributes());
@@ -114,7 +115,7 @@ public record SubscriptionRules(TopicAttributes topic, boolean oneRegion) {
                 .findFirst();
     }
 
-    /** Whether two definitions have the same values of some attributes. Policies are compared as JSON. */
+    /** Whether two definitions agree on the named attributes. Policies are compared as JSON. */
     public static boolean agree(Definition first, Definition second, Set<String> names) {
         return names.stream().allMatch(name -> Objects.equals(comparable(first, name), comparable(second, name)));
     }
@@ -148,7 +149,7 @@ public record SubscriptionRules(TopicAttributes topic, boolean oneRegion) {
         return value != null && JSON_ATTRIBUTES.contains(name) ? JsonAttribute.parse(name, value) : value;
     }
 
-    /** Refuses what is far too long to be a protocol or an endpoint. */
+    /** Refuses a protocol or an endpoint that is far longer than any valid one. */
     static void checkLength(String protocolName, String address) {
         if (protocolName.length() > MAX_CHARS) {
             throw SnsError.UNKNOWN_PROTOCOL.exception(protocolName);
@@ -291,7 +292,7 @@ public record SubscriptionRules(TopicAttributes topic, boolean oneRegion) {
         return queue;
     }
 
-    /** Whether an endpoint is a queue of an account. */
+    /** Whether the endpoint is a queue that the account owns. */
     static boolean isQueueOf(Endpoint endpoint, String account) {
         Subscription.Location location = endpoint.location();
         return location != null && location.account().equals(account);

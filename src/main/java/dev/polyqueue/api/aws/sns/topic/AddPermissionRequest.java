@@ -4,7 +4,7 @@ import jakarta.validation.constraints.NotNull;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The odd name of the accounts is the one that SNS reports if they are missing. */
+/** {@code aWSAccountId} is spelled as SNS reports it when the parameter is missing. */
 record AddPermissionRequest(
         @Nullable String topicArn,
         @NotNull String label,

@@ -18,7 +18,7 @@ import org.springframework.stereotype.Service;
 @Service
 class SnsPermissionService {
 
-    /** In lower case. */
+    /** The actions that AddPermission can grant, in lower case. */
     private static final Set<String> GRANTABLE = Set.of(
             "*",
             "addpermission",
@@ -82,7 +82,10 @@ class SnsPermissionService {
         return new PolicyDocument(new TopicAttributes(key, definition).policy());
     }
 
-    /** A topic whose last statement is removed has the default policy again, which grants nothing to others either. */
+    /**
+     * Stores the policy. Removing the last statement restores the default policy, which also grants nothing to other
+     * accounts.
+     */
     private static TopicDefinition withPolicy(TopicDefinition definition, PolicyDocument policy) {
         String json = policy.size() == 0 ? null : TopicAttribute.policy(policy.toJson());
         return TopicDefinitions.with(definition, TopicAttributes.POLICY, json);

@@ -34,7 +34,7 @@ class SnsTopicController {
         return topics.list(request, caller);
     }
 
-    /** Returns the attributes, including the numbers of subscriptions: contract section 2.2. */
+    /** Returns the attributes, including the subscription counts: contract section 2.2. */
     @AwsAction("GetTopicAttributes")
     GetTopicAttributesResult getTopicAttributes(@Valid GetTopicAttributesRequest request, AwsCaller caller) {
         return topics.getAttributes(request, caller);

@@ -45,7 +45,7 @@ class SnsTopicService {
         this.clocks = clocks;
     }
 
-    /** Frameworks call this to turn a name into an ARN, so for a topic that exists it only reads. */
+    /** Creates a topic, or only reads it if it exists, because frameworks call this to turn a name into an ARN. */
     CreateTopicResult create(CreateTopicRequest request, AwsCaller caller) {
         TopicArn arn = new TopicArn(caller.region(), caller.account(), request.name());
         TopicKey key = arn.key();
@@ -76,12 +76,12 @@ class SnsTopicService {
                 withDataProtectionPolicy(definition, request.dataProtectionPolicy()), TopicTags.toMap(request.tags()));
     }
 
-    /** Asks the database: the cache may still hold a topic that another server has deleted, and then none would be created. */
+    /** Bypasses the cache, which may still hold a topic that another server has deleted; none would be created then. */
     private Topic findOrCreate(TopicKey key, TopicDefinition definition) {
         return topics.find(key)
                 .or(() -> topics.create(key, definition))
                 .or(() -> topics.find(key))
-                .orElseThrow(AwsError.SERVICE_UNAVAILABLE::exception); // created and deleted by others meanwhile
+                .orElseThrow(AwsError.SERVICE_UNAVAILABLE::exception); // created and deleted concurrently
     }
 
     void delete(DeleteTopicRequest request, AwsCaller caller) {
@@ -124,7 +124,7 @@ class SnsTopicService {
                 Map.of(request.attributeName(), Objects.requireNonNullElse(request.attributeValue(), ""));
         long now = clocks.now(topic.account());
         Optional<Topic> stored = topics.edit(topic.key(), locked -> {
-            Topic current = locked.topic(); // with all subscriptions that were made meanwhile
+            Topic current = locked.topic(); // includes concurrently added subscriptions
             TopicDefinition changed = TopicDefinitions.change(current.definition(), attribute, now);
             if (attribute.containsKey(TopicAttribute.MAXIMUM_MESSAGE_SIZE)) {
                 TopicDefinitions.checkSubscribers(current, changed, now);
@@ -148,7 +148,7 @@ class SnsTopicService {
                 topic.definition().attributes().get(TopicDefinitions.DATA_PROTECTION_POLICY));
     }
 
-    /** An empty policy removes it. */
+    /** Sets the data protection policy; null or empty removes it. */
     private static TopicDefinition withDataProtectionPolicy(TopicDefinition definition, @Nullable String policy) {
         String stored = policy == null || policy.isEmpty() ? null : policy;
         if (stored != null) {

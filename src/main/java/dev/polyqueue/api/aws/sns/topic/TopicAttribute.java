@@ -64,7 +64,7 @@ final class TopicAttribute {
         };
     }
 
-    /** What an attribute that is not stored is compared with; null if it has no default. */
+    /** The default value of an attribute, for comparisons; null if it has none. */
     static @Nullable String defaultOf(String name) {
         return switch (name) {
             case MAXIMUM_MESSAGE_SIZE -> Integer.toString(TopicAttributes.DEFAULT_MAXIMUM_MESSAGE_SIZE);
@@ -82,7 +82,7 @@ final class TopicAttribute {
         return Boolean.parseBoolean(value);
     }
 
-    /** A text such as an ARN, which the database can store; null if it is empty. */
+    /** Checks that the database can store a text such as an ARN, and returns it; null if it is empty. */
     static @Nullable String text(String name, String value) {
         if (value.length() > Limits.MAX_ARN_CHARS) {
             throw invalid(name, "must not be longer than " + Limits.MAX_ARN_CHARS + " characters");
@@ -151,7 +151,7 @@ final class TopicAttribute {
         return value;
     }
 
-    /** A JSON object within the limit of SNS for policies, in which white space does not count. */
+    /** Parses a JSON object and checks the SNS policy size limit, in which white space does not count. */
     static JsonNode object(String name, String value) {
         JsonNode document = JsonAttribute.parse(name, value);
         if (!document.isObject()) {

@@ -24,18 +24,21 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the attributes of SNS into the definitions of topics, for the API, queue files and the console (contract section 2). */
+/**
+ * Turns the attributes of SNS into the definitions of topics, for the API, queue files and the console (contract
+ * section 2).
+ */
 public final class TopicDefinitions {
 
     static final String BEGINNING_ARCHIVE_TIME = "BeginningArchiveTime";
 
-    /** Stored with the attributes, although it is none. */
+    /** Stored with the attributes, although the API does not treat it as one. */
     static final String DATA_PROTECTION_POLICY = "DataProtectionPolicy";
 
     private static final int MAX_NAME_CHARS = 256;
     private static final int MAX_SUBSCRIPTIONS_FOR_LARGE_MESSAGES = 100;
 
-    /** Far longer than any delivery policy retries (contract section 5.6). */
+    /** Far longer than the retries of any delivery policy can take (contract section 5.6). */
     private static final Duration RETENTION = Duration.ofDays(1);
 
     private static final Set<String> JSON_VALUES =
@@ -51,9 +54,9 @@ public final class TopicDefinitions {
     /**
      * The definition of a new topic, without tags.
      *
-     * @param now the time of the account in epoch milliseconds, at which an archive begins
+     * @param now the account's time in epoch milliseconds, at which an archive begins
      * @throws InvalidAttributeException if an attribute is invalid
-     * @throws AwsException if the name is
+     * @throws AwsException if the name is invalid
      */
     public static TopicDefinition create(String name, Map<String, String> attributes, long now) {
         Map<String, String> others = new LinkedHashMap<>(attributes);
@@ -91,7 +94,10 @@ public final class TopicDefinitions {
         return of(stored, definition.tags());
     }
 
-    /** Whether two definitions of a topic agree on an attribute. One that is not set has its default, and policies compare as JSON. */
+    /**
+     * Whether two definitions of a topic agree on an attribute. One that is not set has its default, and policies
+     * compare as JSON.
+     */
     public static boolean agree(TopicKey key, TopicDefinition one, TopicDefinition other, String name) {
         String first = valueOrDefault(key, one, name);
         String second = valueOrDefault(key, other, name);
@@ -127,10 +133,11 @@ public final class TopicDefinitions {
     }
 
     /**
-     * Checks that a topic whose {@code MaximumMessageSize} is being set has only subscribers that take such messages.
+     * Checks that a topic's subscriptions support its new {@code MaximumMessageSize}.
      *
      * @param now as in {@link #create}
-     * @throws InvalidAttributeException if it has others, or too many
+     * @throws InvalidAttributeException if a protocol does not support large messages, or there are too many
+     *     subscriptions
      */
     public static void checkSubscribers(Topic topic, TopicDefinition changed, long now) {
         List<SubscriptionAttributes> subscriptions = subscriptions(topic, now);
@@ -153,7 +160,7 @@ public final class TopicDefinitions {
     }
 
     /**
-     * What GetTopicAttributes returns.
+     * The attributes that GetTopicAttributes returns.
      *
      * @param now as in {@link #create}; subscriptions that have expired by then do not count
      */

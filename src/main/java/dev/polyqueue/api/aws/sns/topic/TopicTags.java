@@ -42,7 +42,7 @@ public final class TopicTags {
         return definition.withTags(tags);
     }
 
-    /** The database cannot store U+0000. */
+    /** Checks the length, and refuses U+0000, which the database cannot store. */
     private static void checkText(String part, String text, int min, int max) {
         if (text.length() < min || text.codePointCount(0, text.length()) > max || text.indexOf('\0') >= 0) {
             throw SnsError.TAG_TEXT.exception(part, min, max);

@@ -11,7 +11,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;
 
-/** The beans with which the web server finds the requests of SNS and STS, and their controller methods. */
+/** The beans that recognize SNS and STS requests and route them to their controller methods. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(SnsSettings.class)
 class SnsApiConfiguration {
@@ -21,7 +21,10 @@ class SnsApiConfiguration {
         return new AwsActionHandlerMapping(Dialect.SNS);
     }
 
-    /** After MNS, which has actions of the same names, and before SQS, which takes whatever is left. */
+    /**
+     * Runs after the MNS detector, since MNS has actions of the same names, and before that of SQS, which takes all
+     * remaining requests.
+     */
     @Bean
     @Order(ApiDetector.SQS_QUERY - 1)
     ApiDetector snsDetector(SqsSettings settings) {

@@ -21,8 +21,8 @@ import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.method.support.ModelAndViewContainer;
 
 /**
- * Gives a controller method its {@link AwsCaller} and its request record. Validates the record if it is marked {@code @Valid}. The
- * only constraint that SNS has a general error for is {@code @NotNull} (contract section 1.4).
+ * Gives a controller method its {@link AwsCaller} and its request record. Validates the record if it is marked
+ * {@code @Valid}. The only constraint that SNS has a general error for is {@code @NotNull} (contract section 1.4).
  */
 @Component
 class SnsArgumentResolver implements ApiArgumentResolver {
@@ -62,7 +62,7 @@ class SnsArgumentResolver implements ApiArgumentResolver {
         return request;
     }
 
-    /** Such as {@code publishBatchRequestEntries.1.member.message}. */
+    /** The path of a member as SNS reports it, such as {@code publishBatchRequestEntries.1.member.message}. */
     private static String memberAt(Path path) {
         StringJoiner member = new StringJoiner(".");
         for (Path.Node node : path) {

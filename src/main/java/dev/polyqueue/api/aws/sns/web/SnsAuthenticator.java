@@ -19,7 +19,10 @@ import java.util.Objects;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 
-/** Verifies signatures with the keys of SQS, and the right of a key to an action. {@link SnsTopicFinder} checks its right to a topic. */
+/**
+ * Verifies signatures with the keys shared with SQS, and checks that the key may use the action. {@link SnsTopicFinder}
+ * checks access to the topic.
+ */
 @Component
 class SnsAuthenticator implements ApiAuthenticator<SnsCall> {
 

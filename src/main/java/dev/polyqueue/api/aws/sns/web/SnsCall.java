@@ -28,7 +28,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A request to SNS or STS, which speak only the query protocol, or for the certificate of SNS (contract section 1.1). */
+/**
+ * A request to SNS or STS, which speak only the query protocol, or for the certificate of SNS (contract section 1.1).
+ */
 final class SnsCall extends AwsCall {
 
     private static final Protocol SNS_XML =
@@ -36,13 +38,13 @@ final class SnsCall extends AwsCall {
     private static final Protocol STS_XML =
             new QueryProtocol("https://sts.amazonaws.com/doc/2011-06-15/", QueryStyle.WRAPPED);
 
-    /** A proxy may leave the path of the public base URL before it. */
+    /** The certificate's path, which a proxy may leave prefixed with the path of the public base URL. */
     private static final Pattern CERTIFICATE = Pattern.compile(".*(/SimpleNotificationService-\\w+\\.pem)");
 
     private static final Pattern REGIONAL_HOST = Pattern.compile("sns\\.([a-z-]+-\\d+)\\..*");
 
-    /** The actions of the links in messages. */
-    private static final Set<String> LINKS = Set.of("ConfirmSubscription", "Unsubscribe");
+    /** The actions that the links in messages call. */
+    private static final Set<String> LINK_ACTIONS = Set.of("ConfirmSubscription", "Unsubscribe");
 
     private static final List<String> ARN_PARAMETERS =
             List.of("TopicArn", "TargetArn", "SubscriptionArn", "ResourceArn");
@@ -84,23 +86,26 @@ final class SnsCall extends AwsCall {
         return ProtocolSignals.rawParameter(request, "TopicArn") != null ? ServiceSignals.SNS : ServiceSignals.SQS;
     }
 
-    /** The name for which the request must be signed. */
+    /** The service name for which the request must be signed. */
     String service() {
         return service;
     }
 
-    /** People follow links from other sites, such as that which shows them the message. The links hold a secret. */
+    /**
+     * Skips the origin check for the links in messages: people follow them from other sites, such as webmail, and they
+     * contain a secret.
+     */
     @Override
     protected String route() {
         if (certificatePath != null) {
             return certificatePath;
         }
-        if (!request().method().equals("GET") || !LINKS.contains(requestedAction())) {
+        if (!request().method().equals("GET") || !LINK_ACTIONS.contains(requestedAction())) {
             admit();
         }
         String action = requestedAction();
-        boolean ofService = action.equals(SnsActions.GET_CALLER_IDENTITY) == service.equals(ServiceSignals.STS);
-        return AwsActionHandlerMapping.routeOf(ofService ? action : "", false);
+        boolean belongsToService = action.equals(SnsActions.GET_CALLER_IDENTITY) == service.equals(ServiceSignals.STS);
+        return AwsActionHandlerMapping.routeOf(belongsToService ? action : "", false);
     }
 
     @Override
@@ -119,7 +124,7 @@ final class SnsCall extends AwsCall {
         return query().bind(type, QueryStyle.WRAPPED);
     }
 
-    /** The topic that the request names, whether or not there is one; null if it names none. */
+    /** The topic that the request names, whether or not it exists; null if it names none. */
     @Nullable
     TopicArn topic() {
         String name = "CreateTopic".equals(action()) ? parsedParameter("Name") : null;
@@ -161,11 +166,14 @@ final class SnsCall extends AwsCall {
     @Override
     protected @Nullable String unsignedAccount() {
         String action = action();
-        TopicArn topic = action != null && LINKS.contains(action) ? topicInArn() : null;
+        TopicArn topic = action != null && LINK_ACTIONS.contains(action) ? topicInArn() : null;
         return topic == null ? null : topic.account();
     }
 
-    /** Unlike the links of AWS, ours name the region only in their ARN. */
+    /**
+     * Takes the region from the host name, or else from the ARN: unlike AWS's links, ours have no region in the host
+     * name.
+     */
     @Override
     protected @Nullable String unsignedRegion() {
         Matcher host = REGIONAL_HOST.matcher(Objects.toString(request().header("Host")));

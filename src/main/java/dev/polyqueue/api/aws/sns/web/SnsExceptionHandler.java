@@ -19,7 +19,7 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
-/** Turns every failure of a request into an error of SNS. SDKs retry throttled and unavailable calls by themselves. */
+/** Turns every failure of a request into an SNS error. SDKs retry throttled and unavailable calls by themselves. */
 @RestControllerAdvice(basePackageClasses = SnsError.class)
 class SnsExceptionHandler {
 

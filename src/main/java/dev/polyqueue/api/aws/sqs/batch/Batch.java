@@ -14,8 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * The entries of a batch request (contract section 2.12). An invalid entry does not affect the others, but a batch with an
- * invalid entry ID fails as a whole. So entries are validated here, and not with their request.
+ * The entries of a batch request (contract section 2.12). An invalid entry does not affect the others, but a batch with
+ * an invalid entry ID fails as a whole. So entries are validated here, and not with their request.
  */
 public final class Batch<E extends BatchRequestEntry> {
 
@@ -47,7 +47,7 @@ public final class Batch<E extends BatchRequestEntry> {
         }
     }
 
-    /** Makes the result of an entry, or throws an {@link AwsException} to let the entry fail. */
+    /** Builds an entry's result, or throws an {@link AwsException} to fail the entry. */
     @FunctionalInterface
     public interface ResultMapper<C, R, S> {
         S map(String id, C command, R outcome);
@@ -56,8 +56,8 @@ public final class Batch<E extends BatchRequestEntry> {
     /**
      * Executes all valid entries in a single call.
      *
-     * @param report says which entries a test lets fail, and is told the outcome
-     * @param prepare converts an entry to a command, or throws an {@link AwsException} to let the entry fail
+     * @param report injects faults into entries, and records the outcome
+     * @param prepare converts an entry to a command, or throws an {@link AwsException} to fail the entry
      * @param execute returns the outcomes in the order of the commands
      */
     public <C, R, S> CompletableFuture<BatchOutcome<S>> run(

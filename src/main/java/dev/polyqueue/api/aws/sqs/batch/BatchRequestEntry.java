@@ -1,6 +1,9 @@
 package dev.polyqueue.api.aws.sqs.batch;
 
-/** An entry of a batch request. Its class has the name that the query protocol gives to the entries. */
+/**
+ * An entry of a batch request. The class name must be the query protocol's name for the entries, because errors quote
+ * it.
+ */
 public interface BatchRequestEntry {
 
     /** Identifies the entry in the result. */

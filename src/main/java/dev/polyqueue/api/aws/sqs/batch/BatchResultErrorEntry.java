@@ -3,7 +3,7 @@ package dev.polyqueue.api.aws.sqs.batch;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.platform.web.ApiError;
 
-/** An entry of a batch that has failed. */
+/** A failed batch entry. */
 public record BatchResultErrorEntry(String id, boolean senderFault, String code, String message) implements ApiError {
 
     public static BatchResultErrorEntry of(String id, AwsException error) {

@@ -1,6 +1,4 @@
-/**
- * What the batch actions share: the rules for the IDs of entries, and errors that fail only one entry.
- */
+/** The code shared by the batch actions: the rules for entry IDs, and errors that fail only one entry. */
 @NullMarked
 package dev.polyqueue.api.aws.sqs.batch;
 

@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what the console sends for a queue, a topic or a subscription: the fields of a file of queues, whose values have types. */
+/**
+ * Reads the fields that the console sends for a queue, a topic or a subscription. They are those of a queue file, with
+ * typed values.
+ */
 public final class Described {
 
     public static final String NAME = "name";
@@ -17,15 +20,16 @@ public final class Described {
 
     private Described() {}
 
-    /** @throws InvalidRequest if AWS can have no such account or region */
+    /** @throws InvalidRequest if the account or the region is not valid in AWS */
     public static void checkOwner(Account owner) {
         if (!SqsSettings.isAccount(owner.id()) || !SqsSettings.isRegion(owner.region())) {
-            throw new InvalidRequest("An account has 12 digits, and a region is like us-east-1, unlike " + owner.id()
-                    + " and " + owner.region());
+            throw new InvalidRequest(
+                    "The account must have 12 digits and the region must be like us-east-1, but they are " + owner.id()
+                            + " and " + owner.region());
         }
     }
 
-    /** All but the name and the tags, as in a request to the API. The map can be changed. */
+    /** All fields but the name and the tags, as API attributes in a mutable map. */
     public static Map<String, String> attributes(Map<String, ?> fields) {
         Map<String, String> attributes = texts(fields);
         attributes.keySet().removeAll(Set.of(NAME, TAGS));
@@ -33,9 +37,9 @@ public final class Described {
     }
 
     /**
-     * Null if there is nothing about them.
+     * The tags; null if the field is absent.
      *
-     * @throws InvalidRequest if they are no object
+     * @throws InvalidRequest if the field is not an object
      */
     public static @Nullable Map<String, String> tags(Map<String, ?> fields) {
         if (!fields.containsKey(TAGS)) {
@@ -47,14 +51,14 @@ public final class Described {
         return texts(given);
     }
 
-    /** The map can be changed. */
+    /** Converts all values to text, in a mutable map. */
     public static Map<String, String> texts(Map<?, ?> fields) {
         Map<String, String> texts = new LinkedHashMap<>();
         fields.forEach((name, value) -> texts.put(String.valueOf(name), text(value)));
         return texts;
     }
 
-    /** An object becomes JSON, and null the empty text. */
+    /** Converts a value to text: an object becomes JSON, and null the empty string. */
     public static String text(@Nullable Object value) {
         return value == null ? "" : value instanceof Map<?, ?> object ? Json.write(object) : value.toString();
     }

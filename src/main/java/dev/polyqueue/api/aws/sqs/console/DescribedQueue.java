@@ -8,10 +8,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue as in a file of queues: values have types, policies can be objects, and the dead-letter queue has a name instead of an ARN.
+ * A queue as in a queue file: values have types, policies can be objects, and the dead-letter queue has a name instead
+ * of an ARN.
  *
  * @param attributes as in a request to the API
- * @param tags null if there is nothing about them
+ * @param tags null if the field is absent
  */
 record DescribedQueue(
         Map<String, String> attributes, @Nullable Map<String, String> tags) {

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Converts messages that do not come from clients of this API to requests of SendMessage. */
+/** Converts messages from the console and the test tools to SendMessage requests. */
 final class OutgoingMessages {
 
     static final List<String> TYPES = List.of("String", "Number", "Binary");
@@ -43,7 +43,7 @@ final class OutgoingMessages {
                 : MessageAttributeValue.ofText(type, value);
     }
 
-    /** Messages of other APIs have other types, or none. */
+    /** Maps the attribute types of other APIs to those of SQS. The default is String. */
     private static String type(@Nullable String type) {
         if (type == null) {
             return "String";

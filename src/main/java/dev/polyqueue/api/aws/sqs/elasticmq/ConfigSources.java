@@ -18,14 +18,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.core.env.ConfigurableEnvironment;
 
-/** Where ElasticMQ's configuration comes from: files in HOCON, and system properties that override single values. */
+/** The sources of ElasticMQ's configuration: HOCON files, and system properties that override single values. */
 final class ConfigSources {
 
     /** ElasticMQ's image always has this file, so commands name it even if nothing is mounted there. */
-    private static final File OF_THE_IMAGE = new File("/opt/elasticmq.conf");
+    private static final File IMAGE_CONFIG_FILE = new File("/opt/elasticmq.conf");
 
-    /** Without {@code aws.*}, which are also properties of the AWS SDK, and so do not show that ElasticMQ is meant. */
-    private static final Pattern OWN_PROPERTY = Pattern.compile(
+    /**
+     * The system properties that indicate an ElasticMQ configuration. {@code aws.*} is excluded, because the AWS SDK
+     * uses it too.
+     */
+    private static final Pattern ELASTICMQ_PROPERTY = Pattern.compile(
             "(node-address|rest-sqs|rest-stats|queues|auto-create-queues|queues-storage|messages-storage)\\..+"
                     + "|generate-node-address|config\\.(file|override_with_env_vars)");
 
@@ -43,20 +46,20 @@ final class ConfigSources {
         }
         if (properties.get("config.file") instanceof String name) {
             File file = new File(name).getAbsoluteFile();
-            files.removeIf(other -> List.of(file, OF_THE_IMAGE).contains(new File(other).getAbsoluteFile()));
+            files.removeIf(other -> List.of(file, IMAGE_CONFIG_FILE).contains(new File(other).getAbsoluteFile()));
             if (file.isFile()) {
                 files.add(name);
-            } else if (file.exists() || !file.equals(OF_THE_IMAGE)) {
+            } else if (file.exists() || !file.equals(IMAGE_CONFIG_FILE)) {
                 throw new BadSetting("config.file is " + name + ", but there is no such file");
             }
         }
     }
 
     boolean isEmpty() {
-        return files.isEmpty() && properties.keySet().stream().noneMatch(OWN_PROPERTY.asMatchPredicate());
+        return files.isEmpty() && properties.keySet().stream().noneMatch(ELASTICMQ_PROPERTY.asMatchPredicate());
     }
 
-    /** What messages call the sources. */
+    /** The name of the sources in errors and warnings. */
     String name() {
         return files.isEmpty() ? "system properties" : String.join(", ", files);
     }
@@ -80,7 +83,7 @@ final class ConfigSources {
             system = ConfigFactory.systemEnvironmentOverrides().withFallback(system);
         }
         Config resolved = system.withFallback(config).resolve();
-        for (String key : system.root().keySet()) { // those of Java itself were only there for substitutions
+        for (String key : system.root().keySet()) { // Java's own properties were needed only for substitutions
             if (!config.root().containsKey(key)) {
                 resolved = resolved.root().withoutKey(key).toConfig();
             }

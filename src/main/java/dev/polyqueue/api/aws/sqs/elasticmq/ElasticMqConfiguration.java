@@ -36,7 +36,7 @@ public final class ElasticMqConfiguration {
         Findings findings = new Findings(sources.name());
         Config config = findings.check(sources::load);
         Value queues = config == null ? null : findings.check(() -> read(config, context, findings));
-        findings.throwIfMistaken();
+        findings.throwIfInvalid();
         findings.warnings().forEach(warn);
         return queues == null ? Map.of() : Map.of(sources.name(), queues);
     }

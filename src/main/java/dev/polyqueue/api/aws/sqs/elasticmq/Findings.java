@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What is wrong with a configuration: mistakes, with which ElasticMQ would not start either, and warnings. */
+/** The problems found in a configuration: errors, with which ElasticMQ would not start either, and warnings. */
 final class Findings {
 
-    private final Problems mistakes = new Problems();
+    private final Problems errors = new Problems();
     private final Problems warnings = new Problems();
     private final String source;
 
@@ -23,7 +23,10 @@ final class Findings {
         this.source = source;
     }
 
-    /** Runs a step that reads values. Adds a mistake and returns null if one is missing, malformed or of the wrong type. */
+    /**
+     * Runs a step that reads values. Records an error and returns null if one is missing, malformed or of the wrong
+     * type.
+     */
     <T> @Nullable T check(Supplier<T> step) {
         try {
             return step.get();
@@ -33,14 +36,14 @@ final class Findings {
             if (origin != null && reason.startsWith(origin.description() + ": ")) {
                 reason = reason.substring(origin.description().length() + 2);
             }
-            mistakes.add(location(origin), reason.replaceAll("\\s+", " "));
+            errors.add(location(origin), reason.replaceAll("\\s+", " "));
         } catch (StackOverflowError deep) {
-            mistakes.add(Location.of(source), "the file is nested too deeply to be read");
+            errors.add(Location.of(source), "the file is nested too deeply to be read");
         }
         return null;
     }
 
-    /** @param text what differs from what the value asks for, without a full stop */
+    /** @param text how the server deviates from the value, without a full stop */
     void warn(ConfigValue value, String text) {
         warnings.add(location(value.origin()), text);
     }
@@ -61,9 +64,9 @@ final class Findings {
                 : new Location(file, origin.lineNumber(), 0);
     }
 
-    /** @throws dev.polyqueue.platform.settings.BadSetting if there are mistakes */
-    void throwIfMistaken() {
-        mistakes.throwIfAny("ElasticMQ's configuration", source);
+    /** @throws dev.polyqueue.platform.settings.BadSetting if there are errors */
+    void throwIfInvalid() {
+        errors.throwIfAny("ElasticMQ's configuration", source);
     }
 
     /** A line for each warning, sorted by location. */

@@ -19,7 +19,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.commons.lang3.Range;
 
-/** Reads the settings of one queue, or of the template. A value that SQS does not allow becomes the nearest that it does. */
+/**
+ * Reads the settings of one queue, or of the template. A value that SQS does not allow is replaced by the nearest
+ * allowed one.
+ */
 record QueueSection(Config config, Findings findings) {
 
     static final String DEAD_LETTERS = "deadLettersQueue";
@@ -48,7 +51,7 @@ record QueueSection(Config config, Findings findings) {
         return config.hasPath(FIFO) && config.getBoolean(FIFO);
     }
 
-    /** The names of other queues are as they were written. */
+    /** Reads the section as a template. The names of other queues are not resolved yet. */
     QueueTemplate template() {
         findings.warnOfUnknownKeys(config, "a queue", KEYS);
         Map<QueueAttribute, String> attributes = new EnumMap<>(QueueAttribute.class);
@@ -70,7 +73,7 @@ record QueueSection(Config config, Findings findings) {
         return new QueueTemplate(attributes, config.hasPath(DEAD_LETTERS) ? deadLetters() : null, destinations, tags());
     }
 
-    /** Like ElasticMQ, rounds down. */
+    /** Reads a duration in whole seconds, rounding down as ElasticMQ does. */
     private long seconds(String key, long max) {
         Duration time = config.getDuration(key);
         long seconds = Range.of(0L, max).fit(time.toSeconds());

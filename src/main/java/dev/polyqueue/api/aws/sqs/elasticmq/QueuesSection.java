@@ -20,7 +20,9 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the section {@code queues} to a queue file. References between queues that SQS does not allow are left out. */
+/**
+ * Converts the section {@code queues} to a queue file. References between queues that SQS does not allow are left out.
+ */
 final class QueuesSection {
 
     private record Declaration(String name, QueueKind kind, Config config, QueueTemplate template) {}
@@ -55,7 +57,7 @@ final class QueuesSection {
         Config config = section.getConfig(ConfigUtil.joinPath(key));
         QueueSection queue = new QueueSection(config, findings);
         QueueKind kind = queue.isFifo() ? QueueKind.FIFO : QueueNames.kindOf(key);
-        if (kind == QueueKind.FIFO && !queue.isFifo()) { // older versions of ElasticMQ start with it
+        if (kind == QueueKind.FIFO && !queue.isFifo()) { // older versions of ElasticMQ accept this
             findings.warn(config.root(), key + " lacks fifo = true, but its name makes it a FIFO queue");
         }
         String name = QueueNames.withSuffixOf(kind, key);
@@ -83,7 +85,7 @@ final class QueuesSection {
         template.attributesFor(queue.kind()).forEach((attribute, value) -> entries.put(attribute.wireName(), value));
         if (queue.kind() == QueueKind.STANDARD
                 && "true".equals(template.attributes().get(QueueAttribute.CONTENT_BASED_DEDUPLICATION))) {
-            warn(queue, QueueSection.CONTENT_BASED, "has no effect, since " + queue.name() + " is no FIFO queue");
+            warn(queue, QueueSection.CONTENT_BASED, "has no effect, since " + queue.name() + " is not a FIFO queue");
         }
         entries.put("tags", template.tags());
         QueueTemplate.DeadLetters deadLetters = template.deadLetters();
@@ -104,16 +106,19 @@ final class QueuesSection {
         return new LinkedHashMap<>(Map.of("name", name, QueueAttribute.FIFO_QUEUE.wireName(), kind == QueueKind.FIFO));
     }
 
-    /** Returns the name of the queue that a key refers to, or null if the key is left out. Declares a missing dead-letter queue. */
+    /**
+     * Returns the name of the queue that a key refers to, or null if the key is left out. Declares a missing
+     * dead-letter queue.
+     */
     private @Nullable String reference(Declaration source, String key, String written) {
         String ofSameKind = QueueNames.withSuffixOf(source.kind(), written);
         String name = List.of(ofSameKind, written, written + QueueNames.FIFO_SUFFIX).stream()
                 .filter(declared::containsKey)
                 .findFirst()
                 .orElse(ofSameKind);
-        String obstacle = obstacle(source, key, name);
-        if (obstacle != null) {
-            warn(source, key, "is left out, and messages stay in " + source.name() + ": " + obstacle);
+        String whyNotAllowed = whyNotAllowed(source, key, name);
+        if (whyNotAllowed != null) {
+            warn(source, key, "is left out, and messages stay in " + source.name() + ": " + whyNotAllowed);
             return null;
         }
         references.computeIfAbsent(source.name(), first -> new ArrayList<>()).add(name);
@@ -124,7 +129,7 @@ final class QueuesSection {
         return name;
     }
 
-    private @Nullable String obstacle(Declaration source, String key, String target) {
+    private @Nullable String whyNotAllowed(Declaration source, String key, String target) {
         if (QueueNames.kindOf(target) != source.kind()) {
             return "it and " + target + " must both be FIFO queues, or both standard queues";
         }

@@ -31,7 +31,7 @@ final class ServerSections {
     /** @param environment the settings from all other sources */
     Map<String, Object> settings(Environment environment) {
         warnOfUnknownKeys();
-        warnOfWhatHasNoEffect();
+        warnOfIgnoredSettings();
         settings.put("polyqueue.sqs.one-region", true); // ElasticMQ uses the region only in ARNs
         settings.put("polyqueue.sqs.region", valid("aws.region", SqsSettings::isRegion, "letters, digits and hyphens"));
         settings.put("polyqueue.sqs.account", valid("aws.accountId", SqsSettings::isAccount, "12 digits"));
@@ -41,14 +41,17 @@ final class ServerSections {
         if (isChanged("rest-sqs.bind-hostname")) {
             settings.put("server.address", config.getString("rest-sqs.bind-hostname"));
         }
-        // On another port than the file expects, its address would lead nowhere
+        // If the port is overridden, the address in the file would not reach this server
         if (!environment.containsProperty(PORT) || Integer.toString(port).equals(environment.getProperty(PORT))) {
             nodeAddress(port);
         }
         return settings;
     }
 
-    /** Queue URLs follow the request for {@code *}, and also for the server's own local address, which fewer clients could reach. */
+    /**
+     * Sets the public base URL from {@code node-address}. Leaves it unset, so that queue URLs follow the request, for
+     * {@code *} and for the server's own local address, which fewer clients could reach.
+     */
     private void nodeAddress(int boundPort) {
         Config address = config.getConfig("node-address");
         String host = address.getString("host");
@@ -79,7 +82,7 @@ final class ServerSections {
         return used;
     }
 
-    private void warnOfWhatHasNoEffect() {
+    private void warnOfIgnoredSettings() {
         warnIfChanged("rest-sqs.enabled", "SQS is always served");
         warnIfChanged("rest-stats.enabled", "statistics and the console are on every port; see POLYQUEUE_CONSOLE");
         warnIfChanged("rest-stats.bind-hostname", "statistics and the console are on the same address as SQS");
@@ -101,7 +104,10 @@ final class ServerSections {
         return config.hasPath(key) && !config.getString(key).equalsIgnoreCase(defaults.getString(key));
     }
 
-    /** Other top-level keys are ElasticMQ's libraries or values for substitutions, so they get no suggestion. */
+    /**
+     * Warns of unknown keys. Those at the top level belong to ElasticMQ's libraries or serve substitutions, so they get
+     * no spelling suggestion.
+     */
     private void warnOfUnknownKeys() {
         config.root().forEach((key, value) -> {
             if (!defaults.root().containsKey(key)) {

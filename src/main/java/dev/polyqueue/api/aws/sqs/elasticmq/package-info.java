@@ -1,6 +1,6 @@
 /**
- * Reads the configuration of ElasticMQ, and turns it into settings of this server and declarations of SQS queues. What ElasticMQ
- * starts with is never a mistake here: where SQS does not allow it, there is a warning.
+ * Reads ElasticMQ's configuration, and turns it into server settings and SQS queue declarations. Anything that
+ * ElasticMQ accepts is accepted here too, with a warning if SQS does not allow it.
  */
 @NullMarked
 package dev.polyqueue.api.aws.sqs.elasticmq;

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Which message attributes a receiver wants (contract section 4.4).
+ * The message attributes that a receiver requests (contract section 4.4).
  *
  * @param filters names, {@code prefix.*}, or {@code All} or {@code *} for all attributes
  */

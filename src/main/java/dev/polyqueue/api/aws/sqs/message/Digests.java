@@ -24,7 +24,7 @@ public final class Digests {
         return HEX.formatHex(MD5.get().digest(bytes));
     }
 
-    /** Lower-case hexadecimal SHA-256: the deduplication id of a body. */
+    /** Lower-case hexadecimal SHA-256, used as the content-based deduplication ID. */
     public static String sha256(byte[] bytes) {
         return HEX.formatHex(digest("SHA-256").digest(bytes));
     }

@@ -5,9 +5,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Estimates the number of messages in flight in a queue: the result of the last count plus this node's deliveries since
- * then. Deletions are ignored, so the estimate can only be too low because of deliveries by other nodes. To notice
- * those, a new count is due halfway to the limit, and after 10,000 deliveries at the latest.
+ * Estimates a queue's in-flight count: the last count plus this server's deliveries since then. Deletions are ignored,
+ * so only deliveries by other servers can make the estimate too low. To notice those, a new count is due halfway to the
+ * limit, and after 10,000 deliveries at the latest.
  */
 final class InFlightEstimate {
 

@@ -17,8 +17,8 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.stereotype.Component;
 
 /**
- * Keeps the number of messages in flight in a queue below an approximate limit (contract section 5.5). Because counting
- * is expensive, their number is estimated in between ({@link InFlightEstimate}), and receives wait for a count only near the limit.
+ * Keeps a queue's in-flight count below an approximate limit (contract section 5.5). Counting is expensive, so
+ * {@link InFlightEstimate} estimates between counts, and receives wait for a count only near the limit.
  */
 @Component("sqsInFlightLimit")
 class InFlightLimit {
@@ -26,7 +26,9 @@ class InFlightLimit {
     /** How long a long poll waits before it checks once more whether the limit allows more messages. */
     private static final long PAUSE_MILLIS = 1_000;
 
-    /** Counts that can wait are this many times as far apart as the last one took, to spare the database. */
+    /**
+     * To spare the database, the pause after a count is this many times its duration, unless the next one is urgent.
+     */
     private static final int BACKOFF_FACTOR = 10;
 
     private static final int MAX_ESTIMATES = 10_000;
@@ -99,7 +101,10 @@ class InFlightLimit {
         });
     }
 
-    /** Backs off first if the last count has reached the limit, because each receive needs a count then. */
+    /**
+     * Counts the in-flight messages. Backs off first if the last count reached the limit, because every receive then
+     * needs a count.
+     */
     private CompletableFuture<Long> count(Receive receive, InFlightEstimate estimate) {
         long backoff = Math.min(estimate.backoffMillis(), PAUSE_MILLIS);
         if (estimate.counted() < limit || backoff <= 0) {
@@ -118,7 +123,7 @@ class InFlightLimit {
         });
     }
 
-    /** If the count fails, it stays due. */
+    /** Starts a count without waiting for it. If it fails, a count stays due. */
     private void countInBackground(Receive receive, InFlightEstimate estimate) {
         if (estimate.backoffMillis() <= 0 && estimate.tryStartCounting()) {
             var unused = countNow(receive, estimate).whenComplete((room, failure) -> estimate.stopCounting());

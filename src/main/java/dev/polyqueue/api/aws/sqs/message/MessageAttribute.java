@@ -36,7 +36,10 @@ record MessageAttribute(
     private static final BigDecimal MIN_MAGNITUDE = new BigDecimal("1E-128");
     private static final BigDecimal MAX_MAGNITUDE = new BigDecimal("1E126");
 
-    /** An attribute whose name a form repeats is listed twice, so that it fails its own message and no other. */
+    /**
+     * Converts the attributes of a request. One whose name a form repeats is listed twice, so that validation fails
+     * only its own message.
+     */
     static List<MessageAttribute> of(Map<String, MessageAttributeValue> values) {
         if (values.isEmpty()) {
             return List.of();
@@ -58,7 +61,10 @@ record MessageAttribute(
         return attributes;
     }
 
-    /** The bytes that the attribute adds to its message (contract section 4.1), with the value of its type. */
+    /**
+     * The bytes that the attribute adds to the message size (contract section 4.1). Only the value that matches its
+     * type counts.
+     */
     int size() {
         int size = Limits.utf8Length(name) + (type == null ? 0 : Limits.utf8Length(type));
         if (type != null && type.startsWith(BINARY)) {
@@ -122,7 +128,7 @@ record MessageAttribute(
         if (name.contains("..")) {
             throw SqsError.ATTRIBUTE_NAME.exception(kind, "not have successive '.' characters");
         }
-        // letters outside ASCII are accepted too, as the service does without documenting it
+        // SQS also accepts non-ASCII letters, although that is undocumented
         if (!name.codePoints().allMatch(c -> Character.isLetterOrDigit(c) || c == '_' || c == '-' || c == '.')) {
             throw SqsError.ATTRIBUTE_NAME_CHARACTERS.exception(name);
         }

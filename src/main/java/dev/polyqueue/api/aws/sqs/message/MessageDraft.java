@@ -16,7 +16,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message as it was sent, alone or in a batch, and the rules for it that constraints cannot express (contract sections 2.11, 2.12, 4.1).
+ * A sent message, alone or in a batch, with the rules that Bean Validation cannot express (contract sections 2.11,
+ * 2.12, 4.1).
  *
  * @param body null if absent or empty
  */
@@ -28,7 +29,7 @@ record MessageDraft(
         @Nullable String messageGroupId,
         @Nullable String deduplicationId) {
 
-    /** Names under which the engine stores attributes that only this dialect uses. */
+    /** The names under which the engine stores system attributes that only SQS uses. */
     static final String SENDER_ID = "SenderId";
 
     static final String MESSAGE_GROUP_ID = "MessageGroupId";
@@ -54,10 +55,7 @@ record MessageDraft(
         return size;
     }
 
-    /**
-     * Checks that the message has what a FIFO queue requires (contract section 5.10). In a batch, a violation fails the whole
-     * request.
-     */
+    /** Checks the rules of a FIFO queue (contract section 5.10). In a batch, a violation fails the whole request. */
     void checkFifo(Queue queue, Supplier<AwsException> messageGroupMissing) {
         if (messageGroupId == null) {
             throw messageGroupMissing.get();
@@ -73,11 +71,11 @@ record MessageDraft(
     }
 
     /**
-     * Checks the message, whose parameters meet their constraints, and converts it for the engine.
+     * Checks a message that has passed Bean Validation, and converts it for the engine.
      *
-     * @param sender the account of the sender
-     * @param requestTrace the trace header of the request, which applies if the message has none
-     * @param inBatch whether the message is an entry of a batch, for which some error texts differ
+     * @param sender the sender's account
+     * @param requestTrace the request's trace header, which applies if the message has none
+     * @param inBatch whether the message is a batch entry, for which some error texts differ
      */
     CheckedMessage check(Queue queue, String sender, @Nullable String requestTrace, boolean inBatch) {
         long delay = delayMillis(queue, delaySeconds);
@@ -101,7 +99,7 @@ record MessageDraft(
                 trace == null ? null : Digests.ofAttributes(List.of(trace)));
     }
 
-    /** A FIFO queue applies its own delay even if the sender asks for 0 (contract section 5.4). */
+    /** The effective delay. A FIFO queue applies its own delay even if the sender asks for 0 (contract section 5.4). */
     static long delayMillis(Queue queue, @Nullable Integer seconds) {
         return seconds == null || queue.isFifo() ? queue.settings().delay().toMillis() : seconds * 1000L;
     }

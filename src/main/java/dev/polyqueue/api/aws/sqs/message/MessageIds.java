@@ -3,7 +3,10 @@ package dev.polyqueue.api.aws.sqs.message;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The ids of messages (contract section 4.6). They are valid UUIDs, because clients parse them. */
+/**
+ * Converts between internal IDs and message IDs (contract section 4.6). Message IDs are valid UUIDs, because clients
+ * parse them.
+ */
 public final class MessageIds {
 
     private static final long VERSION_BITS = 0xF000L;
@@ -15,8 +18,8 @@ public final class MessageIds {
     private MessageIds() {}
 
     /**
-     * A version 4 UUID for a message. An invertible function mixes the 64 bits of the id. The four bits that the version
-     * replaces move to the other half, so no two ids give the same UUID.
+     * A version 4 UUID for a message. An invertible function mixes the 64 bits of the id. The four bits that the
+     * version replaces move to the other half, so no two ids give the same UUID.
      */
     public static String messageId(long id) {
         long mixed = mix(id);
@@ -27,7 +30,7 @@ public final class MessageIds {
         return new UUID(highBits, lowBits).toString();
     }
 
-    /** The id of the message with that UUID; null if no message can have it. */
+    /** The internal ID for a UUID; null if no message can have that UUID. */
     public static @Nullable Long idOf(String messageId) {
         try {
             UUID uuid = UUID.fromString(messageId);
@@ -39,7 +42,10 @@ public final class MessageIds {
         }
     }
 
-    /** Twenty digits that sort like the numbers: a 1, followed by the number padded to 19 digits. */
+    /**
+     * Formats a sequence number as twenty digits that sort numerically: a 1, followed by the number padded to 19
+     * digits.
+     */
     public static String sequenceNumber(long sequence) {
         return sequence < MIN_WITH_19_DIGITS
                 ? "10" + Long.toString(MIN_WITH_19_DIGITS + sequence).substring(1)

@@ -10,7 +10,7 @@ interface MessageParameters {
     @Nullable
     String messageBody();
 
-    /** Null for the delay of the queue. */
+    /** Null for the queue's delay. */
     @Nullable
     Integer delaySeconds();
 

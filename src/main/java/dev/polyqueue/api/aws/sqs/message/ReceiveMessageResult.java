@@ -9,8 +9,8 @@ record ReceiveMessageResult(
         @QueryName(value = "Message", json = "messages") List<ReceivedMessage> messages) {
 
     /**
-     * Converts each message only when the response is written. Digests of up to 10 MiB would otherwise hold up the thread that
-     * has completed the receive, which serves other queues too.
+     * Converts each message only when the response is written. Hashing up to 10 MiB would otherwise hold up the thread
+     * that completed the receive, which serves other queues too.
      */
     static <T> ReceiveMessageResult of(List<T> found, Function<T, ReceivedMessage> convert) {
         return new ReceiveMessageResult(new AbstractList<>() {

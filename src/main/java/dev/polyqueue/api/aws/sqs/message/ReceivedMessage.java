@@ -26,7 +26,7 @@ record ReceivedMessage(
         @JsonProperty("MD5OfMessageAttributes") @Nullable String md5OfMessageAttributes,
         @QueryName("MessageAttribute") Map<String, MessageAttributeValue> messageAttributes) {
 
-    /** The id, receipt handle, digests and system attributes of a message, with their markup. */
+    /** The estimated bytes for a message's ID, receipt handle, digests and system attributes, with their markup. */
     private static final int MESSAGE_OVERHEAD = 600;
 
     private static final int ATTRIBUTE_OVERHEAD = 120;
@@ -45,7 +45,7 @@ record ReceivedMessage(
                 values);
     }
 
-    /** About how many bytes a message has at most once it is written, in any protocol. */
+    /** An approximate upper bound on a message's size in a response, in any protocol. */
     static long renderedBytes(Message message) {
         long bytes = MESSAGE_OVERHEAD + escapedBytes(message.body());
         for (Attribute attribute : message.attributes().user()) {

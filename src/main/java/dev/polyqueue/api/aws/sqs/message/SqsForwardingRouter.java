@@ -39,33 +39,33 @@ class SqsForwardingRouter {
     }
 
     /**
-     * The messages for each queue that stores them. The results for the sender come from the first queue. Queues
-     * that only pass messages on are included without messages, so that the engine notices if another node has
-     * changed them.
+     * Builds a send request for each queue that stores the messages. The sender's results come from the first one.
+     * Queues that only forward get a request without messages, so that the engine notices if another server has changed
+     * them.
      *
-     * @param messages returns the messages as one of these queues gets them
+     * @param messages returns the messages for one of the storing queues
      */
     List<SendRequest> requests(Queue queue, Function<Queue, List<NewMessage>> messages) {
         Map<QueueKey, Queue> visited = new LinkedHashMap<>();
-        Map<QueueKey, Queue> ends = new LinkedHashMap<>();
+        Map<QueueKey, Queue> destinations = new LinkedHashMap<>();
         Deque<Queue> copies = new ArrayDeque<>(List.of(queue));
         while (!copies.isEmpty()) {
-            Queue end = follow(copies.remove(), visited, copies);
-            ends.putIfAbsent(end.key(), end);
+            Queue destination = follow(copies.remove(), visited, copies);
+            destinations.putIfAbsent(destination.key(), destination);
         }
-        visited.keySet().removeAll(ends.keySet());
+        visited.keySet().removeAll(destinations.keySet());
         List<SendRequest> requests = new ArrayList<>();
-        for (Queue end : ends.values()) {
-            requests.add(new SendRequest(end, messages.apply(end)));
+        for (Queue destination : destinations.values()) {
+            requests.add(new SendRequest(destination, messages.apply(destination)));
         }
-        visited.values().forEach(passed -> requests.add(new SendRequest(passed, List.of())));
+        visited.values().forEach(forwarder -> requests.add(new SendRequest(forwarder, List.of())));
         return requests;
     }
 
     /**
-     * Follows {@code moveTo} from a queue to the one that stores the message, and collects the {@code copyTo} targets on
-     * the way. Queue files with a cycle are rejected, but two servers with different files can create one. The message
-     * then stays in a queue of the cycle.
+     * Follows {@code moveTo} from a queue to the one that stores the message, and collects the {@code copyTo} targets
+     * on the way. Queue files with a cycle are rejected, but two servers with different files can create one. The
+     * message then stays in a queue of the cycle.
      */
     private Queue follow(Queue start, Map<QueueKey, Queue> visited, Collection<Queue> copies) {
         Set<QueueKey> moved = new HashSet<>();

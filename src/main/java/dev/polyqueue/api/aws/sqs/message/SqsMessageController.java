@@ -33,7 +33,7 @@ class SqsMessageController {
         return sender.send(request, caller);
     }
 
-    /** Stores the valid ones of up to ten messages: contract section 2.12. */
+    /** Stores up to ten messages, skipping invalid ones: contract section 2.12. */
     @AwsAction("SendMessageBatch")
     CompletableFuture<SendMessageBatchResult> sendMessageBatch(
             @Valid SendMessageBatchRequest request, AwsCaller caller) {

@@ -10,7 +10,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestMethod;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** The developer endpoint of LocalStack, which is not part of SQS. */
+/** LocalStack's developer endpoint, which is not part of SQS. */
 @ApiController(Dialect.SQS)
 class SqsPeekController {
 
@@ -20,7 +20,9 @@ class SqsPeekController {
         this.messages = messages;
     }
 
-    /** Shows the messages of a queue without receiving them. It needs the right to ReceiveMessage, and responds like it. */
+    /**
+     * Shows the messages of a queue without receiving them. It needs the right to ReceiveMessage, and responds like it.
+     */
     @RequestMapping(
             path = QueuePath.PEEK_ENDPOINT,
             method = {RequestMethod.GET, RequestMethod.HEAD, RequestMethod.POST})

@@ -17,7 +17,7 @@ class SqsReceipts {
         this.handles = handles;
     }
 
-    /** The receipt in a handle, which must come from this queue. */
+    /** Decodes a receipt handle, which must belong to this queue. */
     Receipt read(Queue queue, String handle) {
         Receipt receipt = handles.decode(handle).orElseThrow(() -> SqsError.RECEIPT_HANDLE.exception(handle));
         if (receipt.queueId() != queue.id()) {
@@ -30,7 +30,10 @@ class SqsReceipts {
         return handles.encode(receipt);
     }
 
-    /** A standard queue accepts every receipt handle of a message, a FIFO queue only that of the delivery in progress. */
+    /**
+     * A standard queue accepts every receipt handle of a message; a FIFO queue accepts only that of the current
+     * delivery.
+     */
     static ReceiptRule rule(Queue queue) {
         return queue.isFifo() ? ReceiptRule.IN_FLIGHT : ReceiptRule.ANY;
     }

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
-/** Claims messages for a receiver, with the attributes that it wants. */
+/** Claims messages for a receiver, and returns them with the requested attributes. */
 @Service
 class SqsReceiveService {
 
@@ -64,12 +64,12 @@ class SqsReceiveService {
                 ? received
                 : received.exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                         EngineException.causeOf(failure) instanceof AttemptNotRepeatable
-                                ? SqsError.ATTEMPT_SPOILT.exception(attemptId)
+                                ? SqsError.ATTEMPT_NOT_REPEATABLE.exception(attemptId)
                                 : failure));
     }
 
-    private static long millis(@Nullable Integer seconds, Duration ofQueue) {
-        return seconds == null ? ofQueue.toMillis() : seconds * 1000L;
+    private static long millis(@Nullable Integer seconds, Duration queueDefault) {
+        return seconds == null ? queueDefault.toMillis() : seconds * 1000L;
     }
 
     private static @Nullable String attemptId(@Nullable String attemptId, Queue queue) {
@@ -110,7 +110,7 @@ class SqsReceiveService {
         List<VisibilityChange> visibleNow = deliveries.stream()
                 .map(delivery -> new VisibilityChange(delivery.receipt(), 0))
                 .toList();
-        // Not by the rule of the API, which would also release a message that somebody else has got since.
+        // Not SqsReceipts.rule, which would also release a message that another receiver has claimed since.
         messages.changeVisibility(queue, visibleNow, ReceiptRule.IN_FLIGHT);
     }
 }

@@ -49,7 +49,7 @@ public class SqsSendService {
         });
     }
 
-    /** Stores no message if a rule for the whole request is violated. */
+    /** Sends a batch. Stores no message if a rule for the whole request is violated. */
     CompletableFuture<SendMessageBatchResult> sendBatch(SendMessageBatchRequest request, AwsCaller caller) {
         return messages.onCurrentQueue(() -> {
             Queue queue = finder.find(request, caller);
@@ -77,7 +77,7 @@ public class SqsSendService {
     }
 
     /**
-     * What would be stored in which queues if the owner of the queue sent the requests.
+     * The send requests, one for each affected queue, that would result if the queue's owner sent these messages.
      *
      * @throws AwsException with the error that a client would get
      */

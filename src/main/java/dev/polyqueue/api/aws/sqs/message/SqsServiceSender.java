@@ -12,7 +12,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Applies the rules of SendMessage to what another service of AWS sends to queues. The caller stores the messages. */
+/**
+ * Applies the rules of SendMessage to messages from another AWS service, such as SNS. The caller stores the messages.
+ */
 @Component
 public class SqsServiceSender {
 
@@ -22,7 +24,10 @@ public class SqsServiceSender {
         this.router = router;
     }
 
-    /** Why no queue takes a body with these attributes, in the words of SQS; empty if only their size matters. */
+    /**
+     * The SQS error message with which every queue would refuse this body and these attributes; empty if they are
+     * valid. Size is not checked.
+     */
     public static Optional<String> whyInvalid(String body, List<Attribute> attributes) {
         if (body.isEmpty()) {
             return Optional.of(
@@ -46,7 +51,7 @@ public class SqsServiceSender {
     }
 
     /**
-     * A valid message as the queue stores it, with the queue's delay.
+     * Converts a valid message for the engine, with the queue's delay.
      *
      * @param sender the {@code SenderId}
      * @param messageGroupId required for a FIFO queue
@@ -65,7 +70,9 @@ public class SqsServiceSender {
                 queue, sender, body, attributes, traceHeader, delay, messageGroupId, deduplicationId);
     }
 
-    /** Where a message is stored: in its queue, or in those that it copies or moves its messages to. */
+    /**
+     * The send requests that store a message: in its queue, or in the queues that this one copies or moves messages to.
+     */
     public List<SendRequest> route(Queue queue, NewMessage message) {
         return Forwarding.isSet(queue)
                 ? router.requests(queue, end -> List.of(message.withDelay(MessageDraft.delayMillis(end, null))))

@@ -26,7 +26,10 @@ enum SystemAttribute {
         String group = seen.message().messageGroup();
         return group != null ? group : stored(seen, MessageDraft.MESSAGE_GROUP_ID);
     }),
-    /** The message id in a FIFO dead-letter queue, where deduplication ids may occur twice (contract section 5.7). */
+    /**
+     * In a FIFO dead-letter queue this is the message ID, because the original deduplication IDs may collide (contract
+     * section 5.7).
+     */
     MESSAGE_DEDUPLICATION_ID(
             "MessageDeduplicationId",
             (queue, seen) -> queue.isFifo() && seen.message().deadLetterSource() != null

@@ -15,8 +15,8 @@ record Utf8Text(byte[] bytes, int firstIllegal) {
     private static final byte QUESTION_MARK = 2;
     private static final byte MAYBE_NONCHARACTER = 3;
 
-    /** How each byte affects {@link #legal}. */
-    private static final byte[] MEANING = meanings();
+    /** The class of each byte value, for {@link #isLegal}. */
+    private static final byte[] BYTE_CLASSES = byteClasses();
 
     static Utf8Text of(String text) {
         byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
@@ -35,23 +35,25 @@ record Utf8Text(byte[] bytes, int firstIllegal) {
     private static boolean isLegal(String text, byte[] utf8) {
         boolean questionMarks = false;
         for (int i = 0; i < utf8.length; i++) {
-            byte meaning = MEANING[utf8[i] & 0xff];
-            if (meaning != ALLOWED) {
-                if (meaning == FORBIDDEN || meaning == MAYBE_NONCHARACTER && isNonCharacter(utf8, i)) {
+            byte byteClass = BYTE_CLASSES[utf8[i] & 0xff];
+            if (byteClass != ALLOWED) {
+                if (byteClass == FORBIDDEN || byteClass == MAYBE_NONCHARACTER && isNonCharacter(utf8, i)) {
                     return false;
                 }
-                questionMarks |= meaning == QUESTION_MARK;
+                questionMarks |= byteClass == QUESTION_MARK;
             }
         }
         // Encoding has replaced each lone surrogate with a question mark.
         return !questionMarks || !hasLoneSurrogate(text);
     }
 
-    /** Slower than {@link #isLegal}, which every message passes through. */
+    /**
+     * Finds the first illegal code point. This is slower than {@link #isLegal}, so it runs only after that has failed.
+     */
     private static int firstIllegal(String text) {
         return text.codePoints()
                 .filter(point -> point < ' '
-                        ? MEANING[point] == FORBIDDEN
+                        ? BYTE_CLASSES[point] == FORBIDDEN
                         : point == 0xfffe || point == 0xffff || Character.getType(point) == Character.SURROGATE)
                 .findFirst()
                 .orElseThrow();
@@ -77,16 +79,16 @@ record Utf8Text(byte[] bytes, int firstIllegal) {
         return false;
     }
 
-    private static byte[] meanings() {
-        byte[] meanings = new byte[256];
+    private static byte[] byteClasses() {
+        byte[] byteClasses = new byte[256];
         for (int control = 0; control < 0x20; control++) {
-            meanings[control] = FORBIDDEN;
+            byteClasses[control] = FORBIDDEN;
         }
-        meanings['\t'] = ALLOWED;
-        meanings['\n'] = ALLOWED;
-        meanings['\r'] = ALLOWED;
-        meanings['?'] = QUESTION_MARK;
-        meanings[0xef] = MAYBE_NONCHARACTER;
-        return meanings;
+        byteClasses['\t'] = ALLOWED;
+        byteClasses['\n'] = ALLOWED;
+        byteClasses['\r'] = ALLOWED;
+        byteClasses['?'] = QUESTION_MARK;
+        byteClasses[0xef] = MAYBE_NONCHARACTER;
+        return byteClasses;
     }
 }

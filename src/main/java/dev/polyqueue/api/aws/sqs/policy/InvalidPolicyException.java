@@ -4,17 +4,17 @@ import dev.polyqueue.api.aws.error.AwsException;
 import java.util.List;
 
 /**
- * The error for an invalid policy. Clients get only the text that SQS returns; problems in queue files are reported
- * with their location and reason.
+ * The error for an invalid policy. Clients get only SQS's text; the path and the rule are for reporting errors in queue
+ * files.
  */
 public final class InvalidPolicyException extends AwsException {
 
     private final List<String> path;
     private final String rule;
 
-    /** @param rule what the element at the path must be, such as {@code must be a string} */
-    InvalidPolicyException(AwsException answer, List<String> path, String rule) {
-        super(answer);
+    /** @param rule the violated rule, such as {@code must be a string} */
+    InvalidPolicyException(AwsException error, List<String> path, String rule) {
+        super(error);
         this.path = path;
         this.rule = rule;
     }

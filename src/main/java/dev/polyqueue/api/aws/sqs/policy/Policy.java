@@ -80,11 +80,11 @@ public final class Policy {
         statement.checkNames(STATEMENT_ELEMENTS);
         statement.find("Sid").ifPresent(Element::text);
         statement.get("Effect").checkText(Set.of("Allow", "Deny")::contains, "must be Allow or Deny");
-        statement.findOrOpposite("Principal").ifPresent(Policy::checkPrincipals);
+        statement.findOrNegation("Principal").ifPresent(Policy::checkPrincipals);
         checkActions(statement
-                .findOrOpposite("Action")
+                .findOrNegation("Action")
                 .orElseThrow(() -> statement.invalid("needs either Action or NotAction")));
-        statement.findOrOpposite("Resource").ifPresent(Policy::checkResources);
+        statement.findOrNegation("Resource").ifPresent(Policy::checkResources);
         statement.find("Condition").ifPresent(Policy::checkConditions);
     }
 
@@ -209,16 +209,16 @@ public final class Policy {
             return find(name).orElseThrow(() -> invalid("needs " + name));
         }
 
-        /** The member of this name or its opposite, such as {@code NotAction}. There must not be both. */
-        Optional<Element> findOrOpposite(String name) {
-            String opposite = "Not" + name;
-            if (find(name).isPresent() && find(opposite).isPresent()) {
-                throw invalid("must not have both " + name + " and " + opposite);
+        /** The member with this name, or its negation such as {@code NotAction}. Refuses an object that has both. */
+        Optional<Element> findOrNegation(String name) {
+            String negation = "Not" + name;
+            if (find(name).isPresent() && find(negation).isPresent()) {
+                throw invalid("must not have both " + name + " and " + negation);
             }
-            return find(name).or(() -> find(opposite));
+            return find(name).or(() -> find(negation));
         }
 
-        /** Like {@link #items}, but there must be one at least. */
+        /** Like {@link #items}, but refuses an empty list. */
         List<Element> requiredItems() {
             List<Element> items = items();
             if (items.isEmpty()) {
@@ -246,7 +246,7 @@ public final class Policy {
             throw invalid("must be a string");
         }
 
-        /** @param rule what a valid text is, such as {@code must be Allow or Deny} */
+        /** @param rule describes a valid text, such as {@code must be Allow or Deny} */
         void checkText(Predicate<String> valid, String rule) {
             if (!valid.test(text())) {
                 throw invalid(rule + ", not \"" + value + "\"");
@@ -257,8 +257,8 @@ public final class Policy {
             return refused(SqsError.ATTRIBUTE_VALUE.exception("Policy"), rule);
         }
 
-        InvalidPolicyException refused(AwsException answer, String rule) {
-            return new InvalidPolicyException(answer, path, rule);
+        InvalidPolicyException refused(AwsException error, String rule) {
+            return new InvalidPolicyException(error, path, rule);
         }
 
         private Element child(String step, @Nullable Object member) {

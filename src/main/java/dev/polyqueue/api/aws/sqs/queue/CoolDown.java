@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The minute after a deletion or a purge in which the service refuses to create or purge the queue again (contract
- * sections 2.1, 2.5). It can be disabled, because it gets in the way of tests. Each node knows only its own deletions
- * and purges.
+ * The minute after a deletion or a purge in which SQS refuses to create or purge the queue again (contract sections
+ * 2.1, 2.5). It can be disabled, because it gets in the way of tests. Each server knows only its own deletions and
+ * purges.
  */
 final class CoolDown {
 

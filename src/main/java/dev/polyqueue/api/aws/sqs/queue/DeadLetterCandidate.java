@@ -10,7 +10,7 @@ import java.util.function.Function;
 /**
  * A queue that others may name as their dead-letter queue.
  *
- * @param attributes the attributes that only this dialect uses
+ * @param attributes the attributes that only SQS uses
  */
 public record DeadLetterCandidate(QueueKind kind, Map<String, String> attributes) {
 

@@ -14,7 +14,7 @@ record Page(int limit, @Nullable String after) {
 
     static final int MAX_RESULTS = 1000;
 
-    /** @param scope identifies what is listed; a token is valid only for the same scope */
+    /** @param scope identifies the listing; a token is valid only for the same scope */
     static Page check(@Nullable Integer maxResults, @Nullable String token, String scope) {
         if (token == null || token.isEmpty()) {
             return new Page(maxResults == null ? MAX_RESULTS : maxResults, null);

@@ -17,7 +17,7 @@ public record QueueArn(String partition, String service, String region, String a
         return new QueueArn(Arn.partitionOf(key.region()), "sqs", key.region(), key.account(), key.name());
     }
 
-    /** Parses an ARN; empty if the text does not have the form of one. */
+    /** Parses an ARN; empty if the text is malformed. */
     public static Optional<QueueArn> parse(String text) {
         return Arn.parse(text)
                 .filter(arn -> !arn.resource().contains(":"))

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The attributes of a queue, in the order of the table in contract section 3.1. A queue always has the attributes with a
- * default value; the others are shown only while they are set.
+ * The attributes of a queue, in the order of the table in contract section 3.1. A queue always has the attributes with
+ * a default value; the others are shown only while they are set.
  */
 public enum QueueAttribute {
     DELAY_SECONDS("DelaySeconds", Rule.seconds(0, 900), "0"),
@@ -102,7 +102,7 @@ public enum QueueAttribute {
         return defaultValue;
     }
 
-    /** Describes the valid values in error messages; empty if that takes more than a few words. */
+    /** Describes the valid values for error messages; empty if there is no short description. */
     public String range() {
         return rule == null ? "" : rule.range;
     }
@@ -136,7 +136,7 @@ public enum QueueAttribute {
         };
     }
 
-    /** Whether the attribute is a current number of messages. */
+    /** Whether the attribute is a message count. */
     boolean isCounter() {
         return switch (this) {
             case APPROXIMATE_NUMBER_OF_MESSAGES,
@@ -149,9 +149,9 @@ public enum QueueAttribute {
     /**
      * The rule for the values of an attribute.
      *
-     * @param range describes the valid values in error messages; empty if that takes more than a few words
-     * @param max the largest value; 0 if the values are no numbers
-     * @param canonical converts a value to the form in which it is stored; returns null if the value is not valid
+     * @param range describes the valid values for error messages; empty if there is no short description
+     * @param max the largest value; 0 if the values are not numbers
+     * @param canonical converts a value to its stored form; returns null if the value is not valid
      */
     private record Rule(String range, int max, Function<String, @Nullable String> canonical) {
 

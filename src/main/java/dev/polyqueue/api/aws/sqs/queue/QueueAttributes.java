@@ -60,9 +60,9 @@ public final class QueueAttributes {
     private QueueAttributes() {}
 
     /**
-     * Checks the attributes in a request one by one (contract section 3.3), and that they do not exclude each other.
-     * Returns them in the form in which they are stored; an empty value removes an attribute. {@link #apply} checks the
-     * rules that involve the queue's other attributes.
+     * Checks each attribute in a request (contract section 3.3), and that they do not conflict. Returns them in their
+     * stored form; an empty value removes an attribute. {@link #apply} checks the rules that involve the queue's other
+     * attributes.
      */
     public static Map<QueueAttribute, String> check(Map<String, String> sent, QueueKind kind) {
         Map<QueueAttribute, String> checked = new EnumMap<>(QueueAttribute.class);
@@ -85,7 +85,7 @@ public final class QueueAttributes {
         return checked;
     }
 
-    /** Checks for values that exclude each other in one request. */
+    /** Refuses values that conflict within one request. */
     public static void checkTogether(Map<QueueAttribute, String> checked) {
         if (isSet(checked.get(KMS_MASTER_KEY_ID)) && "true".equals(checked.get(SQS_MANAGED_SSE_ENABLED))) {
             throw SqsError.TWO_ENCRYPTIONS.exception();
@@ -121,7 +121,7 @@ public final class QueueAttributes {
         return values;
     }
 
-    /** The requested attributes that have another value on the queue (contract section 3.2). */
+    /** The requested attributes whose values differ from the queue's (contract section 3.2). */
     public static Stream<QueueAttribute> differences(Map<QueueAttribute, String> wanted, Queue queue) {
         Map<QueueAttribute, String> present = of(queue);
         present.putIfAbsent(KMS_DATA_KEY_REUSE_PERIOD_SECONDS, DEFAULT_KEY_REUSE_SECONDS);

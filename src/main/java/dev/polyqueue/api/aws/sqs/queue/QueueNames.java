@@ -36,7 +36,7 @@ public final class QueueNames {
                 && name.substring(0, name.length() - FIFO_SUFFIX.length()).matches(NAME);
     }
 
-    /** The only kind of queue that can have a name with this ending. */
+    /** The queue kind that a name's suffix implies. */
     public static QueueKind kindOf(String name) {
         return name.endsWith(FIFO_SUFFIX) ? QueueKind.FIFO : QueueKind.STANDARD;
     }
@@ -46,7 +46,9 @@ public final class QueueNames {
         return kind == QueueKind.FIFO && !name.endsWith(FIFO_SUFFIX) ? name + FIFO_SUFFIX : name;
     }
 
-    /** Whether a queue with this key can exist. Other keys need no lookup, and the database would reject some of them. */
+    /**
+     * Whether a queue with this key can exist. Other keys need no lookup, and the database would reject some of them.
+     */
     static boolean canExist(QueueKey key) {
         return isVisibleAscii(key.name()) && isVisibleAscii(key.account()) && isVisibleAscii(key.region());
     }

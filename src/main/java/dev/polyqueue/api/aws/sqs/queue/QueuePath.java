@@ -10,16 +10,18 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /**
- * The queue that a URL or its path names, and the URLs that the server returns (contract section 1.8). Some clients send a
- * queue URL as a parameter and others send the request to it, so both are read here. The end of the path counts: {@code
- * /queue/<region>/<account>/<name>}, {@code /<account>/<name>} or {@code /<name>}.
+ * Parses queue URLs and their paths, and builds the URLs that the server returns (contract section 1.8). Some clients
+ * send a queue URL as a parameter and others send the request to it, so both are read here. Only the end of the path
+ * matters: {@code /queue/<region>/<account>/<name>}, {@code /<account>/<name>} or {@code /<name>}.
  *
- * @param account null for the caller's account, also if the path has a word instead, as in some emulators
+ * @param account null for the caller's account, also if the path has a word in its place, as some emulators' URLs do
  * @param region null if the path names no region
  */
 public record QueuePath(@Nullable String account, @Nullable String region, String name) {
 
-    /** The developer endpoint of LocalStack. {@code /<region>/<account>/<name>} can follow it, instead of a {@code QueueUrl}. */
+    /**
+     * LocalStack's developer endpoint. {@code /<region>/<account>/<name>} can follow it, instead of a {@code QueueUrl}.
+     */
     public static final String PEEK_ENDPOINT = "/_aws/sqs/messages";
 
     private static final String BEFORE_REGION = "queue";
@@ -28,8 +30,8 @@ public record QueuePath(@Nullable String account, @Nullable String region, Strin
     /** No request can be sent to a longer URL, so it names no queue. */
     private static final int MAX_URL_CHARS = 64 * 1024;
 
-    /** An IP address, which has no subdomains. */
-    private static final Pattern ADDRESS = Pattern.compile("\\[|[0-9.]*([:/]|$)");
+    /** Matches a host that is an IP address, and so cannot have subdomains. */
+    private static final Pattern IP_ADDRESS = Pattern.compile("\\[|[0-9.]*([:/]|$)");
 
     /**
      * Reads a URL or its path. Repeated slashes and percent-encoding do not matter.
@@ -68,7 +70,7 @@ public record QueuePath(@Nullable String account, @Nullable String region, Strin
         return path < 0 ? "" : url.substring(path);
     }
 
-    /** Returns malformed text unchanged, because it names no queue anyway. */
+    /** URL-decodes a text. Returns malformed text unchanged, because it names no queue anyway. */
     private static String decoded(String url) {
         try {
             return StringUtils.uriDecode(url, StandardCharsets.UTF_8);
@@ -105,9 +107,9 @@ public record QueuePath(@Nullable String account, @Nullable String region, Strin
     }
 
     /**
-     * A URL at which the caller can reach a queue: clients connect to the host in it.
+     * Builds a queue URL that the caller can reach, since clients connect to the host in it.
      *
-     * @param base the URL of the server, without a slash at its end
+     * @param base the server's URL, without a trailing slash
      */
     static String url(UrlStyle style, String base, QueueKey key) {
         String path = "/" + key.account() + "/" + key.name();
@@ -121,7 +123,7 @@ public record QueuePath(@Nullable String account, @Nullable String region, Strin
     private static String inDomain(String base, String subdomain) {
         int host = base.indexOf("://") + 3;
         String name = base.substring(host);
-        return name.startsWith(subdomain) || ADDRESS.matcher(name).lookingAt()
+        return name.startsWith(subdomain) || IP_ADDRESS.matcher(name).lookingAt()
                 ? base
                 : base.substring(0, host) + subdomain + name;
     }

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of a queue that has neither a name nor a kind yet. As a bean, those of the queues that are created on first use.
+ * Queue settings without a name or a kind. A bean of this type supplies the settings of auto-created queues.
  *
  * @param attributes valid values, including those that only FIFO queues have
  * @param destinations the names of the queues that messages are copied and moved to; an empty name means none
@@ -25,9 +25,9 @@ public record QueueTemplate(
 
     /** A new map of the attributes that a queue of this kind can have. */
     public Map<QueueAttribute, String> attributesFor(QueueKind kind) {
-        Map<QueueAttribute, String> fitting = new EnumMap<>(QueueAttribute.class);
-        fitting.putAll(attributes);
-        fitting.keySet().removeIf(attribute -> attribute.fifoOnly() && kind != QueueKind.FIFO);
-        return fitting;
+        Map<QueueAttribute, String> applicable = new EnumMap<>(QueueAttribute.class);
+        applicable.putAll(attributes);
+        applicable.keySet().removeIf(attribute -> attribute.fifoOnly() && kind != QueueKind.FIFO);
+        return applicable;
     }
 }

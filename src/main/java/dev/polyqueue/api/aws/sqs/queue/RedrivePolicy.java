@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.function.Function;
 import tools.jackson.core.JacksonException;
 
-/** The dead-letter queue of a queue, and after how many receives a message goes there (contract section 3.4). */
+/** A queue's dead-letter queue, and the receive count after which a message moves there (contract section 3.4). */
 public record RedrivePolicy(QueueArn target, int maxReceiveCount) {
 
     private static final String TARGET = "deadLetterTargetArn";
@@ -90,7 +90,8 @@ public record RedrivePolicy(QueueArn target, int maxReceiveCount) {
     }
 
     /**
-     * Checks that a queue may use the dead-letter queue that a request names, if it names one (contract sections 3.4, 3.5).
+     * Checks that a queue may use the dead-letter queue that a request names, if it names one (contract sections 3.4,
+     * 3.5).
      *
      * @param sent the attributes in the request
      * @param targets finds a queue by its key

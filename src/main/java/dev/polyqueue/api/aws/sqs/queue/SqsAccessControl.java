@@ -18,9 +18,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
 
 /**
- * Decides what a caller may do (contract sections 1.9, 2.9). The entry of its key limits what it may do at all. With the queues
- * of other accounts, it may do only what their policies grant, and with any queue nothing that its policy denies. All methods
- * throw an {@link AwsException} to refuse.
+ * Authorizes SQS requests (contract sections 1.9, 2.9). The rights of the caller's key always apply. In addition,
+ * another account's queue must allow the action in its policy, and no queue's policy may deny it. Methods refuse by
+ * throwing an {@link AwsException}.
  */
 @Component
 public class SqsAccessControl {
@@ -28,8 +28,12 @@ public class SqsAccessControl {
     private static final String SEND = "SendMessage";
     private static final String POLICY = QueueAttribute.POLICY.wireName();
 
-    /** What the owner of a queue can do whatever its policy denies. Otherwise nobody could correct it. */
-    private static final Set<String> REPAIRS = Set.of("GetQueueAttributes", "SetQueueAttributes", "RemovePermission");
+    /**
+     * The actions that a queue's owner may use even if the policy denies them. Otherwise nobody could correct the
+     * policy.
+     */
+    private static final Set<String> OWNER_RECOVERY_ACTIONS =
+            Set.of("GetQueueAttributes", "SetQueueAttributes", "RemovePermission");
 
     private final QueueService queues;
 
@@ -53,7 +57,7 @@ public class SqsAccessControl {
         checkIdentity(caller, caller.action(), queue);
     }
 
-    /** Checks that the caller may give tags to a queue that it creates (contract section 2.1). */
+    /** Checks that the caller may tag a queue that it creates (contract section 2.1). */
     void checkTagging(AwsCaller caller, QueueKey queue) {
         checkIdentity(caller, "TagQueue", queue);
     }
@@ -73,8 +77,8 @@ public class SqsAccessControl {
     }
 
     /**
-     * Checks that the caller may send messages to a queue, which need not exist. Whoever lets the server move messages to a
-     * queue needs this right, or could get around its absence.
+     * Checks that the caller may send messages to a queue, which need not exist. Making the server move messages to a
+     * queue needs this right too, or it would bypass the check.
      */
     public void checkSend(AwsCaller caller, QueueKey destination) {
         checkIdentity(caller, SEND, destination);
@@ -105,7 +109,7 @@ public class SqsAccessControl {
                 caller.account(), signer.key().name(), "sqs:" + permission(action), arn, caller::conditionKey);
         Decision decision =
                 policy == null ? Decision.NONE : ResourcePolicy.of(policy).decide(requester);
-        if (decision == Decision.DENY && !(owned && REPAIRS.contains(action))) {
+        if (decision == Decision.DENY && !(owned && OWNER_RECOVERY_ACTIONS.contains(action))) {
             throw AwsError.NOT_AUTHORIZED.exception(
                     caller.arn(), permissionName(action), arn, "with an explicit deny in a resource-based policy");
         }
@@ -119,7 +123,7 @@ public class SqsAccessControl {
                 || caller.rights().allowsAction(action);
     }
 
-    /** Batches have no permission of their own. */
+    /** The permission that an action needs. Batch actions have none of their own. */
     private static String permission(String action) {
         return StringUtils.delete(action, "Batch");
     }
@@ -128,10 +132,13 @@ public class SqsAccessControl {
         return "sqs:" + permission(action).toLowerCase(Locale.ROOT);
     }
 
-    /** @param base the kind of policy that would have to allow the action */
-    private static AwsException notAllowed(AwsCaller caller, String action, String resource, String base) {
+    /** @param policyKind the kind of policy that would have to allow the action */
+    private static AwsException notAllowed(AwsCaller caller, String action, String resource, String policyKind) {
         String name = permissionName(action);
         return AwsError.NOT_AUTHORIZED.exception(
-                caller.arn(), name, resource, "because no " + base + "-based policy allows the " + name + " action");
+                caller.arn(),
+                name,
+                resource,
+                "because no " + policyKind + "-based policy allows the " + name + " action");
     }
 }

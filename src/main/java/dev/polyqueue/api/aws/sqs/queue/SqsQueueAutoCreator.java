@@ -34,9 +34,10 @@ class SqsQueueAutoCreator {
     }
 
     /**
-     * Creates a queue that a request has not found. Its name decides whether it is a FIFO queue.
+     * Creates a queue that a request did not find. Its name decides whether it is a FIFO queue.
      *
-     * @throws AwsException that the queue does not exist, if this is switched off or the caller could not create it itself
+     * @throws AwsException {@code QueueDoesNotExist} if auto-creation is off, or the caller could not create the queue
+     *     itself
      */
     Queue create(QueueKey key, AwsCaller caller) {
         if (!enabled
@@ -71,7 +72,10 @@ class SqsQueueAutoCreator {
                 .orElseThrow(SqsError.QUEUE_DOES_NOT_EXIST::exception);
     }
 
-    /** The queue of the same kind that the template names; empty if there can be none, or it is the queue itself. */
+    /**
+     * The key of a queue that the template names, with this queue's kind; empty if the name is invalid or is this
+     * queue's own.
+     */
     private static Optional<QueueKey> sibling(QueueKey key, String name) {
         QueueKind kind = QueueNames.kindOf(key.name());
         return Optional.of(key.sibling(QueueNames.withSuffixOf(kind, name)))

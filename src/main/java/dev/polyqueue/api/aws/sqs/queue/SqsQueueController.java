@@ -47,7 +47,7 @@ class SqsQueueController {
         queues.purge(request, caller);
     }
 
-    /** Returns attributes, including the numbers of messages: contract sections 2.6, 3.1. */
+    /** Returns attributes, including the message counts: contract sections 2.6, 3.1. */
     @AwsAction("GetQueueAttributes")
     CompletableFuture<GetQueueAttributesResult> getQueueAttributes(
             @Valid GetQueueAttributesRequest request, AwsCaller caller) {

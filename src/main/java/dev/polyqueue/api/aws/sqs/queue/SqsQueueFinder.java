@@ -13,8 +13,8 @@ import java.util.function.Function;
 import org.springframework.stereotype.Component;
 
 /**
- * Finds the queues that requests name by URL or by ARN (contract sections 1.8, 2.18). No action gets a queue that its caller may
- * not use.
+ * Finds the queues that requests name by URL or by ARN (contract sections 1.8, 2.18), and checks that the caller may
+ * use them.
  */
 @Component
 public class SqsQueueFinder {
@@ -32,8 +32,8 @@ public class SqsQueueFinder {
     }
 
     /**
-     * Finds the queue in the parameter {@code QueueUrl} or, without that, in the request's path. Creates it if it is missing and
-     * {@code polyqueue.sqs.auto-create-queues} is set.
+     * Finds the queue in the parameter {@code QueueUrl} or, without that, in the request's path. Creates it if it is
+     * missing and {@code polyqueue.sqs.auto-create-queues} is set.
      *
      * @throws AwsException if the request names no queue, the queue does not exist, or the caller may not use it
      */
@@ -60,7 +60,7 @@ public class SqsQueueFinder {
     }
 
     /**
-     * The key of the queue that {@link #find} searches for. Both the path and the host of a URL can name a region.
+     * The key of the queue that {@link #find} looks up. Both the path and the host of a URL can name a region.
      *
      * @throws AwsException if the request names no queue
      */

@@ -86,7 +86,7 @@ public class SqsQueueService implements ServerState {
         return new CreateQueueResult(url(key, caller));
     }
 
-    /** Creates a queue on behalf of an account, whose rights are not checked. */
+    /** Creates a queue on behalf of an account, without checking access. */
     public QueueKey create(CreateQueueRequest request, String account, String region) {
         QueueKey key = keyOf(request, account, region);
         create(key, request);
@@ -103,7 +103,10 @@ public class SqsQueueService implements ServerState {
                 : QueueKind.STANDARD;
     }
 
-    /** Otherwise a caller could send to any queue by making it the dead-letter queue of one of its own. */
+    /**
+     * Checks access to the dead-letter queue. Otherwise a caller could send to any queue by making it the dead-letter
+     * queue of its own.
+     */
     private void checkAccessToDeadLetterQueue(Map<String, String> attributes, QueueKey source, AwsCaller caller) {
         String policy = attributes.getOrDefault(QueueAttribute.REDRIVE_POLICY.wireName(), "");
         if (!policy.isEmpty() && caller.signer() != null) {
@@ -114,7 +117,7 @@ public class SqsQueueService implements ServerState {
         }
     }
 
-    /** Succeeds also if the queue exists and has the attributes and tags of the request (contract section 3.2). */
+    /** Creates the queue. Also succeeds if it exists with the request's attributes and tags (contract section 3.2). */
     private void create(QueueKey key, CreateQueueRequest request) {
         QueueKind kind = kindOf(request);
         Map<QueueAttribute, String> wanted = QueueAttributes.check(request.attributes(), kind);
@@ -123,7 +126,9 @@ public class SqsQueueService implements ServerState {
         createOrCompare(new QueueDraft(key, kind, definition), request.attributes(), wanted);
     }
 
-    /** Creates the queue or compares it with the existing one. Retries if others create or delete it at the same time. */
+    /**
+     * Creates the queue or compares it with the existing one. Retries if others create or delete it at the same time.
+     */
     private void createOrCompare(QueueDraft draft, Map<String, String> sent, Map<QueueAttribute, String> wanted) {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             Optional<Queue> present = queues.find(draft.key());
@@ -200,8 +205,8 @@ public class SqsQueueService implements ServerState {
     /**
      * A page of the queues that the caller may use.
      *
-     * @param scope identifies what is listed; a token is valid only for the same scope
-     * @param list returns up to a number of queues that follow a name
+     * @param scope identifies the listing; a token is valid only for the same scope
+     * @param list returns at most the given number of queues after a name
      */
     private UrlPage page(
             @Nullable Integer maxResults,
@@ -230,7 +235,7 @@ public class SqsQueueService implements ServerState {
                 .thenApply(GetQueueAttributesResult::new);
     }
 
-    /** All attributes of a queue, as GetQueueAttributes returns them. Checks nobody's rights. */
+    /** All attributes of a queue, as GetQueueAttributes returns them. Does not check access. */
     public CompletableFuture<Map<String, String>> allAttributes(Queue queue) {
         return attributes(queue, Set.of(QueueAttribute.values()));
     }
@@ -261,9 +266,9 @@ public class SqsQueueService implements ServerState {
     }
 
     /**
-     * Changes attributes and tags of a queue, all or none. Checks nobody's rights.
+     * Changes a queue's attributes and tags atomically. Does not check access.
      *
-     * @param tags replace all that there are; null to keep them
+     * @param tags the tags that replace all existing ones; null to keep them
      */
     public void setAttributes(Queue queue, Map<String, String> attributes, @Nullable Map<String, String> tags) {
         Map<QueueAttribute, String> changes = QueueAttributes.check(attributes, queue.kind());
@@ -307,7 +312,7 @@ public class SqsQueueService implements ServerState {
         afterDeletion.start(key);
     }
 
-    /** Lets an account create and purge its queues at once. */
+    /** Ends an account's cool-downs, so that it can create and purge its queues at once. */
     public void forget(String account) {
         afterDeletion.forget(account);
         afterPurge.forget(account);

@@ -14,7 +14,7 @@ public final class Tags {
 
     private static final String RESERVED = "aws:";
 
-    /** Marks are part of the letters in many scripts. */
+    /** The allowed characters. Combining marks are included, because many scripts need them in their letters. */
     private static final Pattern CHARACTERS = Pattern.compile("[\\p{L}\\p{M}\\p{N}\\p{Z}\\s_.:/=+@-]*");
 
     private Tags() {}

@@ -17,8 +17,8 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.stereotype.Component;
 
 /**
- * Warns of queues that clients may not find, because they were created with other settings. This happens when a server
- * starts with ElasticMQ's configuration file for the first time, or without it again.
+ * Warns of queues that clients may not find, because they were created with other settings. This happens when
+ * ElasticMQ's configuration file is added to an existing server, or removed.
  */
 @Component
 class UnreachableQueuesWarning implements ApplicationListener<ApplicationReadyEvent> {
@@ -36,7 +36,7 @@ class UnreachableQueuesWarning implements ApplicationListener<ApplicationReadyEv
         this.keys = keys;
     }
 
-    /** An exception would stop the server, which already serves requests. */
+    /** Ignores a database outage, because an exception here would stop a server that already serves requests. */
     @Override
     public void onApplicationEvent(ApplicationReadyEvent event) {
         try {

@@ -1,6 +1,6 @@
 package dev.polyqueue.api.aws.sqs.redrive;
 
-/** A request about the queue with an ARN. If that queue cannot be used, this is reported before any invalid parameter. */
+/** A request that names its queue by ARN. A missing or forbidden queue is reported before any invalid parameter. */
 public interface SourceQueueRequest {
 
     /** The name of the parameter. */

@@ -81,8 +81,8 @@ class SqsMoveTaskService {
     }
 
     /**
-     * The queues that a task without a destination can move messages to: those whose messages can arrive while it runs, and
-     * those whose messages are there already, which may have another dead-letter queue by now.
+     * The queues that a task without a destination can move messages to: the current source queues, and the origins of
+     * the messages already there, which may have another dead-letter queue by now.
      */
     private Set<QueueKey> originsOf(Queue deadLetterQueue) {
         Set<QueueKey> origins = new LinkedHashSet<>();

@@ -1,6 +1,6 @@
 package dev.polyqueue.api.aws.sqs.web;
 
-/** A request in the query protocol names no action. */
+/** Thrown when a request in the query protocol names no action. */
 final class MissingActionException extends RuntimeException {
 
     MissingActionException() {

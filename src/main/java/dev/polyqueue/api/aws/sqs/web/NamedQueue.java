@@ -3,7 +3,10 @@ package dev.polyqueue.api.aws.sqs.web;
 import dev.polyqueue.api.aws.sqs.queue.QueueRequest;
 import org.jspecify.annotations.Nullable;
 
-/** The parameters with which any action names its queue, for what precedes the action: refusals, and the faults of tests. */
+/**
+ * The parameters by which any action can name its queue. Read before the action runs, for access errors and fault
+ * injection.
+ */
 record NamedQueue(
         @Nullable String queueName,
         @Nullable String queueUrl,

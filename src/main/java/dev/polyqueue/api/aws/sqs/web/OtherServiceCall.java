@@ -10,8 +10,8 @@ import dev.polyqueue.platform.web.ApiResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request for a service of AWS that this server does not have. It is refused before an action is chosen, because other services
- * have actions with the same names as those of SQS. Metrics and the journal count it as a refused request to SQS.
+ * A request for an AWS service that this server does not have. It is refused before an action is chosen, because other
+ * services have actions with the same names as SQS. Metrics and the journal count it as a refused SQS request.
  */
 final class OtherServiceCall extends SqsCall {
 

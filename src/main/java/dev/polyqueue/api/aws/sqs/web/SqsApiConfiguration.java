@@ -10,7 +10,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;
 
-/** The beans with which the web server finds the requests of SQS and their controller methods. */
+/** The beans that recognize SQS requests and route them to their controller methods. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(SqsSettings.class)
 class SqsApiConfiguration {

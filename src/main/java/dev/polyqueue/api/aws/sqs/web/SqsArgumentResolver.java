@@ -19,8 +19,8 @@ import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.method.support.ModelAndViewContainer;
 
 /**
- * Gives a controller method its {@link AwsCaller}, and its request record from either protocol. Validates the record if it is
- * marked {@code @Valid}.
+ * Gives a controller method its {@link AwsCaller}, and its request record from either protocol. Validates the record if
+ * it is marked {@code @Valid}.
  */
 @Component
 class SqsArgumentResolver implements ApiArgumentResolver {

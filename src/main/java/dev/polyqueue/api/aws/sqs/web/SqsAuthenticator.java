@@ -20,7 +20,10 @@ import java.time.InstantSource;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 
-/** Verifies Signature Version 4, and the right of a key to an action. {@link SqsQueueFinder} checks its right to a queue. */
+/**
+ * Verifies Signature Version 4, and checks that the key may use the action. {@link SqsQueueFinder} checks access to the
+ * queue.
+ */
 @Component
 class SqsAuthenticator implements ApiAuthenticator<SqsCall> {
 
@@ -73,7 +76,7 @@ class SqsAuthenticator implements ApiAuthenticator<SqsCall> {
         access.checkAction(caller, () -> resourceOf(call, caller));
     }
 
-    /** The ARN that a refusal names, whether or not there is such a queue; {@code *} if the request names none. */
+    /** The ARN for an access error, whether or not the queue exists; {@code *} if the request names none. */
     private String resourceOf(SqsCall call, AwsCaller caller) {
         try {
             NamedQueue named = call.bind(NamedQueue.class);

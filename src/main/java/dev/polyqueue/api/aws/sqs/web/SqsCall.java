@@ -13,7 +13,7 @@ import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.platform.web.ApiRequest;
 import org.jspecify.annotations.Nullable;
 
-/** A request to SQS. Each way of calling it has a subclass. */
+/** A request to SQS. Each protocol or endpoint has a subclass. */
 abstract sealed class SqsCall extends AwsCall
         permits SqsJsonCall, SqsQueryCall, SqsPeekCall, SqsPreflightCall, OtherServiceCall {
 

@@ -23,7 +23,7 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.method.annotation.MethodArgumentTypeMismatchException;
 import org.springframework.web.server.MethodNotAllowedException;
 
-/** Turns every failure of a request into an error of SQS. SDKs retry throttled and unavailable calls by themselves. */
+/** Turns every failure of a request into an SQS error. SDKs retry throttled and unavailable calls by themselves. */
 @RestControllerAdvice(basePackageClasses = SqsError.class)
 class SqsExceptionHandler {
 

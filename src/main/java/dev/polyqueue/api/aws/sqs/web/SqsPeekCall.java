@@ -14,15 +14,18 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.server.MethodNotAllowedException;
 
 /**
- * A request to the developer endpoint of LocalStack. It is answered in XML, in JSON if the client accepts it, and in the JSON protocol for
- * SDKs that use this address as their endpoint.
+ * A request to LocalStack's developer endpoint. The response is XML by default, JSON if the client accepts it, and in
+ * the JSON protocol for SDKs that use this address as their endpoint.
  */
 final class SqsPeekCall extends SqsCall {
 
     private static final String ACTION = "ReceiveMessage";
     private static final Protocol ELEMENTS_AS_JSON = new QueryJsonProtocol(true);
 
-    /** The path in the style of a queue URL with its region; null if nothing follows the endpoint. */
+    /**
+     * The rest of the path, rewritten as {@code /queue/<region>/<account>/<name>}; null if nothing follows the
+     * endpoint.
+     */
     private final @Nullable String queuePath;
 
     private SqsPeekCall(ApiRequest request, SqsSettings settings, @Nullable String queuePath) {

@@ -21,7 +21,7 @@ class SqsPreflightController {
         this.cors = new Cors(settings.corsOrigins());
     }
 
-    /** Succeeds for every origin, but only an allowed one gets the headers that the browser waits for. */
+    /** Succeeds for every origin, but only an allowed one gets the CORS headers that the browser requires. */
     @RequestMapping(path = "/**", method = RequestMethod.OPTIONS)
     ResponseEntity<Void> preflight(
             @RequestHeader(name = HttpHeaders.ORIGIN, required = false) @Nullable String origin,

@@ -53,8 +53,9 @@ final class SqsQueryCall extends SqsCall {
     }
 
     /**
-     * The root path is also a web page, and a path without an account can be anything, so these requests need an
-     * action. SDKs that use the JSON protocol presign URLs without the action, which SQS refuses.
+     * Whether the request is for SQS. The root path is also a web page, and a path without an account can be anything,
+     * so these need an action. A presigned URL counts too: SDKs that use the JSON protocol presign without the action,
+     * and must get SQS's error.
      */
     private static boolean isSqs(ApiRequest request, @Nullable QueuePath queue) {
         String query = request.query();

@@ -2,7 +2,10 @@ package dev.polyqueue.api.aws.sqs.web;
 
 import dev.polyqueue.platform.web.ApiError;
 
-/** The response to a request without an action: an empty XML element, even if the client accepts only JSON (contract section 1). */
+/**
+ * The response to a request without an action: an empty XML element, even if the client accepts only JSON (contract
+ * section 1).
+ */
 record UnknownOperationResponse() implements ApiError {
 
     @Override

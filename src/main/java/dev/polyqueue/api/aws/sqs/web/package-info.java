@@ -1,6 +1,6 @@
 /**
- * Connects the controllers of SQS to Spring MVC and Spring Security: recognizes requests, authenticates their callers, binds and
- * validates their parameters, and renders errors.
+ * Connects the controllers of SQS to Spring MVC and Spring Security: recognizes requests, authenticates their callers,
+ * binds and validates their parameters, and renders errors.
  */
 @NullMarked
 package dev.polyqueue.api.aws.sqs.web;

@@ -20,6 +20,6 @@ import org.springframework.web.bind.annotation.RequestMethod;
         method = {RequestMethod.GET, RequestMethod.POST})
 public @interface Actions {
 
-    /** No request to the API of 2015 is routed to such a path. */
+    /** The prefix of the internal routes. No request to the 2015 API is routed below it. */
     String PATH = "/actions";
 }

@@ -18,8 +18,8 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 
 /**
- * Authenticates and authorizes requests to the management API, with the keys of MNS. An action needs the same right as
- * the operation of that name in the API of 2015. {@link MnsCaller} checks the rights to queues and topics.
+ * Authenticates and authorizes requests to the management API, with the MNS keys. An action needs the same right as the
+ * operation of that name in the 2015 API. {@link MnsCaller} checks access to queues and topics.
  */
 @Component
 class ManagementAuthenticator implements ApiAuthenticator<ManagementCall> {

@@ -35,7 +35,7 @@ final class ManagementCall extends AlibabaCall {
     static final String ACTION_HEADER = "x-acs-action";
     static final String ACTION_PARAMETER = "Action";
 
-    /** Enough for the most and the longest tags, with every character percent-encoded. */
+    /** Enough for the maximum number of tags at their maximum length, with every character percent-encoded. */
     private static final int MAX_BODY_BYTES = 128 * 1024;
 
     private static final Pattern ACTION = Pattern.compile("[A-Za-z]+");
@@ -82,8 +82,8 @@ final class ManagementCall extends AlibabaCall {
             throw MnsErrors.throttled();
         }
         parameters = Parameters.parse(request.query(), request.body());
-        checkVersion(named(VERSION_HEADER, VERSION_PARAMETER));
-        requestedAction = named(ACTION_HEADER, ACTION_PARAMETER);
+        checkVersion(headerOrParameter(VERSION_HEADER, VERSION_PARAMETER));
+        requestedAction = headerOrParameter(ACTION_HEADER, ACTION_PARAMETER);
         if (!ACTION.matcher(requestedAction).matches()) {
             throw noSuchOperation();
         }
@@ -97,7 +97,7 @@ final class ManagementCall extends AlibabaCall {
     }
 
     /** The value in the header or in the parameter. They must agree, because a signature may cover only one of them. */
-    private String named(String headerName, String parameterName) {
+    private String headerOrParameter(String headerName, String parameterName) {
         String header = request().header(headerName);
         String parameter = parameters.get(parameterName);
         if (header != null && parameter != null && !header.equals(parameter)) {
@@ -162,10 +162,10 @@ final class ManagementCall extends AlibabaCall {
         return resourceName("Topic");
     }
 
-    /** The queue or topic that the action is for; of several, the first. */
+    /** The name of the queue or topic that the action is for; the first one if there are several. */
     private @Nullable String resourceName(String type) {
         return switch (requestedAction) {
-            case "ListQueue", "ListTopic" -> null; // their name is a prefix
+            case "ListQueue", "ListTopic" -> null; // the name parameter is only a prefix
             case "TagResources", "UntagResources" ->
                 type.equalsIgnoreCase(parameters.get("ResourceType")) ? parameters.get("ResourceId.1") : null;
             default -> requestedAction.contains("Queue") == type.equals("Queue") ? parameters.get(type + "Name") : null;

@@ -13,8 +13,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
 
 /**
- * Claims the requests of Alibaba Cloud's management clients, whatever product they are for (contract section 2). They
- * look like those of the query protocol of SQS, and even have the same names of actions.
+ * Recognizes the requests of Alibaba Cloud's management clients, whatever product they are for (contract section 2).
+ * They look like SQS query requests, and even use the same action names.
  */
 @Component
 @Order(ApiDetector.MNS_MANAGEMENT)
@@ -36,7 +36,7 @@ class ManagementDetector implements ApiDetector {
                 || StringUtils.startsWithIgnoreCase(request.header(HttpHeaders.AUTHORIZATION), "ACS3-");
     }
 
-    /** Does not decode the parameters, because most forms are for SQS. */
+    /** Searches the raw parameters without decoding them, because most forms are for SQS. */
     private static boolean isMarkedByParameter(ApiRequest request) {
         if (!request.path().endsWith("/")) {
             return false;
@@ -47,7 +47,7 @@ class ManagementDetector implements ApiDetector {
         return isMarked(request.query()) || isForm && isMarked(new String(request.body(), StandardCharsets.ISO_8859_1));
     }
 
-    /** AWS calls its key {@code AWSAccessKeyId}. */
+    /** Looks for this API's version or for {@code AccessKeyId}, which AWS calls {@code AWSAccessKeyId}. */
     private static boolean isMarked(@Nullable String form) {
         return form != null && (has(form, "Version=" + ManagementCall.VERSION) || has(form, "AccessKeyId="));
     }

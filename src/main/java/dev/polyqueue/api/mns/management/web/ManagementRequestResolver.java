@@ -11,7 +11,7 @@ import org.springframework.web.bind.support.WebDataBinderFactory;
 import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.method.support.ModelAndViewContainer;
 
-/** Resolves a {@code @Valid} record from the parameters, with the conversions and errors of the API of 2015. */
+/** Resolves a {@code @Valid} record from the parameters, with the conversions and errors of the 2015 API. */
 @Component
 class ManagementRequestResolver implements ApiArgumentResolver {
 

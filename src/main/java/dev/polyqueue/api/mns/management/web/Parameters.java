@@ -34,7 +34,10 @@ record Parameters(SortedMap<String, String> query, SortedMap<String, String> all
 
     static final Parameters NONE = new Parameters(Collections.emptySortedMap(), Collections.emptySortedMap());
 
-    /** What XML cannot hold. The API of 2015 must be able to return what is stored here. */
+    /**
+     * The characters that XML cannot represent. They are refused because the 2015 API must be able to return every
+     * stored value.
+     */
     private static final Pattern CONTROL = Pattern.compile("[\\x00-\\x08\\x0B\\x0C\\x0E-\\x1F\\uFFFE\\uFFFF]");
 
     /** The position in a list, and the member of the item if that is an object. */
@@ -63,7 +66,10 @@ record Parameters(SortedMap<String, String> query, SortedMap<String, String> all
         });
     }
 
-    /** Null if the parameter is absent or empty. An empty one must not mean anything, because it may be unsigned. */
+    /**
+     * The value of a parameter; null if it is absent or empty. An empty one must have no effect, because it may be
+     * unsigned.
+     */
     @Nullable
     String get(String name) {
         String value = all.get(name);
@@ -71,11 +77,11 @@ record Parameters(SortedMap<String, String> query, SortedMap<String, String> all
     }
 
     /**
-     * The parameters that a request record has components for, as the document that the API of 2015 would bind to it.
-     * A list comes from numbered parameters, and another record from one that holds JSON.
+     * Converts the parameters of a request record to the XML document that the 2015 API would bind to it. A list comes
+     * from numbered parameters, and a nested record from a parameter that holds JSON.
      *
-     * @throws ManagementException if a required one is absent
-     * @throws MnsException if one has control characters, or is not JSON although it must be
+     * @throws ManagementException if a required parameter is absent
+     * @throws MnsException if a value has control characters, or is not the required JSON
      */
     XmlElement document(Class<?> record) {
         List<XmlElement> children = new ArrayList<>();

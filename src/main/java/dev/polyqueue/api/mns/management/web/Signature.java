@@ -32,7 +32,9 @@ sealed interface Signature {
     /** Compares in constant time. */
     boolean isMadeWith(String secret);
 
-    /** @throws ManagementException if there is none, or it leaves out what selects the action, the account or the time */
+    /**
+     * @throws ManagementException if the signature is missing, or does not cover the action, the account and the time
+     */
     static Signature of(SignedRequest request) {
         return request.header(HttpHeaders.AUTHORIZATION).isEmpty() ? V1.of(request) : Acs3.of(request);
     }
@@ -72,7 +74,7 @@ sealed interface Signature {
             return request.method() + "&%2F&" + encode(canonical(signed));
         }
 
-        /** Clients differ in whether they sign empty parameters. */
+        /** Tries with and without empty parameters, because clients differ in whether they sign them. */
         @Override
         public boolean isMadeWith(String secret) {
             byte[] key = (secret + "&").getBytes(StandardCharsets.UTF_8);

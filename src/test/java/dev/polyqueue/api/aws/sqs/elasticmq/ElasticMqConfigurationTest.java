@@ -87,7 +87,7 @@ class ElasticMqConfigurationTest {
             "a.fifo" { }                               | /0/FifoQueue | true | lacks fifo = true
             a { fifo = on }, "a.fifo" { fifo = on }    | /1/name | | is declared twice
             a { contentBasedDeduplication = false }    | /0/ContentBasedDeduplication | |
-            a { contentBasedDeduplication = true }     | /0/ContentBasedDeduplication | | a is no FIFO queue
+            a { contentBasedDeduplication = true }     | /0/ContentBasedDeduplication | | a is not a FIFO queue
             a { fifo = on, contentBasedDeduplication = on } | /0/ContentBasedDeduplication | true |
             a { tags { n = 1, user = ${user.name} } }  | /0/tags/user | ada |
             a { tags { "aws:n" = 1, m = 2 } }          | /0/tags/m | 2 | the tag "aws:n" is left out

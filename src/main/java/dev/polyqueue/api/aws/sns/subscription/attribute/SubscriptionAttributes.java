@@ -11,8 +11,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A typed view of the attributes that are stored with a subscription (contract section 3.2). They have been checked, and
- * are stored under their names in the API.
+ * A typed view of the attributes that are stored with a subscription (contract section 3.2). They have been checked,
+ * and are stored under their names in the API.
  *
  * @param stored includes the secret {@link #TOKEN}, so it is not for display
  */
@@ -37,7 +37,10 @@ public record SubscriptionAttributes(Map<String, String> stored) {
     private static final int MAX_CACHED_CHARACTERS = 2_000_000;
     private static final int CHARACTERS_FOR_AN_ENTRY = 100;
 
-    /** Any change of any topic makes new snapshots of all topics, which must not compile every filter again. */
+    /**
+     * Caches compiled filters by their text. A change to any topic creates new snapshots of all topics, which must not
+     * recompile every filter.
+     */
     private static final LoadingCache<FilterSource, FilterPolicy> FILTERS = Caffeine.newBuilder()
             .maximumWeight(MAX_CACHED_CHARACTERS)
             .<FilterSource, FilterPolicy>weigher(
@@ -60,7 +63,7 @@ public record SubscriptionAttributes(Map<String, String> stored) {
     }
 
     /**
-     * Whether a stored subscription exists for the API, and is not only waiting for its removal.
+     * Whether the API treats a stored subscription as existing: it has neither expired nor been unsubscribed.
      *
      * @param now the time of the topic's account, in epoch milliseconds
      */
@@ -76,7 +79,7 @@ public record SubscriptionAttributes(Map<String, String> stored) {
         return SubscriptionStatus.valueOf(required(STATUS));
     }
 
-    /** The account that the subscription belongs to, which need not be that of the topic. */
+    /** The account that owns the subscription, which may differ from the topic's. */
     public String owner() {
         return required(OWNER);
     }
@@ -107,7 +110,7 @@ public record SubscriptionAttributes(Map<String, String> stored) {
         return Boolean.parseBoolean(stored.get(name));
     }
 
-    /** A copy with another value, which is not checked; null removes the attribute. */
+    /** A copy with one attribute set, without validation; null removes the attribute. */
     public SubscriptionAttributes with(String name, @Nullable String value) {
         Map<String, String> changed = new HashMap<>(stored);
         changed.compute(name, (key, old) -> value);

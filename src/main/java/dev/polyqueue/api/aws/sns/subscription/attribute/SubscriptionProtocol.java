@@ -18,14 +18,14 @@ public enum SubscriptionProtocol {
 
     private final String wireName = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
-    /** The protocol with a name, in any case; empty if there is none. */
+    /** Finds a protocol by name, ignoring case; empty if there is none. */
     public static Optional<SubscriptionProtocol> named(String name) {
         return Arrays.stream(values())
                 .filter(protocol -> protocol.wireName.equalsIgnoreCase(name))
                 .findFirst();
     }
 
-    /** Such as {@code email-json}. */
+    /** The name in the API, such as {@code email-json}. */
     public String wireName() {
         return wireName;
     }
@@ -39,7 +39,9 @@ public enum SubscriptionProtocol {
         return this == SQS || isHttp();
     }
 
-    /** Whether it may subscribe to a topic whose {@code MaximumMessageSize} is above the default (contract section 2.2). */
+    /**
+     * Whether it may subscribe to a topic whose {@code MaximumMessageSize} is above the default (contract section 2.2).
+     */
     public boolean acceptsLargeMessages() {
         return this == SQS || this == LAMBDA || this == FIREHOSE;
     }

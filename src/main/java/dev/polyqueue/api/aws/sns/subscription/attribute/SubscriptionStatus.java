@@ -9,8 +9,8 @@ public enum SubscriptionStatus {
     CONFIRMED,
 
     /**
-     * Ended by an unsigned request. The API treats it as deleted. It is stored only so that its endpoint can be told, and
-     * can restore it.
+     * Ended by an unsigned request. The API treats it as deleted. It is kept only so that its endpoint can be notified,
+     * and can restore it.
      */
     UNSUBSCRIBED
 }

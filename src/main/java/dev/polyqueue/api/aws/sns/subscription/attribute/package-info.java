@@ -1,6 +1,4 @@
-/**
- * The stored attributes of subscriptions, for all who read them: publishing, delivery, topics and the console.
- */
+/** The stored attributes of subscriptions, as read by publishing, delivery, topics and the console. */
 @NullMarked
 package dev.polyqueue.api.aws.sns.subscription.attribute;
 

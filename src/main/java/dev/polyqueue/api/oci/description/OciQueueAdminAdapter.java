@@ -1,9 +1,9 @@
 package dev.polyqueue.api.oci.description;
 
-import dev.polyqueue.api.ApiDescription;
-import dev.polyqueue.api.ApiDescription.ConsumerGroupActions;
 import dev.polyqueue.api.OutgoingMessage;
 import dev.polyqueue.api.OutgoingMessage.Field;
+import dev.polyqueue.api.QueueAdminAdapter;
+import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.api.oci.OciException;
 import dev.polyqueue.api.oci.OciSettings;
 import dev.polyqueue.api.oci.Tenancies;
@@ -44,15 +44,15 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
 
-/** Describes the API to the test tools and the console. */
+/** Adapts OCI Queue for the test tools and the console. */
 @Component
-final class OciDescription extends ApiDescription implements ConsumerGroupActions {
+final class OciQueueAdminAdapter extends QueueAdminAdapter implements ConsumerGroupActions {
 
     private static final Map<String, String> BATCH_ACTIONS = Map.of(
             "DeleteMessage", "DeleteMessages",
             "UpdateMessage", "UpdateMessages");
 
-    /** The statuses of the errors that a test can ask for, by code. */
+    /** The HTTP status of each error that a test can inject, by code. */
     private static final Map<String, Integer> STATUSES = Map.ofEntries(
             Map.entry("CannotParseRequest", 400),
             Map.entry("InvalidParameter", 400),
@@ -78,7 +78,7 @@ final class OciDescription extends ApiDescription implements ConsumerGroupAction
     private final OciHandlerMapping mapping;
     private final DetailsReader reader;
 
-    OciDescription(
+    OciQueueAdminAdapter(
             OciSettings settings,
             OciQueueService queues,
             ConsumerGroupService consumerGroups,
@@ -129,20 +129,20 @@ final class OciDescription extends ApiDescription implements ConsumerGroupAction
     public QueueKey create(Account owner, Map<String, ?> attributes) {
         if (!Tenancies.isAccount(owner.id())) {
             throw new InvalidRequest(
-                    "An account has 12 digits or is " + Tenancies.DEFAULT_ACCOUNT + ", unlike " + owner.id());
+                    "The account must have 12 digits or be " + Tenancies.DEFAULT_ACCOUNT + ", but it is " + owner.id());
         }
-        return answer(() -> queues.create(owner.id(), read(attributes, CreateQueueDetails.class)));
+        return translateErrors(() -> queues.create(owner.id(), read(attributes, CreateQueueDetails.class)));
     }
 
     @Override
     public void change(Queue queue, Map<String, ?> attributes) {
-        answer(() ->
+        translateErrors(() ->
                 queues.update(new OciQueue(queue), read(attributes, UpdateQueueDetails.class), Precondition.NOT_BUSY));
     }
 
     @Override
     public void delete(Queue queue, QueueService engine) {
-        answer(() -> {
+        translateErrors(() -> {
             queues.delete(new OciQueue(queue));
             return queue;
         });
@@ -158,18 +158,19 @@ final class OciDescription extends ApiDescription implements ConsumerGroupAction
         checkKnown(attributes, UpdateConsumerGroupDetails.class);
         Map<String, @Nullable Object> fields = new HashMap<>(attributes);
         fields.put("queueId", new OciQueue(queue).id());
-        answer(() -> consumerGroups.create(queue.account(), reader.read(fields, CreateConsumerGroupDetails.class)));
+        translateErrors(
+                () -> consumerGroups.create(queue.account(), reader.read(fields, CreateConsumerGroupDetails.class)));
     }
 
     @Override
     public void changeGroup(Queue queue, ConsumerGroup consumerGroup, Map<String, ?> attributes) {
-        answer(() -> consumerGroups.update(
+        translateErrors(() -> consumerGroups.update(
                 view(queue, consumerGroup), read(attributes, UpdateConsumerGroupDetails.class), Precondition.NOT_BUSY));
     }
 
     @Override
     public void deleteGroup(Queue queue, ConsumerGroup consumerGroup) {
-        answer(() -> consumerGroups.delete(view(queue, consumerGroup), Precondition.NOT_BUSY));
+        translateErrors(() -> consumerGroups.delete(view(queue, consumerGroup), Precondition.NOT_BUSY));
     }
 
     private static OciConsumerGroup view(Queue queue, ConsumerGroup consumerGroup) {
@@ -190,7 +191,7 @@ final class OciDescription extends ApiDescription implements ConsumerGroupAction
         return reader.read(fields, type);
     }
 
-    /** The API itself ignores unknown fields. */
+    /** Refuses unknown fields, which the API itself would ignore. */
     private static void checkKnown(Map<String, ?> fields, Class<? extends Record> type) {
         List<String> known = DetailsReader.fieldNames(type);
         for (String name : fields.keySet()) {
@@ -205,7 +206,7 @@ final class OciDescription extends ApiDescription implements ConsumerGroupAction
         return String.valueOf(MessageIds.toApi(id));
     }
 
-    /** Only long numbers are ids: they begin with the time. */
+    /** Accepts only numbers of 14 to 16 digits, because message IDs begin with a timestamp. */
     @Override
     public List<Long> idsOf(String messageId) {
         return messageId.matches("[0-9]{14,16}") ? MessageIds.toEngine(Long.parseLong(messageId)) : List.of();

@@ -1,8 +1,8 @@
 package dev.polyqueue.api.aws.sqs.console;
 
-import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.api.OutgoingMessage;
 import dev.polyqueue.api.OutgoingMessage.Field;
+import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.api.aws.AwsActionHandlerMapping;
 import dev.polyqueue.api.aws.error.AwsErrorShape;
 import dev.polyqueue.api.aws.error.AwsException;
@@ -36,16 +36,16 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/** Describes the API to the test tools and the console. */
+/** Adapts SQS for the test tools and the console. */
 @Component
-class SqsDescription extends ApiDescription {
+class SqsQueueAdminAdapter extends QueueAdminAdapter {
 
     private static final Map<String, String> BATCH_ACTIONS = Map.of(
             "SendMessage", "SendMessageBatch",
             "DeleteMessage", "DeleteMessageBatch",
             "ChangeMessageVisibility", "ChangeMessageVisibilityBatch");
 
-    /** By the names in the API's reference and, where they differ, by the codes that clients see. */
+    /** The error shapes, keyed both by their names in the API reference and by the codes that clients see. */
     private static final Map<String, ErrorShape> ERRORS = new TreeMap<>();
 
     static {
@@ -62,7 +62,7 @@ class SqsDescription extends ApiDescription {
     private final SqsValidator validator;
     private final AwsActionHandlerMapping mapping;
 
-    SqsDescription(
+    SqsQueueAdminAdapter(
             SqsSettings settings,
             SqsQueueService queues,
             SqsSendService sender,
@@ -95,7 +95,7 @@ class SqsDescription extends ApiDescription {
         Described.checkOwner(owner);
         QueueKey key =
                 new QueueKey(Dialect.SQS, owner.id(), owner.region(), String.valueOf(attributes.get(Described.NAME)));
-        return answer(() -> {
+        return translateErrors(() -> {
             DescribedQueue queue = DescribedQueue.read(key, attributes);
             CreateQueueRequest request = new CreateQueueRequest(
                     key.name(), queue.attributes(), Objects.requireNonNullElse(queue.tags(), Map.of()));
@@ -107,7 +107,7 @@ class SqsDescription extends ApiDescription {
     @Override
     public void change(Queue queue, Map<String, ?> attributes) {
         DescribedQueue changes = DescribedQueue.read(queue.key(), attributes);
-        answer(() -> {
+        translateErrors(() -> {
             queues.setAttributes(queue, changes.attributes(), changes.tags());
             return queue;
         });

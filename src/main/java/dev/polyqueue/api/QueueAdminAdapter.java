@@ -17,17 +17,20 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What the test tools and the console need to know of an API that has queues. Each registers one as a bean. */
-public abstract class ApiDescription implements ActionCatalog {
+/**
+ * Lets the console and the test tools manage queues and send messages by the rules of one API. Each API that has queues
+ * registers one as a bean.
+ */
+public abstract class QueueAdminAdapter implements ActionCatalog {
 
     private final Account defaultOwner;
     private final Class<? extends RuntimeException> refusal;
 
     /**
-     * @param defaultOwner the account and region of callers whose requests name none
-     * @param refusal the exceptions with which the API refuses requests
+     * @param defaultOwner the account and region for requests that name none
+     * @param refusal the exception type with which the API refuses requests
      */
-    protected ApiDescription(Account defaultOwner, Class<? extends RuntimeException> refusal) {
+    protected QueueAdminAdapter(Account defaultOwner, Class<? extends RuntimeException> refusal) {
         this.defaultOwner = defaultOwner;
         this.refusal = refusal;
     }
@@ -45,8 +48,8 @@ public abstract class ApiDescription implements ActionCatalog {
         return defaultOwner.region();
     }
 
-    /** Runs an action for the console, whose errors are {@link InvalidRequest}s with the text of the API. */
-    protected final <T> T answer(Supplier<T> action) {
+    /** Runs an action for the console, and turns an API error into an {@link InvalidRequest} with the same message. */
+    protected final <T> T translateErrors(Supplier<T> action) {
         try {
             return action.get();
         } catch (RuntimeException failure) {
@@ -54,12 +57,12 @@ public abstract class ApiDescription implements ActionCatalog {
         }
     }
 
-    /** The name of a queue as its owner has chosen it. */
+    /** The queue name that its owner chose. */
     public String queueName(Queue queue) {
         return queue.key().name();
     }
 
-    /** The URL by which a client that has sent a request addresses a queue; null if the API uses none. */
+    /** The queue URL, as seen by the client that sent the request; null if the API has no queue URLs. */
     public @Nullable String queueUrl(Queue queue, ApiRequest request) {
         return null;
     }
@@ -69,22 +72,22 @@ public abstract class ApiDescription implements ActionCatalog {
         return null;
     }
 
-    /** The attributes of a queue as clients see them, by their names in the API. */
+    /** The queue's attributes as clients see them, keyed by their names in the API. */
     public abstract Map<String, String> attributes(Queue queue);
 
     /**
-     * Creates a queue as clients do.
+     * Creates a queue by the rules of the API.
      *
-     * @param attributes as in a file of queues, with its name
-     * @throws InvalidRequest with the text of the API if it refuses them
+     * @param attributes as in a queue file, including the queue name
+     * @throws InvalidRequest with the API's error message if it refuses them
      */
     public abstract QueueKey create(Account owner, Map<String, ?> attributes);
 
     /**
-     * Changes a queue as clients do, everything or nothing.
+     * Changes a queue atomically, by the rules of the API.
      *
-     * @param attributes those to change, as in a file of queues. Tags replace all that there are
-     * @throws InvalidRequest with the text of the API if it refuses them
+     * @param attributes the attributes to change, as in a queue file. Tags replace all existing tags
+     * @throws InvalidRequest with the API's error message if it refuses them
      */
     public abstract void change(Queue queue, Map<String, ?> attributes);
 
@@ -93,43 +96,48 @@ public abstract class ApiDescription implements ActionCatalog {
         engine.delete(queue.key());
     }
 
-    /** The id of a message as clients see it. */
+    /** Formats an internal ID as the message ID that clients see. */
     public abstract String messageId(long id);
 
-    /** The ids of the messages that clients see under a name, of which at most one exists; empty if it is not the id of a message. */
+    /**
+     * The internal IDs that a client's message ID can stand for, of which at most one exists; empty if it is malformed.
+     */
     public abstract List<Long> idsOf(String messageId);
 
-    /** What messages of a queue can have besides a body and attributes. */
+    /** The fields that the queue's messages can have besides a body and attributes. */
     public abstract Set<OutgoingMessage.Field> messageFields(Queue queue);
 
-    /** The types of attributes, the most common first; empty if they have none. */
+    /** The message attribute types, the most common first; empty if the API's attributes have no type. */
     public abstract List<String> attributeTypes();
 
     /**
-     * Checks a message by the rules of this API, as if a client had sent it.
+     * Validates a message by the rules of this API, as if a client had sent it.
      *
-     * @param message has no other fields than the queue's {@link #messageFields}
-     * @throws InvalidRequest with the code and the text of the API's own error
+     * @param message must have only the queue's {@link #messageFields}
+     * @throws InvalidRequest with the API's error code and message
      */
     public abstract NewMessage newMessage(Queue queue, OutgoingMessage message);
 
-    /** What to store where when valid messages are sent to a queue. The first request is what the sender is told about. */
+    /**
+     * Validates messages for a queue and returns the send requests that store them. The sender gets the result of the
+     * first request.
+     */
     public List<SendRequest> requests(Queue queue, List<OutgoingMessage> messages) {
         return List.of(new SendRequest(
                 queue,
                 messages.stream().map(message -> newMessage(queue, message)).toList()));
     }
 
-    /** Forgets what the API remembers of the queues that an account had. */
+    /** Clears the state that the API keeps about an account's former queues. */
     public void forget(String account) {}
 
     /**
-     * What clients of an API can do with consumer groups. Descriptions of APIs that have them implement it. Attributes are as
-     * in a file of queues, and refusals are {@link InvalidRequest}s with the text of the API.
+     * Manages consumer groups; implemented by the adapters of APIs that have them. Attributes are as in a queue file,
+     * and a refusal is an {@link InvalidRequest} with the API's error message.
      */
     public interface ConsumerGroupActions {
 
-        /** The name of a group as its owner has chosen it. */
+        /** The group name that its owner chose. */
         String groupName(Queue queue, ConsumerGroup consumerGroup);
 
         void createGroup(Queue queue, Map<String, ?> attributes);
@@ -138,7 +146,7 @@ public abstract class ApiDescription implements ActionCatalog {
 
         void deleteGroup(Queue queue, ConsumerGroup consumerGroup);
 
-        /** Compiles a filter that no group needs to have. */
+        /** Compiles a filter expression without attaching it to a group. */
         AttributeFilter filter(String text);
     }
 }

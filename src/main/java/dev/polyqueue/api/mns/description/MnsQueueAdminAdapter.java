@@ -1,8 +1,8 @@
 package dev.polyqueue.api.mns.description;
 
-import dev.polyqueue.api.ApiDescription;
 import dev.polyqueue.api.OutgoingMessage;
 import dev.polyqueue.api.OutgoingMessage.Field;
+import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.api.SubscriptionDescription;
 import dev.polyqueue.api.TopicActions;
 import dev.polyqueue.api.mns.Ids;
@@ -47,9 +47,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Describes the API to the test tools and the console. */
+/** Adapts MNS for the test tools and the console. */
 @Component
-class MnsDescription extends ApiDescription implements TopicActions {
+class MnsQueueAdminAdapter extends QueueAdminAdapter implements TopicActions {
 
     private static final Map<String, String> BATCH_ACTIONS = Map.of(
             "SendMessage", "BatchSendMessage",
@@ -57,7 +57,7 @@ class MnsDescription extends ApiDescription implements TopicActions {
             "PeekMessage", "BatchPeekMessage",
             "DeleteMessage", "BatchDeleteMessage");
 
-    /** The errors that a test can ask for. */
+    /** The errors that a test can inject. */
     private static final Map<String, ErrorCode> FAULTS =
             Stream.of(ErrorCode.values()).collect(Collectors.toUnmodifiableMap(ErrorCode::code, Function.identity()));
 
@@ -68,7 +68,7 @@ class MnsDescription extends ApiDescription implements TopicActions {
     private final MnsSubscriptionService subscriptions;
     private final RequestReader requests;
 
-    MnsDescription(
+    MnsQueueAdminAdapter(
             MnsSettings settings,
             MnsQueueService queues,
             MnsTopicService topics,
@@ -91,7 +91,7 @@ class MnsDescription extends ApiDescription implements TopicActions {
     @Override
     public QueueKey create(Account owner, Map<String, ?> attributes) {
         checkOwner(owner);
-        return answer(() -> {
+        return translateErrors(() -> {
             String name = Names.checkQueue(String.valueOf(attributes.get(NAME)));
             QueueKey key = new QueueKey(Dialect.MNS, owner.id(), owner.region(), name);
             DescribedQueue queue = DescribedQueue.read(attributes);
@@ -107,7 +107,7 @@ class MnsDescription extends ApiDescription implements TopicActions {
 
     @Override
     public void change(Queue queue, Map<String, ?> attributes) {
-        answer(() -> {
+        translateErrors(() -> {
             DescribedQueue changes = DescribedQueue.read(attributes);
             if (changes.type() != null && changes.type() != QueueType.of(queue)) {
                 throw new InvalidRequest(QueueType.NAME + " cannot be changed");
@@ -121,7 +121,7 @@ class MnsDescription extends ApiDescription implements TopicActions {
     @Override
     public TopicKey createTopic(Account owner, Map<String, ?> attributes) {
         checkOwner(owner);
-        return answer(() -> {
+        return translateErrors(() -> {
             String name = Names.checkTopic(String.valueOf(attributes.get(NAME)));
             TopicKey key = new TopicKey(Dialect.MNS, owner.id(), owner.region(), name);
             topics.create(key, read(attributes, TopicAttributes.class));
@@ -143,7 +143,7 @@ class MnsDescription extends ApiDescription implements TopicActions {
 
     @Override
     public void subscribe(Topic topic, Map<String, ?> attributes) {
-        answer(() -> {
+        translateErrors(() -> {
             String name = Names.checkSubscription(String.valueOf(attributes.get(NAME)));
             Map<String, ?> others = new HashMap<>(attributes);
             String deadLetterQueue = deadLetterQueueOfSubscription(others.remove(SubscriptionDlqPolicy.KEY));
@@ -155,7 +155,7 @@ class MnsDescription extends ApiDescription implements TopicActions {
 
     @Override
     public void change(Topic topic, Subscription subscription, Map<String, ?> attributes) {
-        answer(() -> {
+        translateErrors(() -> {
             Map<String, ?> others = new HashMap<>(attributes);
             Object policy = others.remove(SubscriptionDlqPolicy.KEY);
             SubscriptionAttributes changed = read(others, SubscriptionAttributes.class);
@@ -179,7 +179,7 @@ class MnsDescription extends ApiDescription implements TopicActions {
         return null;
     }
 
-    /** Reads attributes as the request that a client would send. */
+    /** Binds attributes to a request record, as if a client had sent them. */
     private <T> T read(Map<String, ?> attributes, Class<T> type) {
         List<String> names = XmlBinder.elementNames(type);
         Map<String, String> elements = new HashMap<>();
@@ -195,8 +195,9 @@ class MnsDescription extends ApiDescription implements TopicActions {
 
     private static void checkOwner(Account owner) {
         if (!MnsSettings.isAccount(owner.id()) || !MnsSettings.isRegion(owner.region())) {
-            throw new InvalidRequest("An account has 1 to 20 digits, and a region is like cn-local, unlike "
-                    + owner.id() + " and " + owner.region());
+            throw new InvalidRequest(
+                    "The account must have 1 to 20 digits and the region must be like cn-local, but they are "
+                            + owner.id() + " and " + owner.region());
         }
     }
 
