@@ -1,5 +1,6 @@
 /**
- * Queues, topics and messages, without HTTP. The APIs call the services of these packages, which own the transactions.
+ * Queues, topics and messages, independent of HTTP. The APIs call the services in these packages, which own the
+ * transactions.
  */
 @NullMarked
 package dev.polyqueue.engine;

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.hibernate.annotations.ColumnTransformer;
 import org.jspecify.annotations.NullUnmarked;
 
-/** What an account says about itself and not about any of its queues, such as where MNS is to put its logs. */
+/** Account-wide settings, such as the bucket for MNS logs. */
 @Entity
 @Table(name = "account_attributes")
 @NullUnmarked

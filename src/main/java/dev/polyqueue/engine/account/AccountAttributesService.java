@@ -18,7 +18,7 @@ public class AccountAttributesService {
         this.entities = entities;
     }
 
-    /** Values by name that only the API interprets; empty if none was ever set. */
+    /** Returns the account's attributes, which only the API interprets; empty if none were ever set. */
     public Map<String, String> attributes(Account account) {
         return repository
                 .findById(account)

@@ -12,7 +12,9 @@ import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/** Saves the clocks of accounts, and moves the times of their messages back with them. In SQL, because messages are no entities. */
+/**
+ * Saves account clocks, and adjusts stored times when a clock is set back. Uses SQL because messages are not entities.
+ */
 @Repository
 class AccountClockRepository {
 
@@ -26,9 +28,6 @@ class AccountClockRepository {
     private static final String REMOVE =
             "DELETE FROM account_clock WHERE account = :account RETURNING account, lead_ms, frozen_at";
 
-    // A deadline keeps the time that was left, and one that had passed stays passed. The time of a delivery is part of
-    // its key, so
-    // moved_delivery tells receipts where it is now. Message groups are locked in the same order as everywhere else.
     private static final String MOVE_BACK = """
             WITH moved AS (
               UPDATE delivery
@@ -109,10 +108,10 @@ class AccountClockRepository {
     }
 
     /**
-     * Makes the times of an account fit a clock that has gone back.
+     * Adjusts an account's stored times after its clock was set back.
      *
-     * @param now the time that it shows now, in epoch milliseconds
-     * @param leadMillis how far it has gone back
+     * @param now the clock's new time, in epoch milliseconds
+     * @param leadMillis how far the clock was set back
      */
     void moveBack(String account, long now, long leadMillis) {
         for (Shard<AccountConsumerGroup> shard :

@@ -8,7 +8,10 @@ import java.util.Set;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Keeps the database consistent with the clocks of accounts, so that neither a restart nor a return to real time hides messages. */
+/**
+ * Keeps the database consistent with the account clocks, so that neither a restart nor a return to real time hides
+ * messages.
+ */
 @Service
 @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
 public class AccountClockService {
@@ -23,12 +26,14 @@ public class AccountClockService {
         this.pendingWork = List.copyOf(pendingWork);
     }
 
-    /** Saves the clock of an account as it will be when it shows a time, in epoch milliseconds. */
+    /**
+     * Saves an account's clock as showing the given time, in epoch milliseconds. The clock itself may be moved later.
+     */
     public void save(String account, long time) {
         repository.save(new SavedClock(account, time - clocks.service().now(), clocks.isFrozen(account) ? time : null));
     }
 
-    /** Sets the clocks of a server that starts to what was saved; returns their accounts. */
+    /** Restores the saved clocks when the server starts, and returns their accounts. */
     public Set<String> restoreAll() {
         Set<String> accounts = new HashSet<>();
         for (SavedClock saved : repository.all()) {
@@ -38,16 +43,16 @@ public class AccountClockService {
         return accounts;
     }
 
-    /** Forgets all saved clocks, for a server on which nobody could ever return them to real time. */
+    /** Deletes all saved clocks. A server without the test tools does this, because it offers no way to reset them. */
     public void forgetAll() {
         repository.all().forEach(saved -> forget(saved.account(), 0));
     }
 
     /**
-     * Forgets the saved clock of an account that has returned to real time. What was visible stays visible, and delays,
-     * visibility timeouts and deduplication intervals keep the time that they had left.
+     * Deletes the saved clock of an account that has returned to real time, and adjusts its stored times. Visible
+     * messages stay visible; delays, visibility timeouts and deduplication intervals keep their remaining time.
      *
-     * @param leadMillis how far the clock of this server was ahead; if it was not, the saved one counts
+     * @param leadMillis how far this server's clock was ahead; if not positive, the saved clock's lead is used
      */
     public void forget(String account, long leadMillis) {
         long now = clocks.service().now();

@@ -4,9 +4,9 @@ import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
- * A consumer group of an account, with what statements on its messages must know of its queue.
+ * A consumer group of an account, with the queue settings that statements on its messages need.
  *
- * @param retention milliseconds
+ * @param retention the queue's retention period, in milliseconds
  */
 record AccountConsumerGroup(long queueId, int id, boolean fifo, long retention) {
 

@@ -25,14 +25,20 @@ import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
 
 /**
- * Deletes, keeps and restores everything that an account owns. In SQL, because it copies whole tables of rows. A snapshot consists of
- * the definitions of queues and topics in {@code snapshot}, and of copies of the messages in consumer groups of their own. The caller
- * activates the queues that a purge or a restore has changed.
+ * Deletes, snapshots and restores everything that an account owns. Uses SQL because it copies rows in bulk.
+ *
+ * <p>A snapshot has two parts. The queue and topic definitions are JSON in a row of {@code snapshot}. The messages are
+ * copied within the message tables, into consumer groups that no queue uses.
+ *
+ * <p>After a purge or a restore, the caller must activate the changed queues.
  */
 @Repository
 class AccountRepository {
 
-    /** Names every table that has the column {@code account}, which {@code KeptServerIT} checks. */
+    /**
+     * Lists the accounts that have any data. Must read every table with an {@code account} column, which
+     * {@code KeptServerIT} checks.
+     */
     private static final String ALL_ACCOUNTS = """
             SELECT account FROM queue UNION SELECT account FROM topic
             UNION SELECT account FROM move_task UNION SELECT account FROM bulk_task
@@ -43,10 +49,13 @@ class AccountRepository {
 
     private static final String MOVE_TASKS = "DELETE FROM move_task WHERE account = :account";
 
-    /** Locks queues in the same order as everywhere else to avoid deadlocks. */
+    /** Locks the account's queues in ID order, like all other transactions, to avoid deadlocks. */
     private static final String LOCK_QUEUES = "SELECT id FROM queue WHERE account = :account ORDER BY id FOR UPDATE";
 
-    /** Maintenance then removes the messages in small steps. */
+    /**
+     * Deletes the account's consumer groups and topics, but not its queues. The messages are not deleted here: their
+     * consumer groups are marked as discarded, and maintenance removes them in small steps.
+     */
     private static final String EMPTY = """
             INSERT INTO discarded_consumer_group (consumer_group_id, queue_id, since)
             SELECT consumer_group.consumer_group_id, consumer_group.queue_id, :since
@@ -55,7 +64,10 @@ class AccountRepository {
             DELETE FROM topic WHERE account = :account
             """;
 
-    /** As a purge does, gives each consumer group a new ID. Maintenance then removes the messages in small steps. */
+    /**
+     * Purges all of the account's queues. Marks each consumer group's ID as discarded and assigns a new one, which has
+     * no messages. Maintenance removes the old messages in small steps.
+     */
     private static final String PURGE = """
             INSERT INTO discarded_consumer_group (consumer_group_id, queue_id, since)
             SELECT consumer_group.consumer_group_id, consumer_group.queue_id, :since
@@ -71,7 +83,10 @@ class AccountRepository {
 
     static final String TOPICS = "SELECT id FROM topic WHERE account = :account ORDER BY id";
 
-    /** One statement, so that a message that is published meanwhile stays or goes with all its pushes. */
+    /**
+     * Deletes a topic's pushes, publications and deduplication IDs. It is a single statement so that a concurrently
+     * published message is either deleted with all its pushes or kept with all of them.
+     */
     private static final String DISCARD_PUSHES = """
             WITH pushes AS (DELETE FROM push WHERE topic_id = :topicId),
                  accepted AS (DELETE FROM topic_deduplication WHERE topic_id = :topicId AND expires_at > 0)
@@ -88,7 +103,11 @@ class AccountRepository {
     private static final String FIFO_TOPICS =
             "SELECT id FROM topic WHERE account = :account AND deduplication_scope IS NOT NULL ORDER BY id";
 
-    /** The copy of each consumer group gets a new ID. */
+    /**
+     * Inserts the snapshot's row. Each queue is stored as JSON with its consumer groups, and each topic with its
+     * subscriptions and deduplication IDs. Every consumer group gets a new ID for the copies of its messages, and
+     * {@code source} records the original ID. The message count is set after the messages have been copied.
+     */
     private static final String KEEP = """
             INSERT INTO snapshot (account, name, taken_at, used_at, queues, topics, messages)
             SELECT :account, :name, :now, :usedAt,
@@ -117,7 +136,7 @@ class AccountRepository {
             RETURNING name, jsonb_array_length(queues), messages
             """;
 
-    /** Locks a snapshot against its removal. */
+    /** Reads a snapshot and locks it against removal. */
     private static final String LOCK = """
             SELECT name, jsonb_array_length(queues), messages, taken_at FROM snapshot
             WHERE account = :account AND name = :name FOR UPDATE
@@ -135,7 +154,10 @@ class AccountRepository {
             RETURNING id
             """;
 
-    /** A queue that exists keeps its ID, so that receivers on other nodes recognize it. */
+    /**
+     * Recreates the snapshot's queues, or overwrites their settings if they still exist. An existing queue keeps its
+     * ID, so that waiting receivers on other servers still recognize it.
+     */
     private static final String RESTORE_QUEUES = """
             INSERT INTO queue (id, dialect, account, region, name, kind, delay_ms, visibility_timeout_ms, retention_ms,
               receive_wait_ms, maximum_message_size, dead_letter_queue, max_receive_count, deduplication_scope,
@@ -212,7 +234,10 @@ class AccountRepository {
 
     private static final String USED = "UPDATE snapshot SET used_at = :usedAt WHERE account = ANY (:account::text[])";
 
-    /** Maintenance then removes the copies of the messages in small steps. */
+    /**
+     * Deletes snapshots and counts them; a null account or name matches all. The consumer groups that hold their
+     * messages are marked as discarded, and maintenance removes the messages in small steps.
+     */
     private static final String REMOVE = """
             WITH removed AS (
               DELETE FROM snapshot
@@ -227,14 +252,11 @@ class AccountRepository {
             """;
 
     /**
-     * Added to the times at which the deduplication IDs of a snapshot expire, because maintenance removes all that have expired,
-     * whatever their group.
+     * Added to the expiry times of a snapshot's deduplication IDs, and subtracted on restore. Otherwise maintenance
+     * would remove them, because it deletes expired IDs in every consumer group.
      */
     private static final long NEVER = 9_000_000_000_000_000_000L;
 
-    // Reads all four tables in one query, so that it sees them at the same moment also on Citus, which runs each part
-    // of a WITH by
-    // itself. The copies contain their bodies, even if the originals share them with other consumer groups.
     private static final String COPY = """
             WITH original AS MATERIALIZED (
               SELECT copy.target_queue_id, copy.target, kept.*
@@ -285,7 +307,10 @@ class AccountRepository {
             SELECT count(*) FROM original WHERE kind IN ('delivery', 'fifo_delivery')
             """;
 
-    /** Stops redrives and dead letters, which lock the consumer groups that they move messages to. */
+    /**
+     * Locks the queues' consumer groups. This holds up redrives and dead-lettering, which lock the consumer group that
+     * they move messages to.
+     */
     private static final String LOCK_CONSUMER_GROUPS = Part.HOLD_SHARD + """
             SELECT 1 FROM unnest(:queueIds::int8[]) AS kept(id)
             CROSS JOIN LATERAL (
@@ -294,7 +319,10 @@ class AccountRepository {
               ORDER BY consumer_group_id FOR UPDATE) AS active
             """;
 
-    /** Citus does not count rows that it copies into a shard as a write if it has only read there before, and ignores a failed commit. */
+    /**
+     * Marks the transaction as a writer on a shard. If it has only read there, Citus does not count rows copied into
+     * the shard as a write, and ignores a failed commit.
+     */
     private static final String BEGIN_WRITING = Part.HOLD_SHARD + "SELECT 1";
 
     /** Identifies a snapshot. */
@@ -305,18 +333,21 @@ class AccountRepository {
         }
     }
 
-    /** A snapshot, and the IDs that its queues have now. */
+    /** A restored snapshot and the current IDs of its queues. */
     record Restored(Snapshot snapshot, Set<Long> queueIds) {}
 
-    /** A snapshot and when it was taken, by the clock of the account. */
+    /** A snapshot and the time when it was taken, by the account's clock. */
     private record Taken(Snapshot snapshot, long at) {}
 
-    /** An upper bound for the size of a copy, which needs no scan. */
+    /** Returns the size of both message tables: an upper bound for the size of a copy that needs no scan. */
     private static final String SIZE_OF_ALL_MESSAGES = """
             SELECT pg_total_relation_size('delivery') + pg_total_relation_size('fifo_delivery')
             """;
 
-    /** A consumer group and the group that gets copies of its messages. Those in a snapshot are with the queue that they come from. */
+    /**
+     * The source and target consumer group of a copy. A snapshot's consumer groups are stored under the ID of the queue
+     * that they were copied from.
+     */
     private record Copy(long sourceQueueId, int source, long targetQueueId, int target) {
 
         private static Copy of(ResultSet row) throws SQLException {
@@ -346,7 +377,7 @@ class AccountRepository {
         this.clocks = clocks;
     }
 
-    /** Deletes all queues, topics, tasks and snapshots of an account, and what else is known about it. */
+    /** Deletes an account's queues, topics, tasks, snapshots, work requests and attributes. */
     void delete(String account) {
         long since = clocks.service().now();
         discardPushes(account);
@@ -359,7 +390,7 @@ class AccountRepository {
     /** Deletes all messages, deduplication IDs, pushes, tasks and snapshots of an account. Returns the IDs of its queues. */
     Set<Long> purge(String account) {
         long since = clocks.service().now();
-        jdbc.sql(MOVE_TASKS).param("account", account).update(); // first, like each step of a task
+        jdbc.sql(MOVE_TASKS).param("account", account).update(); // locked first, as in each step of a task
         jdbc.sql(BULK_TASKS).param("account", account).update();
         jdbc.sql(LOCK_QUEUES).param("account", account).query((row, n) -> true).list();
         jdbc.sql(PURGE).param("account", account).param("since", since).update();
@@ -369,7 +400,7 @@ class AccountRepository {
         return queueIds;
     }
 
-    /** Deletes the messages of topics that are still to be pushed, and their deduplication IDs. */
+    /** Deletes the pending pushes and the deduplication IDs of an account's topics. */
     void discardPushes(String account) {
         jdbc.sql(TOPICS)
                 .param("account", account)
@@ -378,17 +409,21 @@ class AccountRepository {
                 .forEach(id -> jdbc.sql(DISCARD_PUSHES).param("topicId", id).update());
     }
 
-    /** Deletes all messages, consumer groups, topics and move tasks. The queues remain, locked until the end of the transaction. */
+    /**
+     * Deletes all messages, consumer groups, topics and move tasks. The queues remain, and are locked until the
+     * transaction ends.
+     */
     private void empty(String account, long since) {
-        jdbc.sql(MOVE_TASKS).param("account", account).update(); // first, like each step of a task
+        jdbc.sql(MOVE_TASKS).param("account", account).update(); // locked first, as in each step of a task
         jdbc.sql(LOCK_QUEUES).param("account", account).query((row, n) -> true).list();
         jdbc.sql(EMPTY).param("account", account).param("since", since).update();
     }
 
     /**
-     * Keeps the queues with their messages, and the topics with their subscriptions. Replaces a snapshot with the same name.
+     * Takes a snapshot of the queues with their messages and the topics with their subscriptions. Replaces a snapshot
+     * with the same name.
      *
-     * @param now the time of the account, in epoch milliseconds
+     * @param now the account's time, in epoch milliseconds
      */
     Snapshot keep(String account, String name, long now) {
 
@@ -403,7 +438,7 @@ class AccountRepository {
                 .param("deduplicationIds", texts(topicIds, id -> fifoTopics.export(id, now)))
                 .update();
         List<Shard<Copy>> copies = copies(key.on(jdbc, COPIES));
-        if (copies.size() > 1) { // shards are read one after another, and no message may move between them meanwhile
+        if (copies.size() > 1) { // shards are read in turn, so no message may move between them meanwhile
             copies.forEach(shard -> shard.sql(jdbc, LOCK_CONSUMER_GROUPS).query(row -> {}));
         }
         return key.on(jdbc, SET_MESSAGES)
@@ -414,10 +449,11 @@ class AccountRepository {
     }
 
     /**
-     * Gives an account exactly the queues and topics of a snapshot. The messages have as much time left as they had then. Empty, and
-     * nothing is changed, if there is no such snapshot.
+     * Replaces an account's queues and topics with those of a snapshot. Delays, timeouts and retention periods resume
+     * with the time that they had left when the snapshot was taken.
      *
-     * @param now the time of the account, in epoch milliseconds
+     * @param now the account's time, in epoch milliseconds
+     * @return empty if there is no such snapshot; nothing is changed then
      */
     Optional<Restored> restore(String account, String name, long now) {
         Key key = new Key(account, name);
@@ -441,7 +477,7 @@ class AccountRepository {
         return queueIds;
     }
 
-    /** In the order in which queues are locked. */
+    /** Runs a statement that returns IDs, and sorts them, because rows are locked in ID order. */
     private static Set<Long> ids(StatementSpec queues) {
         return new TreeSet<>(queues.query((row, n) -> row.getLong(1)).list());
     }
@@ -450,7 +486,7 @@ class AccountRepository {
         return shards.split(select.query((row, n) -> Copy.of(row)).list(), Copy::sourceQueueId);
     }
 
-    /** Copies messages to other groups, which are empty; returns how many. */
+    /** Copies messages into empty consumer groups, and returns how many it copied. */
     private long copy(List<Shard<Copy>> copies, long shift, long expiryShift) {
         disk.require(jdbc.sql(SIZE_OF_ALL_MESSAGES).query(Long.class).single());
         List<Copy> all = copies.stream().flatMap(shard -> shard.rows().stream()).toList();
@@ -474,7 +510,7 @@ class AccountRepository {
                 jdbc.sql(ALL_ACCOUNTS).query((row, n) -> row.getString(1)).list());
     }
 
-    /** The snapshots of an account by name. */
+    /** Lists an account's snapshots, sorted by name. */
     List<Snapshot> snapshots(String account) {
         return jdbc.sql(LIST)
                 .param("account", account)
@@ -482,7 +518,7 @@ class AccountRepository {
                 .list();
     }
 
-    /** Reports that accounts were used a moment ago, so that their snapshots are kept. */
+    /** Records that the accounts were just used, which keeps their snapshots from expiring. */
     void used(Collection<String> accounts) {
         jdbc.sql(USED)
                 .param("account", texts(List.copyOf(accounts), account -> account))
@@ -496,19 +532,19 @@ class AccountRepository {
         return remove(account, name, Long.MAX_VALUE, since) > 0;
     }
 
-    /** Removes the snapshots of accounts that were not used for {@link Snapshot#KEPT}; returns how many. */
+    /** Removes the snapshots of accounts that have been unused for {@link Snapshot#RETENTION}, and returns how many. */
     int removeUnused() {
         long now = clocks.service().now();
         return remove(null, null, now - Snapshot.KEPT.toMillis(), now);
     }
 
     /**
-     * Removes snapshots; returns how many.
+     * Removes snapshots and returns how many.
      *
      * @param account null for all accounts
      * @param name null for all names
-     * @param usedUntil only those of accounts that were not used after this time
-     * @param since the time of the service, in epoch milliseconds
+     * @param usedUntil only snapshots whose account was last used at or before this time
+     * @param since the current real time, in epoch milliseconds
      */
     private int remove(@Nullable String account, @Nullable String name, long usedUntil, long since) {
         return jdbc.sql(REMOVE)

@@ -17,7 +17,10 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Deletes, keeps and restores everything that an account owns. This server shows a change at once, and moves or ends waiting receives. */
+/**
+ * Deletes, snapshots and restores everything that an account owns. On this server a change takes effect at the commit:
+ * waiting receives continue on the new consumer groups, or fail if their queue is gone.
+ */
 @Service
 @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
 public class AccountService {
@@ -53,7 +56,7 @@ public class AccountService {
         this.deletions = List.copyOf(deletions);
     }
 
-    /** The accounts of which anything is stored. */
+    /** Returns the accounts that have any stored data. */
     public Set<String> all() {
         return repository.allAccounts();
     }
@@ -66,7 +69,7 @@ public class AccountService {
     }
 
     /**
-     * Deletes all messages, deduplication IDs, pushes, tasks, snapshots and records of deletions of an account. Queues,
+     * Deletes an account's messages, deduplication IDs, pushes, tasks, snapshots and {@link DeletionRecords}. Queues,
      * consumer groups, topics and subscriptions remain, and receivers keep waiting.
      */
     public void purge(String account) {
@@ -76,28 +79,33 @@ public class AccountService {
         replaced(before, queues.ofAccount(account), purged);
     }
 
-    /** Deletes the messages of an account's topics that are still to be pushed. */
+    /** Deletes the pending pushes and the deduplication IDs of an account's topics. */
     public void discardPushes(String account) {
         repository.discardPushes(account);
     }
 
-    /** Keeps the queues with their messages, and the topics with their subscriptions, for {@link #restore}. */
+    /** Takes a snapshot of the queues with their messages and the topics with their subscriptions. */
     public Snapshot keep(String account, String name) {
         return repository.keep(account, name, clocks.now(account));
     }
 
-    /** Restores what was kept under a name, any number of times; empty if there is nothing. */
+    /** Restores a snapshot, which can be restored again later; empty if there is none with that name. */
     public Optional<Snapshot> restore(String account, String name) {
         List<Queue> before = queues.ofAccount(account);
         Optional<Restored> restored = repository.restore(account, name, clocks.now(account));
         if (restored.isPresent()) {
             replaced(before, queues.ofAccount(account), restored.get().queueIds());
-            pendingWork.forEach(work -> work.finish(account)); // its times are those of the snapshot
+            pendingWork.forEach(work -> work.finish(account)); // the restored queues must not look busy
         }
         return restored.map(Restored::snapshot);
     }
 
-    /** @param changed the IDs of the queues that this transaction has locked. Others were created since, and may have changed again */
+    /**
+     * Activates the changed queues, and updates the caches and listeners after the commit.
+     *
+     * @param changed the IDs of the queues that this transaction has locked. Any other queue was created concurrently,
+     *     and our copy of it may already be outdated
+     */
     private void replaced(List<Queue> before, List<Queue> after, Set<Long> changed) {
         after.stream().filter(queue -> changed.contains(queue.id())).forEach(active::activate);
         changes.raise();
@@ -107,7 +115,7 @@ public class AccountService {
         });
     }
 
-    /** The snapshots of an account, by name. */
+    /** Lists an account's snapshots, sorted by name. */
     public List<Snapshot> snapshots(String account) {
         return repository.snapshots(account);
     }
@@ -117,18 +125,21 @@ public class AccountService {
         return repository.remove(account, name);
     }
 
-    /** Reports that accounts were used a moment ago, so that their snapshots are kept. */
+    /** Records that the accounts were just used, which keeps their snapshots from expiring. */
     public void used(Collection<String> accounts) {
         repository.used(accounts);
     }
 
-    /** Removes the snapshots of accounts that were not used for {@link Snapshot#KEPT}; returns how many. */
+    /** Removes the snapshots of accounts that have been unused for {@link Snapshot#RETENTION}, and returns how many. */
     @Scheduled(fixedDelay = 60_000, initialDelay = 60_000)
     public int removeUnused() {
         return repository.removeUnused();
     }
 
-    /** What happens to the messages of an account between two of its times, in epoch milliseconds. */
+    /**
+     * Counts the messages that become visible or expire between two times of the account's clock, in epoch
+     * milliseconds.
+     */
     public Due due(String account, long now, long until) {
         return dueMessages.count(account, now, until);
     }

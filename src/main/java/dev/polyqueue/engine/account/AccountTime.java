@@ -18,7 +18,10 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Moves, stops and resets the clocks of single accounts, one call after another for each. The clocks outlive the server. */
+/**
+ * Advances, freezes and resets the clock of an account. Calls for the same account run one after another. The clocks
+ * are saved, so they survive a restart.
+ */
 public final class AccountTime {
 
     private static final CompletableFuture<?> READY = CompletableFuture.completedFuture(null);
@@ -34,7 +37,7 @@ public final class AccountTime {
     /** The latest call for each account, which the next one waits for. */
     private final Map<String, CompletableFuture<?>> latest = new ConcurrentHashMap<>();
 
-    /** @param executor runs what blocks for database round trips */
+    /** @param executor runs the blocking database calls */
     public AccountTime(
             Clocks clocks,
             AccountService accounts,
@@ -55,19 +58,20 @@ public final class AccountTime {
     }
 
     /**
-     * Moves the clock of an account forward. Completes when everything has happened that is due by then: pushes were attempted at
-     * their times, dead letters of MNS have moved, expired messages are gone, and waiting receivers have got the messages that are visible.
+     * Moves an account's clock forward. Completes when everything that was due by the new time has happened: pushes
+     * were attempted at their due times, MNS dead letters were moved, expired messages were removed, and waiting
+     * receivers got the messages that became visible.
      */
     public CompletableFuture<Due> advance(String account, Duration by) {
         return inTurn(account, () -> advanceNow(account, by.toMillis()));
     }
 
-    /** Stops the clock of an account. */
+    /** Freezes an account's clock. */
     public CompletableFuture<?> freeze(String account) {
         return change(account, clocks::freeze);
     }
 
-    /** Lets a stopped clock continue from the time that it shows. */
+    /** Lets a frozen clock continue from the time that it shows. */
     public CompletableFuture<?> resume(String account) {
         return change(account, clocks::release);
     }
@@ -81,11 +85,11 @@ public final class AccountTime {
     }
 
     /**
-     * Returns an account to real time. Its messages stay visible, or hidden for as long as they had left. If that fails,
-     * the clock stays as it was.
+     * Returns an account to real time. Visible messages stay visible, and hidden ones stay hidden for their remaining
+     * time. On failure, the clock is left as it was.
      */
     public CompletableFuture<?> returnToRealTime(String account) {
-        // Paused, because the times of a message that was received meanwhile would be taken for those of the old clock.
+        // Receives are paused: a visibility timeout set after the reset would be moved back like the older ones.
         return inTurn(
                 account,
                 () -> receivers.whilePaused(
@@ -98,7 +102,8 @@ public final class AccountTime {
         Long frozenAt = clocks.isFrozen(account) ? times.of(account) : null;
         List<Queue> affected = lead > 0 ? queues.ofAccount(account) : List.of();
         clocks.reset(account);
-        // A write that has read the old clock must commit first, or its message would not move back and stay hidden.
+        // Writes that used the old clock must commit first. Otherwise their times would not be moved back, and their
+        // messages would stay hidden.
         return CompletableFuture.allOf(
                         affected.stream().map(messages::awaitWrites).toArray(CompletableFuture[]::new))
                 .thenRunAsync(() -> saved.forget(account, lead), executor)
@@ -118,7 +123,7 @@ public final class AccountTime {
         });
     }
 
-    /** What {@link #advance} would do now. Blocks for a database round trip. */
+    /** Returns the counts that {@link #advance} would report, without moving the clock. Blocks on the database. */
     public Due preview(String account, Duration by) {
         long now = clocks.now(account);
         return accounts.due(account, now, now + by.toMillis());
@@ -128,12 +133,12 @@ public final class AccountTime {
         long now = clocks.now(account);
         long until = now + millis;
         Due due = accounts.due(account, now, until);
-        saved.save(account, until); // first, so that no message is ever ahead of the saved clock
+        saved.save(account, until); // first, so that no stored time is ahead of the saved clock
         return pushes.fastForward(account, until, executor)
                 .thenComposeAsync(
                         pushed -> {
                             clocks.skipTo(account, until);
-                            return moveDueDeadLetters(account); // first, because they may be kept for longer there
+                            return moveDueDeadLetters(account); // before expiry: the target may retain them longer
                         },
                         executor)
                 .thenRunAsync(
@@ -141,7 +146,7 @@ public final class AccountTime {
                             if (due.expired() > 0) {
                                 accounts.removeExpired(account, until);
                             }
-                            clocks.advanceTo(account, until); // receivers look for messages only now
+                            clocks.advanceTo(account, until); // only now are the receivers woken
                         },
                         executor)
                 .thenCompose(advanced -> receivers.serve(account))

@@ -1,8 +1,11 @@
 package dev.polyqueue.engine.account;
 
-/** What an API still shows of deleted queues, which must not carry over from one test to the next. */
+/**
+ * Records that an API keeps of deleted queues. A purge of the account clears them, so that they do not carry over to
+ * the next test.
+ */
 public interface DeletionRecords {
 
-    /** Forgets the deletions in an account. Joins the caller's transaction. */
+    /** Clears an account's records. Joins the caller's transaction. */
     void forget(String account);
 }

@@ -1,9 +1,9 @@
 package dev.polyqueue.engine.account;
 
 /**
- * What happens until some time, unless a client does something first.
+ * The number of messages that change state by a given time, unless a client acts on them first.
  *
- * @param visible messages that were delayed or in flight become visible
- * @param expired messages are removed because their retention period is over
+ * @param visible delayed or in-flight messages that become visible
+ * @param expired messages whose retention period ends
  */
 public record Due(long visible, long expired) {}

@@ -20,8 +20,8 @@ import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
 
 /**
- * Finds and removes the messages of an account by their age. Unlike those of {@link dev.polyqueue.engine.message.maintenance.MessageMaintenanceService},
- * these statements miss none, so they read all messages of the account.
+ * Counts and removes an account's messages by age. The statements read all of the account's messages, so unlike those
+ * of {@link dev.polyqueue.engine.message.maintenance.MessageMaintenanceService} they find every expired one.
  */
 @Repository
 class DueMessageRepository {
@@ -54,7 +54,10 @@ class DueMessageRepository {
             SELECT queue_id, array_agg(id) FROM gone GROUP BY queue_id
             """;
 
-    /** Locks message groups in the same order as everywhere else to avoid deadlocks. */
+    /**
+     * Locks the FIFO message groups that contain an expired message. Locks them in name order, like all other
+     * transactions, to avoid deadlocks.
+     */
     private static final String LOCK_EXPIRED_GROUPS = """
             SELECT locked.*, :now - kept.retention
             FROM unnest(:consumerGroupId::int4[], :fifo::bool[], :retention::int8[]) AS kept(consumer_group_id, fifo, retention)
@@ -102,7 +105,7 @@ class DueMessageRepository {
         this.observer = observer;
     }
 
-    /** Messages of a queue that were removed. */
+    /** The IDs of the messages that were removed from a queue. */
     record Expired(long queueId, List<Long> ids) {
 
         private static Expired of(ResultSet row) throws SQLException {

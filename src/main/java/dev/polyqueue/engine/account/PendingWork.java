@@ -1,8 +1,11 @@
 package dev.polyqueue.engine.account;
 
-/** Work of an API on queues that ends at a time of the account's clock, and would seem to begin again if that goes back. */
+/**
+ * An API's asynchronous operations on queues, which finish at a certain time of the account's clock. If the clock were
+ * set back, they would appear to be in progress again.
+ */
 public interface PendingWork {
 
-    /** Ends the work that is in progress in an account. Joins the caller's transaction. */
+    /** Finishes an account's operations immediately. Joins the caller's transaction. */
     void finish(String account);
 }

@@ -3,14 +3,14 @@ package dev.polyqueue.engine.account;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clock of an account that a test has moved or frozen.
+ * An account clock that a test has moved or frozen.
  *
- * @param leadMillis how far it is ahead of real time
- * @param frozenAt what it shows if it stands still, in epoch milliseconds
+ * @param leadMillis how far the clock is ahead of real time
+ * @param frozenAt the time that a frozen clock shows, in epoch milliseconds; null if the clock runs
  */
 record SavedClock(String account, long leadMillis, @Nullable Long frozenAt) {
 
-    /** What it shows at a real time. Both are epoch milliseconds. */
+    /** Converts a real time to this clock's time. Both are epoch milliseconds. */
     long time(long realTime) {
         return frozenAt == null ? realTime + leadMillis : frozenAt;
     }

@@ -1,16 +1,16 @@
 package dev.polyqueue.engine.account;
 
 /**
- * State in memory that outlasts the deletion of its account, such as the history. A kept server clears all beans of
- * this type when a lease begins. State that is found by the ID of a queue, topic or message needs no clearing, because
- * IDs are never used again.
+ * In-memory state that survives the deletion of its account, such as the history. A server that is kept between test
+ * runs clears all beans of this type when a new run leases it. State keyed by a queue, topic or message ID needs no
+ * clearing, because IDs are never reused.
  */
 public interface ServerState {
 
-    /** Forgets everything about all accounts. */
+    /** Clears the state of all accounts. */
     void clear();
 
-    /** Whether a request is in progress that can still change something, so that clearing must wait. */
+    /** Whether a request in progress can still change the state. Clearing waits until none can. */
     default boolean isBusy() {
         return false;
     }

@@ -3,12 +3,13 @@ package dev.polyqueue.engine.account;
 import java.time.Duration;
 
 /**
- * What an account had at some time.
+ * A saved copy of an account's queues, topics and messages.
  *
- * @param messages the number of messages, in all consumer groups
+ * @param queues the number of queues
+ * @param messages the number of messages in all consumer groups
  */
 public record Snapshot(String name, int queues, long messages) {
 
-    /** How long snapshots of an account are kept that is not used. */
+    /** How long snapshots are kept after their account was last used. */
     public static final Duration KEPT = Duration.ofHours(1);
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/** The accounts that were created for tests, and the queues that tests have declared. */
+/** Stores test accounts and their queue files. */
 @Repository
 class TestAccountRepository {
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Remembers the accounts that were created for tests, and the queues that tests have declared, for all servers. */
+/** Stores test accounts and their queue files in the database, so that all servers know them. */
 @Service
 @Transactional
 public class TestAccountService {
@@ -22,31 +22,31 @@ public class TestAccountService {
     }
 
     /**
-     * Remembers an account, or replaces its declared queues.
+     * Registers an account, or replaces its queue file.
      *
      * @param queues the text of a queue file
-     * @param temporary whether a new account is to be deleted when nobody uses it
+     * @param temporary whether the account is deleted once it is no longer used; ignored if it is already registered
      */
     public void declare(String account, String queues, boolean temporary) {
         repository.declare(account, queues, temporary, clocks.service().now());
     }
 
-    /** The text of the account's queue file; empty if the account is not remembered. */
+    /** Returns the text of the account's queue file; empty if the account is not registered. */
     public Optional<String> queues(String account) {
         return repository.queues(account);
     }
 
-    /** Reports that accounts were used a moment ago. */
+    /** Records that the accounts were just used. */
     public void used(Collection<String> accounts) {
         repository.used(accounts, clocks.service().now());
     }
 
-    /** The temporary accounts whose last reported use was at least so long ago. */
+    /** Lists the temporary accounts that have been unused for at least the given time. */
     public List<String> unusedFor(Duration time) {
         return repository.unusedSince(clocks.service().now() - time.toMillis());
     }
 
-    /** Forgets an account. What it owns remains. */
+    /** Unregisters an account, without deleting its queues or topics. */
     public void remove(String account) {
         repository.remove(account);
     }

@@ -1,4 +1,4 @@
-/** What can be done with everything that an account owns at once. */
+/** Operations on a whole account: deleting, purging, taking and restoring snapshots, and moving its clock. */
 @NullMarked
 package dev.polyqueue.engine.account;
 

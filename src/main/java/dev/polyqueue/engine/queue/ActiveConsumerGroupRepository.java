@@ -12,8 +12,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
 /**
- * What statements on messages must know of a queue: its version, and which consumer groups it has. They cannot read the queue itself,
- * which on Citus is on another node. Whoever changes a queue calls {@link #activate} or {@link #deactivate} in the same transaction.
+ * Maintains {@code active_consumer_group}, a copy of each queue's version and consumer group IDs that is stored next to
+ * its messages. Statements on messages read this copy because, on Citus, the {@code queue} table is on another node.
+ * Every change to a queue must call {@link #activate} or {@link #deactivate} in the same transaction.
  */
 @Repository
 public class ActiveConsumerGroupRepository {
@@ -45,9 +46,10 @@ public class ActiveConsumerGroupRepository {
     }
 
     /**
-     * Lets a queue take messages as it is now, and no longer as it was. Waits for transactions that have locked its consumer groups.
+     * Stores the queue's current version and consumer groups, so that sends based on an older version are rejected.
+     * Waits for transactions that have locked its consumer groups.
      *
-     * @param queue one whose row this transaction has written, so that nobody can change it meanwhile
+     * @param queue a queue whose row this transaction has written, so that nobody else can change it meanwhile
      */
     public void activate(Queue queue) {
         int[] ids = ints(queue.allConsumerGroups(), ConsumerGroup::id);
@@ -59,7 +61,7 @@ public class ActiveConsumerGroupRepository {
                 .update();
     }
 
-    /** Lets a queue take no more messages. Waits like {@link #activate}. */
+    /** Removes all of a queue's rows, so that sends to it are rejected. Waits like {@link #activate}. */
     public void deactivate(long queueId) {
         deleteOthers(queueId, new int[0]);
     }

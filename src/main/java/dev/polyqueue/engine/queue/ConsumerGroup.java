@@ -5,16 +5,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An independent reader of a queue: it gets a delivery of every message that its filter selects. A consumer group may have a
- * dead-letter group, which is itself a consumer group: nothing is sent to it, but its messages are received and settled like any
- * others.
+ * An independent reader of a queue: it gets a delivery of every message that its filter selects.
  *
- * @param id storage id of its deliveries; replaced when the consumer group is purged
+ * <p>A consumer group may have a dead-letter group, which is itself a consumer group. Nothing is sent to a dead-letter
+ * group, but its messages are received and settled like any others.
+ *
+ * @param id the key under which its deliveries are stored; a purge assigns a new one
  * @param name unique within the queue
- * @param primary whether it is the consumer group that every queue has
- * @param deadLettersOf name of the consumer group that this dead-letter group belongs to, or null if it is not a dead-letter group
+ * @param primary whether this is the default consumer group, which every queue has
+ * @param deadLettersOf for a dead-letter group, the name of the consumer group that it belongs to; otherwise null
  * @param createdAt epoch milliseconds
- * @param modifiedAt epoch milliseconds of the last change of the definition
+ * @param modifiedAt when the definition last changed, in epoch milliseconds
  */
 public record ConsumerGroup(
         int id,
@@ -38,7 +39,7 @@ public record ConsumerGroup(
         return definition.enabled();
     }
 
-    /** The dialect's filter text, or null to select every message. */
+    /** The filter in the API's syntax, or null to select every message. */
     public @Nullable String filter() {
         return definition.filter();
     }
@@ -51,10 +52,10 @@ public record ConsumerGroup(
      * The part of a consumer group that its owner may change.
      *
      * @param enabled whether new messages are delivered to it
-     * @param filter the dialect's filter text, or null to select every message
-     * @param maxReceiveCount deliveries allowed before a message goes to the dead-letter group, 0 for no limit; null to use
-     *     the queue's setting
-     * @param attributes values that only the dialect interprets, stored and returned unchanged
+     * @param filter the filter in the API's syntax, or null to select every message
+     * @param maxReceiveCount deliveries allowed before a message goes to the dead-letter group, 0 for no limit; null to
+     *     use the queue's setting
+     * @param attributes values that only the API interprets, stored and returned unchanged
      * @param tags the owner's labels
      */
     public record ConsumerGroupDefinition(

@@ -12,10 +12,10 @@ import java.util.Optional;
  * An immutable snapshot of a queue.
  *
  * @param id unique and never reused
- * @param definition settings, dialect attributes and tags
- * @param allConsumerGroups its consumer groups, the primary consumer group first, and their dead-letter groups
+ * @param definition settings, API-specific attributes and tags
+ * @param allConsumerGroups the consumer groups and their dead-letter groups, with the primary consumer group first
  * @param createdAt epoch milliseconds
- * @param modifiedAt epoch milliseconds of the last change of the definition
+ * @param modifiedAt when the definition last changed, in epoch milliseconds
  * @param version increases with every change
  */
 public record Queue(
@@ -36,12 +36,12 @@ public record Queue(
         return definition.settings();
     }
 
-    /** The account that owns the queue, whose clock it follows. */
+    /** The account that owns the queue. All of the queue's times come from this account's clock. */
     public String account() {
         return key.account();
     }
 
-    /** The primary consumer group, which every queue has. Dialects without consumer groups use only this one. */
+    /** The primary consumer group, which every queue has. APIs without consumer groups use only this one. */
     public ConsumerGroup primary() {
         return allConsumerGroups.get(0);
     }
@@ -52,7 +52,7 @@ public record Queue(
                 .findFirst();
     }
 
-    /** The consumer group with the given storage id, which may be a dead-letter group. */
+    /** The consumer group or dead-letter group with the given ID. */
     public Optional<ConsumerGroup> consumerGroup(int id) {
         return allConsumerGroups.stream()
                 .filter(consumerGroup -> consumerGroup.id() == id)
@@ -84,12 +84,12 @@ public record Queue(
         return kind == QueueKind.FIFO;
     }
 
-    /** Whether its messages can be dead-lettered or redriven to another queue of its dialect. */
+    /** Whether its messages can be dead-lettered or redriven to the given queue of the same provider. */
     public boolean mayMoveTo(Queue other) {
         return kind == other.kind || key.dialect().deadLettersOnTimeout();
     }
 
-    /** Messages that were sent at the returned time or earlier have expired. Both times are epoch milliseconds. */
+    /** Returns the retention cutoff: messages sent at or before it have expired. Times are epoch milliseconds. */
     public long expiredUntil(long now) {
         return now - settings().retention().toMillis();
     }
@@ -97,8 +97,8 @@ public record Queue(
     /**
      * The part of a queue that its owner may change.
      *
-     * @param settings what the engine acts on
-     * @param attributes values that only the dialect interprets, stored and returned unchanged
+     * @param settings the values that the engine acts on
+     * @param attributes values that only the API interprets, stored and returned unchanged
      * @param tags the owner's labels
      */
     public record QueueDefinition(QueueSettings settings, Map<String, String> attributes, Map<String, String> tags) {

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.springframework.stereotype.Component;
 
-/** A cache of queues that is cleared when a queue changes on any node. */
+/** A cache of queues that is cleared when a queue changes on any server. */
 @Component
 public class QueueCache {
 
@@ -21,12 +21,15 @@ public class QueueCache {
         this.loader = loader;
     }
 
-    /** Finds a queue only if that needs no database. */
+    /** Returns the queue if it is cached. Never reads the database. */
     public Optional<Queue> cached(QueueKey key) {
         return Optional.ofNullable(known.get(key));
     }
 
-    /** A number that changes whenever this node learns that a queue was created, changed or deleted. Needs no database. */
+    /**
+     * A counter that increases whenever this server learns that a queue was created, changed or deleted. Never reads
+     * the database.
+     */
     public long changes() {
         return changes.get();
     }
@@ -38,15 +41,18 @@ public class QueueCache {
             return Optional.of(queue);
         }
         long before = changes.get();
-        // A claim looks up its dead-letter queue, which only the coordinator of a Citus cluster has
+        // A claim may look up its dead-letter queue, and on Citus only the coordinator has the queue table.
         Optional<Queue> found =
                 AnyNode.isAllowed() ? AnyNode.suspend(() -> loader.findSeparately(key)) : loader.find(key);
         Transactions.afterCommit(
-                () -> remember(key, found, before)); // a transaction also sees what it may yet roll back
+                () -> remember(key, found, before)); // an uncommitted change may still be rolled back
         return found;
     }
 
-    /** Checks and stores in one step, so that no other thread sees a queue that was changed or deleted while it was read. */
+    /**
+     * Caches a queue unless any queue changed while it was being read. The check and the store are atomic, so that no
+     * other thread sees an outdated copy.
+     */
     private void remember(QueueKey key, Optional<Queue> result, long expectedChanges) {
         result.ifPresent(queue -> known.compute(
                 key, (same, old) -> changes.get() != expectedChanges ? old : old == null ? queue : newer(old, queue)));

@@ -81,7 +81,10 @@ class QueueEntity {
     private Instant createdAt;
     private Instant modifiedAt;
 
-    /** Sends compare it with that of their server's copy. Not {@code @Version}, because changes of consumer groups raise it too. */
+    /**
+     * A send compares this with the version of its cached queue. It is not a {@code @Version}, because it must also
+     * increase when only a consumer group changes.
+     */
     private long version;
 
     protected QueueEntity() {}
@@ -121,7 +124,7 @@ class QueueEntity {
         }
     }
 
-    /** Adds a consumer group again that was removed. It gets a new ID, under which it has no messages. */
+    /** Adds a removed consumer group back under a new ID, which leaves it without messages. */
     void addEmpty(ConsumerGroup removed) {
         consumerGroups.add(new ConsumerGroupEntity(
                 this,
@@ -144,7 +147,7 @@ class QueueEntity {
                 .orElseThrow(() -> new IllegalArgumentException("no consumer group " + name));
     }
 
-    /** Makes the copies of this queue outdated on all servers. */
+    /** Increments the version, which makes the cached copies on all servers outdated. */
     void raiseVersion() {
         version++;
     }

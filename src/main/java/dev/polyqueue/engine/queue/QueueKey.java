@@ -5,13 +5,13 @@ import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
 
 /**
- * The full name of a queue. The name is unique within its dialect, account and region and is
- * compared case-sensitively.
+ * The full name of a queue. The name is unique within its provider, account and region and is compared
+ * case-sensitively.
  */
 @Embeddable
 public record QueueKey(@Enumerated(EnumType.STRING) Dialect dialect, String account, String region, String name) {
 
-    /** The key of another queue in the same dialect, account and region. */
+    /** The key of another queue in the same provider, account and region. */
     public QueueKey sibling(String otherName) {
         return new QueueKey(dialect, account, region, otherName);
     }

@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.queue;
 
-/** Called after every change of a queue, on this node or another, so that waiting receivers can react to the change. */
+/** Notified after a queue has changed on any server, so that waiting receivers can react. */
 public interface QueueListener {
 
     /** The definition of the queue or of one of its consumer groups has changed. */
@@ -9,9 +9,9 @@ public interface QueueListener {
     /** The queue no longer exists. */
     default void deleted(Queue queue) {}
 
-    /** Consumer groups were removed, or purged, which gives them new ids. */
+    /** Consumer groups were removed or purged. A purged consumer group has a new ID. */
     default void consumerGroupsReplaced(Queue before, Queue after) {}
 
-    /** Other nodes have changed queues; it is not known which. */
+    /** Another server may have changed queues; it is not known which ones. */
     default void someChanged() {}
 }

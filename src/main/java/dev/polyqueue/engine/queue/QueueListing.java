@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Which queues to list, in code point order of their names.
  *
- * @param prefix beginning of the names; empty for all queues
- * @param after last name of the previous page, or null for the first page
+ * @param prefix the name prefix; empty for all queues
+ * @param after the last name on the previous page, or null for the first page
  */
 public record QueueListing(
         Dialect dialect,

@@ -9,7 +9,7 @@ import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Reads what {@link QueueCache} does not have. */
+/** Reads queues from the database for {@link QueueCache}. */
 @Service
 public class QueueLoader {
 
@@ -28,7 +28,7 @@ public class QueueLoader {
         return repository.findByQueueKey(key).map(this::detach);
     }
 
-    /** Like {@link #find}, in a transaction of its own. */
+    /** Like {@link #find}, but in a new transaction. */
     @Transactional(readOnly = true, propagation = Propagation.REQUIRES_NEW)
     public Optional<Queue> findSeparately(QueueKey key) {
         return find(key);
@@ -51,14 +51,20 @@ public class QueueLoader {
         return changes.read();
     }
 
-    /** Otherwise a later read or lock in the same transaction would get this state of the queue instead of the current one. */
+    /**
+     * Converts the entity and detaches it. Otherwise a later read or lock in the same transaction would get this state
+     * from Hibernate instead of the current row.
+     */
     Queue detach(QueueEntity entity) {
         Queue queue = entity.toQueue();
         entities.detach(entity);
         return queue;
     }
 
-    /** A locked queue, read again if a lookup has detached it meanwhile. Changes of a detached entity would be lost. */
+    /**
+     * Returns a managed entity for a locked queue. Reloads it if a lookup has detached it meanwhile, because changes to
+     * a detached entity would be lost.
+     */
     QueueEntity managed(QueueEntity entity) {
         return entities.contains(entity)
                 ? entity

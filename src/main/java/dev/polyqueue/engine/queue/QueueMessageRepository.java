@@ -8,7 +8,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
 
-/** What a change of a queue does to its messages. In SQL, because messages are no entities. */
+/**
+ * Applies queue changes, such as a purge or a new delay, to the queue's messages. Uses SQL because messages are not
+ * entities.
+ */
 @Repository
 class QueueMessageRepository {
 
@@ -16,7 +19,7 @@ class QueueMessageRepository {
             INSERT INTO discarded_consumer_group (consumer_group_id, queue_id, since) SELECT unnest(:consumerGroupIds::int4[]), :queueId, :since
             """;
 
-    /** Locks in the same order as everywhere else to avoid deadlocks. */
+    /** Locks all message groups of a FIFO queue in name order, like all other transactions, to avoid deadlocks. */
     private static final String LOCK_MESSAGE_GROUPS = """
             SELECT message_group FROM fifo_message_group
             WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
@@ -49,7 +52,7 @@ class QueueMessageRepository {
     /**
      * Marks consumer groups as discarded. Maintenance then removes their messages in small steps.
      *
-     * @param since the time of the service, in epoch milliseconds
+     * @param since the current real time, in epoch milliseconds
      */
     void discard(Queue queue, List<ConsumerGroup> consumerGroups, long since) {
         jdbc.sql(DISCARD)
@@ -59,7 +62,7 @@ class QueueMessageRepository {
                 .update();
     }
 
-    /** Applies a new delay, counted from sending, to the messages of a FIFO queue that were never received. */
+    /** Applies a new delay, counted from the send time, to the messages of a FIFO queue that were never received. */
     void delayWaiting(Queue queue, Duration delay) {
         on(queue, LOCK_MESSAGE_GROUPS).query(row -> {});
         on(queue, DELAY_WAITING).param("delay", delay.toMillis()).update();

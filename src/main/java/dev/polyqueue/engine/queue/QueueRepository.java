@@ -10,7 +10,10 @@ import org.springframework.data.jpa.repository.JpaRepository;
 import org.springframework.data.jpa.repository.Lock;
 import org.springframework.data.jpa.repository.Query;
 
-/** Reads without a lock fetch a queue and its consumer groups in one statement, so that these belong to the same version. */
+/**
+ * Stores queues. Reads that take no lock fetch the queue and its consumer groups in one statement, so that both are
+ * from the same version.
+ */
 interface QueueRepository extends JpaRepository<QueueEntity, Long> {
 
     @EntityGraph(attributePaths = "consumerGroups")
@@ -34,7 +37,11 @@ interface QueueRepository extends JpaRepository<QueueEntity, Long> {
     @EntityGraph(attributePaths = "consumerGroups")
     List<QueueEntity> findByQueueKeyDialectInAndDeadLetterQueueNotNull(List<Dialect> dialects);
 
-    /** @param deadLetterQueue the dead-letter queue that they must have, or null for any */
+    /**
+     * Lists the IDs of one page of queues, sorted by name.
+     *
+     * @param deadLetterQueue only queues with this dead-letter queue, or null for all
+     */
     @Query("""
             select q.id from QueueEntity q
             where q.queueKey.dialect = :dialect and q.queueKey.account = :account and q.queueKey.region = :region

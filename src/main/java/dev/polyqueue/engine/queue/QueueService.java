@@ -25,9 +25,11 @@ import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Creates, changes, lists and deletes queues and their consumer groups. Every change locks the queue's row first, so that changes of the
- * same queue run one after another, and shows on this server as soon as its transaction has committed. Changes by other servers are
- * noticed when they are announced, at the next {@link #refresh()}, or when a message is sent to the queue.
+ * Creates, changes, lists and deletes queues and their consumer groups.
+ *
+ * <p>Every change first locks the queue's row, so changes to the same queue run one after another. A change takes
+ * effect on this server when its transaction commits. Other servers notice it when they are notified, at their next
+ * {@link #refresh()}, or when they send a message to the queue.
  */
 @Service
 public class QueueService {
@@ -64,7 +66,7 @@ public class QueueService {
         wakeups.onQueuesAnnounced(this::refresh);
     }
 
-    /** Needs no database if the queue is cached. */
+    /** Finds a queue, from the cache if possible. */
     public Optional<Queue> find(QueueKey key) {
         return cache.find(key);
     }
@@ -86,7 +88,8 @@ public class QueueService {
                 .toQueue();
         active.activate(created);
         changes.raise();
-        Transactions.afterCommit(() -> cache.forget(draft.key())); // another server may have deleted one with this key
+        Transactions.afterCommit(() -> cache.forget(draft.key())); // another server may have deleted a queue with this
+                                                                   // key
         return Optional.of(created);
     }
 
@@ -100,8 +103,9 @@ public class QueueService {
     }
 
     /**
-     * Changes a queue and its consumer groups in one step. The function gets the current state of the queue and may be called more than
-     * once; if it throws, nothing is stored. A new delay applies to all messages of a FIFO queue of SQS (SQS contract 5.4).
+     * Changes a queue and its consumer groups in one step. The function gets the current state of the queue and may be
+     * called more than once; if it throws, nothing is stored. A new delay applies to the messages already waiting in an
+     * SQS FIFO queue (SQS contract 5.4).
      *
      * @return empty if the queue does not exist or the function returns empty
      */
@@ -163,7 +167,7 @@ public class QueueService {
                 return before;
             }
             remove(entity, before, consumerGroups);
-            repository.flush(); // Hibernate would insert first, while the names are still taken
+            repository.flush(); // otherwise Hibernate inserts first, while the names are still taken
             consumerGroups.forEach(entity::addEmpty);
             return saveWithNewConsumerGroups(entity, before);
         });
@@ -199,7 +203,10 @@ public class QueueService {
         return after;
     }
 
-    /** Locks a queue, and has all servers drop their cached copy after the commit, whatever the transaction finds or does. */
+    /**
+     * Locks a queue. After the commit, all servers evict their cached copy, even if the transaction found no queue or
+     * changed nothing.
+     */
     private Optional<QueueEntity> lockForChange(QueueKey key) {
         Transactions.afterCommit(() -> {
             cache.forget(key);
@@ -226,10 +233,10 @@ public class QueueService {
     }
 
     /**
-     * Takes over a change that was made to several queues at once, and has been committed.
+     * Updates the caches and listeners after a committed change to several queues, such as restoring a snapshot.
      *
-     * @param before all of them before the change
-     * @param after those that exist now
+     * @param before the queues before the change
+     * @param after the queues that exist now
      */
     public void replaced(List<Queue> before, List<Queue> after) {
         Map<QueueKey, Queue> current = after.stream().collect(Collectors.toMap(Queue::key, queue -> queue));
@@ -286,7 +293,7 @@ public class QueueService {
         return entities.stream().map(loader::detach).toList();
     }
 
-    /** The regions that have queues of an API, in alphabetical order. */
+    /** The regions in which a provider has queues, in alphabetical order. */
     @Transactional(readOnly = true)
     public List<String> regions(Dialect dialect) {
         return repository.findRegions(dialect);

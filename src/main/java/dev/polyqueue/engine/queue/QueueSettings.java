@@ -4,16 +4,16 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of a queue that the engine acts on. The dialects check the allowed ranges; the engine accepts any
- * non-negative value.
+ * The queue settings that the engine acts on. The APIs check the allowed ranges; the engine accepts any non-negative
+ * value.
  *
- * @param delay how long a sent message stays hidden unless the sender says otherwise
- * @param visibilityTimeout how long a received message stays hidden unless the receiver says otherwise
- * @param retention how long a message is kept, counted from its sending
- * @param receiveWait how long a receive that finds nothing waits unless the receiver says otherwise
- * @param maximumMessageSize in bytes, enforced by the dialect
- * @param redrive dead-lettering, or null for none
- * @param deduplicationScope of a FIFO queue; ignored on others
+ * @param delay how long a sent message stays hidden, unless the sender overrides it
+ * @param visibilityTimeout how long a received message stays hidden, unless the receiver overrides it
+ * @param retention how long a message is kept after it was sent
+ * @param receiveWait how long a receive waits for messages, unless the receiver overrides it
+ * @param maximumMessageSize in bytes, enforced by the API
+ * @param redrive the dead-letter settings, or null for none
+ * @param deduplicationScope only used by FIFO queues
  * @param bucketing how messages are divided within a consumer group
  */
 public record QueueSettings(
@@ -59,13 +59,13 @@ public record QueueSettings(
     public enum Bucketing {
         /** A single bucket. */
         NONE,
-        /** By priority, 1 (first) to 16; a receive takes messages from the first buckets first. */
+        /** By priority, from 1 (highest) to 16; a receive takes higher priorities first. */
         PRIORITY,
         /** By channel; a receive takes messages of one channel only, chosen at random unless the request names one. */
         CHANNEL
     }
 
-    /** The scope in which a deduplication id of a FIFO queue is unique. */
+    /** The scope in which a deduplication ID of a FIFO queue is unique. */
     public enum DeduplicationScope {
         QUEUE,
         MESSAGE_GROUP
@@ -74,7 +74,7 @@ public record QueueSettings(
     /**
      * Where to move messages that were received too often.
      *
-     * @param deadLetterQueue name of the dead-letter queue, in the same dialect, account and region; null for the
+     * @param deadLetterQueue name of the dead-letter queue, in the same provider, account and region; null for the
      *     dead-letter group of the consumer group
      * @param maxReceiveCount deliveries allowed before the next receive moves the message; at least 1
      */

@@ -3,23 +3,26 @@ package dev.polyqueue.engine.queue;
 import java.util.function.IntConsumer;
 
 /**
- * Tells the other nodes that a consumer group has messages to receive or that a queue has changed. Announcements are
- * hints: they may be late or lost, so waiting receivers also poll.
+ * Notifies other servers that a consumer group has messages to receive, or that a queue has changed. Notifications are
+ * only hints: they may be late or lost, so waiting receivers also poll.
  */
 public interface Wakeups {
 
-    /** Sends and receives no announcements. */
+    /** Sends and receives no notifications. */
     Wakeups NONE = new Wakeups() {};
 
-    /** Announces that a consumer group has messages to receive. Returns immediately; announcements are sent in batches. */
+    /**
+     * Tells other servers that a consumer group has messages to receive. Returns immediately; notifications are sent in
+     * batches.
+     */
     default void announce(int consumerGroupId) {}
 
-    /** Registers a listener for consumer groups announced by other nodes. */
+    /** Registers a listener for the IDs of consumer groups in which another server has reported messages. */
     default void onAnnounced(IntConsumer listener) {}
 
-    /** Announces that a queue has changed. Returns immediately. */
+    /** Tells other servers that a queue has changed. Returns immediately. */
     default void announceQueues() {}
 
-    /** Registers a listener for queue changes announced by other nodes. */
+    /** Registers a listener for queue changes reported by other servers. */
     default void onQueuesAnnounced(Runnable listener) {}
 }

@@ -5,7 +5,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import org.jspecify.annotations.NullUnmarked;
 
-/** A secret by its name. */
+/** A named secret. */
 @Entity
 @Table(name = "cluster_secret")
 @NullUnmarked

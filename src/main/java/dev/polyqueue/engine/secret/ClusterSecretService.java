@@ -5,7 +5,7 @@ import jakarta.persistence.EntityManager;
 import java.util.function.Supplier;
 import org.springframework.stereotype.Service;
 
-/** Makes and finds the secrets that all servers share across restarts. */
+/** Creates and finds the secrets that all servers share and that survive restarts. */
 @Service
 public class ClusterSecretService {
 
@@ -20,10 +20,10 @@ public class ClusterSecretService {
     }
 
     /**
-     * Returns the secret with the given name, and makes it if there is none. If several servers do that at the same time, one wins and
-     * all get the same secret.
+     * Returns the named secret, creating it if it does not exist. If several servers create it at the same time, one
+     * wins and all of them get its secret.
      *
-     * @param maker runs between two transactions, because it can take longer than one may be idle
+     * @param generator runs outside a transaction, because it can take longer than a transaction may be idle
      */
     public byte[] getOrMake(String name, Supplier<byte[]> maker) {
         return transactions

@@ -1,6 +1,4 @@
-/**
- * Secrets that are made once and are then the same on all servers, such as the key that signs pushes.
- */
+/** Secrets that are generated once and shared by all servers, such as the key that signs pushes. */
 @NullMarked
 package dev.polyqueue.engine.secret;
 

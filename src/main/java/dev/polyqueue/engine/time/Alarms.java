@@ -20,14 +20,14 @@ public final class Alarms implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Alarms.class);
 
-    /** How long an estimate of the real time until an alarm is trusted: a clock may run slower or faster meanwhile. */
+    /** The longest wait before an alarm checks its clock again, because the clock's speed may change meanwhile. */
     private static final long MAX_ESTIMATED_MILLIS = 10_000;
 
     private final ScheduledThreadPoolExecutor timer =
             new ScheduledThreadPoolExecutor(1, Alarms::newThread, new DiscardPolicy());
     private final Set<Alarm> pending = ConcurrentHashMap.newKeySet();
 
-    /** @param clocks the clocks that alarms are created with */
+    /** @param clocks the clocks whose changes make the alarms reschedule */
     public Alarms(Clocks clocks) {
         timer.setRemoveOnCancelPolicy(true);
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
@@ -83,7 +83,7 @@ public final class Alarms implements AutoCloseable {
         private void ring() {
             synchronized (this) {
                 if (setFor == Long.MAX_VALUE) {
-                    return; // it has just rung, before it was cancelled
+                    return; // the alarm fired just before this run was cancelled
                 }
                 if (clock.realMillisUntil(setFor) > 0) {
                     schedule(); // the estimate was too early
@@ -94,7 +94,7 @@ public final class Alarms implements AutoCloseable {
             }
             try {
                 action.run();
-            } catch (RuntimeException | Error e) { // the executor would hide it
+            } catch (RuntimeException | Error e) { // the executor would swallow it
                 log.error("A scheduled task failed", e);
             }
         }

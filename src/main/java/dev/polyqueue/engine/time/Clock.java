@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.time;
 
-/** A clock that never runs back, unless a test moves it. */
+/** A clock that never runs backwards, unless a test resets it. */
 public interface Clock {
 
     /** Epoch milliseconds. */

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * The clock of each account. All show the time of the service, until a test moves or freezes the clock of its account.
- * A queue or topic, and every time stored with it, follows the clock of its account.
+ * The clock of each account. Every clock shows the {@linkplain #service() service time}, which is real time, until a
+ * test moves or freezes it. All times stored for a queue or topic come from its account's clock.
  */
 @Component
 public final class Clocks {
@@ -37,7 +37,7 @@ public final class Clocks {
     private final Map<String, Setting> settings = new ConcurrentHashMap<>();
     private final List<Consumer<Predicate<String>>> listeners = new CopyOnWriteArrayList<>();
 
-    /** @param service the clock of the accounts that have no setting of their own */
+    /** @param service the clock for accounts whose clock was not moved or frozen */
     public Clocks(Clock service) {
         this.service = service;
         service.onChange(() -> notifyListeners(account -> true));
@@ -52,7 +52,10 @@ public final class Clocks {
         return settings.getOrDefault(account, Setting.NONE).time(service.now());
     }
 
-    /** The clock of the accounts that have no setting of their own, and of everything that belongs to no account. */
+    /**
+     * The real-time clock. Used for accounts whose clock was not moved or frozen, and for anything that belongs to no
+     * account.
+     */
     public Clock service() {
         return service;
     }
@@ -65,14 +68,14 @@ public final class Clocks {
         return new Times(now, own);
     }
 
-    /** Whether the clock of an account stands still. */
+    /** Whether an account's clock is frozen. */
     public boolean isFrozen(String account) {
         return settings.getOrDefault(account, Setting.NONE).frozenAt != null;
     }
 
     /**
-     * Registers a listener that runs whenever clocks are moved, frozen or released, so that timers can be reset. It is told for
-     * which accounts.
+     * Registers a listener that runs whenever clocks are moved, frozen or released, so that timers can be reset. Its
+     * argument matches the affected accounts.
      */
     public void onChange(Consumer<Predicate<String>> listener) {
         listeners.add(listener);
@@ -90,8 +93,8 @@ public final class Clocks {
     }
 
     /**
-     * Like {@link #advanceTo}, but does not tell the listeners, which takes most of the time. For all but the last of many short
-     * steps.
+     * Like {@link #advanceTo}, but skips notifying the listeners, which is the slow part. Use it for all but the last
+     * of many small steps.
      */
     public void skipTo(String account, long time) {
         set(account, setting -> {
@@ -112,16 +115,16 @@ public final class Clocks {
     }
 
     /**
-     * Sets the clock of an account as it was on another server.
+     * Sets an account's clock to a saved state.
      *
-     * @param leadMillis how far it is ahead of the time of the service
-     * @param frozenAt the time that it shows if it is frozen, or null
+     * @param leadMillis how far the clock is ahead of real time
+     * @param frozenAt the time that a frozen clock shows, or null if it runs
      */
     public void restore(String account, long leadMillis, @Nullable Long frozenAt) {
         change(account, setting -> new Setting(leadMillis, frozenAt));
     }
 
-    /** Returns an account to the time of the service. */
+    /** Returns an account to real time. */
     public void reset(String account) {
         change(account, setting -> Setting.NONE);
     }
@@ -154,12 +157,12 @@ public final class Clocks {
             return own.getOrDefault(account, service);
         }
 
-        /** A time that every account has reached. */
+        /** The earliest time that any account's clock shows. */
         public long earliest() {
             return Math.min(service, own.values().stream().min(Long::compare).orElse(service));
         }
 
-        /** A time that no account has passed. */
+        /** The latest time that any account's clock shows. */
         public long latest() {
             return Math.max(service, own.values().stream().max(Long::compare).orElse(service));
         }

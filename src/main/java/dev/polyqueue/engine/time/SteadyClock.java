@@ -13,21 +13,25 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Follows the clock that all nodes share, but never runs backwards. If that clock is set back, this one continues from
- * where it is, and runs slower until the two agree again.
+ * Follows the reference clock that all servers share, but never runs backwards. If the reference clock is set back,
+ * this clock continues from its current time and runs slower until the two agree again.
  */
 @Component
 public final class SteadyClock implements Clock {
 
-    /** Nodes may differ by this much; more means that the reference clock was set. */
+    /** Servers may differ by this much. A larger difference means that the reference clock was set. */
     private static final long TOLERANCE_MILLIS = 100;
 
     private static final long RENEWAL_MILLIS = 5_000;
 
-    /** The longest time that a crashed node can have run after the last renewal. */
+    /** The longest that a crashed server can have kept running after it last renewed the shared lead. */
     private static final long UNRECORDED_MILLIS = 2 * RENEWAL_MILLIS;
 
-    /** @param offset from the time since the start to the time of the reference clock */
+    /**
+     * Converts the milliseconds elapsed since this clock was created into a time.
+     *
+     * @param offset added to the elapsed time to get the reference time
+     */
     private record Pace(long offset, Lead lead) {
 
         long reference(long elapsed) {
@@ -43,7 +47,7 @@ public final class SteadyClock implements Clock {
     private final long origin;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile Pace pace;
-    /** The lead that all nodes had agreed on at the last measurement; null before the first one. */
+    /** The shared lead as of the last measurement; null before the first one. */
     private @Nullable Lead agreed;
 
     /** Shows the system time until it follows another clock. */
@@ -84,14 +88,14 @@ public final class SteadyClock implements Clock {
     }
 
     /**
-     * Measures the reference clock. Must be called about once a second: the time of this process stands still while the
-     * machine is suspended.
+     * Synchronizes with the reference clock. Must be called about once a second, because {@link System#nanoTime} stands
+     * still while the machine is suspended.
      */
     public void follow(ReferenceTime reference) {
         follow(reference, RENEWAL_MILLIS);
     }
 
-    /** Records the time that was reached, in case the reference clock is set back before the next start. */
+    /** Records the current time at shutdown, in case the reference clock is set back before the next start. */
     public void stopFollowing(ReferenceTime reference) {
         follow(reference, 0);
     }
@@ -105,7 +109,7 @@ public final class SteadyClock implements Clock {
         long ahead = (agreed == null ? lastUse(reading) : pace.time(endedAt)) - referenceNow;
         long sharedAhead = shared.at(referenceNow);
         boolean setBack = ahead > sharedAhead + TOLERANCE_MILLIS;
-        // If another node has changed the lead, it is this node that is wrong: it was suspended.
+        // If another server has changed the lead, this server is the one that is wrong: it was suspended.
         boolean setForward = ahead < sharedAhead - TOLERANCE_MILLIS && shared.equals(agreed);
         Lead own = new Lead(referenceNow, Math.max(ahead, setForward ? 0 : sharedAhead));
         setPace(new Pace(referenceNow - endedAt, own), endedAt);
@@ -117,7 +121,7 @@ public final class SteadyClock implements Clock {
         }
     }
 
-    /** The latest time that nodes may have used before this one started, if the reference clock was set back since. */
+    /** The latest time that any server may have used, if the reference clock has been set back since; otherwise 0. */
     private static long lastUse(Reading reading) {
         Lead lead = reading.lead();
         return reading.now() < lead.since() - TOLERANCE_MILLIS ? lead.since() + lead.millis() + UNRECORDED_MILLIS : 0;
@@ -147,14 +151,14 @@ public final class SteadyClock implements Clock {
         return Math.max(min, Math.min(value, max));
     }
 
-    /** The clock that all nodes follow, and how far they are ahead of it. Calls may block for a database round trip. */
+    /** The clock that all servers follow, and their shared lead over it. Calls may block on the database. */
     public interface ReferenceTime {
 
         Reading read();
 
         /**
-         * Changes the lead for all nodes. Returns false, and changes nothing, if the current lead is no longer the
-         * known one.
+         * Replaces the shared lead, as a compare-and-set: returns false and changes nothing if it no longer equals
+         * {@code known}.
          */
         boolean replace(Lead known, Lead lead);
 
@@ -165,14 +169,14 @@ public final class SteadyClock implements Clock {
         record Reading(long now, Lead lead, boolean inUse) {}
 
         /**
-         * How far nodes are ahead of the reference clock after it was set back.
+         * How far the servers are ahead of the reference clock after it was set back.
          *
-         * @param since time of the reference clock, in epoch milliseconds
+         * @param since a time of the reference clock, in epoch milliseconds
          * @param millis the lead at that time
          */
         record Lead(long since, long millis) {
 
-            /** While nodes are ahead, their clocks run slower by one part in this number. */
+            /** While servers are ahead, their clocks lose one millisecond in this many. */
             public static final int SLOWER_BY_ONE_IN = 10;
 
             /** The remaining lead at the given time of the reference clock. */

@@ -3,9 +3,9 @@ package dev.polyqueue.engine.time;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Generates message ids that are unique across nodes and increase on each node: 41 bits of milliseconds, 10 bits of
- * node number, 12 bits of counter. The milliseconds come from a clock that is never set back, not even between two runs
- * of a node.
+ * Generates message IDs that are unique across servers and increase on each server. An ID has 41 bits of milliseconds,
+ * 10 bits of server number and a 12-bit counter. The milliseconds come from a clock that never runs backwards, even
+ * across restarts.
  */
 public final class UniqueIds {
 
@@ -17,13 +17,13 @@ public final class UniqueIds {
     private final SteadyClock clock;
     private final AtomicLong last = new AtomicLong();
 
-    /** @param node number of this node; only the lowest 10 bits count */
+    /** @param server this server's number; only the lowest 10 bits are used */
     public UniqueIds(int node, SteadyClock clock) {
         this.clock = clock;
         this.node = node & ((1 << NODE_BITS) - 1);
     }
 
-    /** When an id was generated, in epoch milliseconds. */
+    /** When an ID was generated, in epoch milliseconds. */
     public static long millisOf(long id) {
         return (id >> (NODE_BITS + COUNTER_BITS)) + EPOCH;
     }

@@ -1,7 +1,6 @@
 /**
- * The only source of time. Everything that depends on time asks {@link dev.polyqueue.engine.time.Clock}, except for
- * dates that clients compare with their own clocks: these come from
- * {@link dev.polyqueue.engine.time.SteadyClock#wallClock}.
+ * The only source of time. All code reads {@link dev.polyqueue.engine.time.Clock}, except for dates that clients
+ * compare with their own clocks, which come from {@link dev.polyqueue.engine.time.SteadyClock#wallClock}.
  */
 @NullMarked
 package dev.polyqueue.engine.time;

@@ -6,22 +6,23 @@ import java.util.Map;
 import java.util.function.LongConsumer;
 
 /**
- * Messages that ask for their place in a FIFO topic, all or none. The transaction that stores them decides, and decides
- * anew if it is repeated. The decision holds once it has committed.
+ * The messages of one publish to a FIFO topic, and the outcome of sequencing them: either all get sequence numbers, or
+ * none does because some are duplicates. The storing transaction sets the outcome, and sets it again if it is retried,
+ * so the outcome is final only after the commit.
  */
 final class Admission {
 
     /**
      * One of the messages.
      *
-     * @param copies put the sequence number into what is going to be stored in the queues
+     * @param sequenceWriters one for each queue's copy of the message; they write the sequence number into that copy
      */
     record Candidate(DeduplicationId deduplicationId, long publicationId, List<LongConsumer> copies) {}
 
     final long topicId;
     /** The time of the topic's account, in epoch milliseconds. */
     final long now;
-    /** With distinct deduplication IDs. */
+    /** The messages, which have distinct deduplication IDs. */
     final List<Candidate> candidates;
 
     private Map<DeduplicationId, Published> answers = Map.of();
@@ -33,7 +34,7 @@ final class Admission {
         this.candidates = candidates;
     }
 
-    /** Numbers the messages consecutively. */
+    /** Accepts the messages and numbers them consecutively. */
     void admit(long firstSequence) {
         answers = new HashMap<>();
         for (Candidate candidate : candidates) {
@@ -44,7 +45,11 @@ final class Admission {
         admitted = true;
     }
 
-    /** @param originals of those messages that are duplicates; not empty */
+    /**
+     * Refuses all messages.
+     *
+     * @param originals for each duplicate, the result of the original publish; not empty
+     */
     void refuse(Map<DeduplicationId, Published> originals) {
         answers = originals;
         admitted = false;
@@ -54,7 +59,7 @@ final class Admission {
         return admitted;
     }
 
-    /** For all messages if they were admitted, else only for the duplicates. */
+    /** The results for all messages if they were accepted, otherwise only for the duplicates. */
     Map<DeduplicationId, Published> answers() {
         return answers;
     }

@@ -3,9 +3,9 @@ package dev.polyqueue.engine.topic;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has come of a push to an external endpoint.
+ * The result of one push attempt to an external endpoint.
  *
- * @param reason for people: why it failed, or why nothing was sent; null if there is nothing to say
+ * @param reason a human-readable explanation of why it failed or why nothing was sent; otherwise null
  */
 public record AttemptResult(Status status, @Nullable String reason) {
 
@@ -15,7 +15,7 @@ public record AttemptResult(Status status, @Nullable String reason) {
         ACCEPTED,
         /** Another attempt may succeed. */
         FAILED,
-        /** It is not retried. */
+        /** The push is not retried. */
         FAILED_PERMANENTLY
     }
 

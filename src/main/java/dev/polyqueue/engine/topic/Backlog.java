@@ -1,4 +1,4 @@
 package dev.polyqueue.engine.topic;
 
-/** A subscription that has pushes, with the due time of the first one in epoch milliseconds. */
+/** A subscription with pending pushes, and the earliest due time among them in epoch milliseconds. */
 record Backlog(long topicId, long subscriptionId, long firstDueAt) {}

@@ -15,9 +15,11 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Service;
 
 /**
- * Finds the subscriptions that have pushes, due or not, including deleted ones. Calls block.
+ * Finds the subscriptions that have pending pushes, whether or not these are due, including deleted subscriptions.
+ * Calls block on the database.
  *
- * <p>On Citus the query must name the topics, and costs nothing where there are none. A deleted topic is named until its pushes are gone.
+ * <p>On Citus the query must list the topic IDs, so no query runs if there are no topics. A deleted topic stays on that
+ * list until its pushes are gone.
  */
 @Service
 class BacklogService {
@@ -27,7 +29,7 @@ class BacklogService {
     private final Shards shards;
     private final Transactions transactions;
 
-    /** On Citus, the topics that have existed or had pushes at the last call. */
+    /** On Citus, the topics to query: those that existed or had pushes at the last call. */
     private final Set<Long> known = ConcurrentHashMap.newKeySet();
 
     private volatile long lastSweptTopic;
@@ -39,7 +41,7 @@ class BacklogService {
         this.transactions = transactions;
     }
 
-    /** Fails if a worker of Citus is down. May leave out deleted topics. */
+    /** Fails if a Citus worker is down. May leave out deleted topics. */
     List<Backlog> findAll() {
         return transactions.call(() -> distribution.citus()
                 ? shards.split(repository.topics(), Long::longValue).stream()
@@ -48,7 +50,7 @@ class BacklogService {
                 : repository.backlogs(Shard.whole(List.of())));
     }
 
-    /** Leaves out the topics of a worker of Citus that is down. */
+    /** Leaves out topics whose Citus worker is down. */
     List<Backlog> findAvailable() {
         if (!distribution.citus()) {
             return findAll();
@@ -65,14 +67,18 @@ class BacklogService {
         return found.values();
     }
 
-    /** Reports that pushes of a topic were stored, which may be deleted before the next search. */
+    /**
+     * Notes that a topic has new pushes, so that they are found even if the topic is deleted before the next search.
+     */
     void stored(long topicId) {
         if (distribution.citus()) {
             known.add(topicId);
         }
     }
 
-    /** Comes across the pushes of deleted topics that no server knows of, as after a restart. */
+    /**
+     * Finds pushes of deleted topics that no server remembers, for example after a restart. Checks one topic per run.
+     */
     @Scheduled(fixedDelay = 30, initialDelay = 30, timeUnit = TimeUnit.SECONDS)
     void sweep() {
         if (distribution.citus()) {

@@ -8,7 +8,7 @@ import dev.polyqueue.engine.topic.PushChange.NewPush;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/** Stores the messages that tell a subscriber about its subscription. */
+/** Stores confirmation messages, which tell a subscriber about its own subscription. */
 @Component
 final class Confirmations {
 

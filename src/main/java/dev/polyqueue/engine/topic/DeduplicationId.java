@@ -1,9 +1,9 @@
 package dev.polyqueue.engine.topic;
 
 /**
- * What makes a message of a FIFO topic a duplicate of another.
+ * The key by which a FIFO topic detects duplicates.
  *
- * @param scope the message group if IDs are unique within it, else empty
+ * @param scope the message group if the topic deduplicates per group, otherwise empty
  */
 public record DeduplicationId(String scope, String id) {
 

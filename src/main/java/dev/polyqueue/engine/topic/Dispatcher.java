@@ -27,10 +27,11 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Starts the pushes that are stored, as soon as they are due and there is room. One thread looks for due pushes, woken
- * by a signal, an alarm or a poll; pushes in progress hold no thread. A lease lasts longer than an attempt, so only one
- * server at a time attempts a push, and another takes over if that one crashes. A message is read only after its push
- * has got room in the memory budget.
+ * Starts stored pushes as soon as they are due and the limits allow it.
+ *
+ * <p>One thread searches for due pushes when it is woken by a signal, an alarm or a poll. Pushes in progress hold no
+ * thread. Each push is leased for longer than an attempt takes, so only one server attempts it at a time, and another
+ * takes over if that server crashes. A message is read only after memory has been reserved for its push.
  */
 @Component
 public final class Dispatcher implements AutoCloseable {
@@ -38,7 +39,7 @@ public final class Dispatcher implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Dispatcher.class);
     static final long LEASE_MILLIS = 30_000;
     private static final int MAX_PER_SUBSCRIPTION = 100;
-    /** How many due pushes a round looks at, unless more subscriptions than that have some. */
+    /** The most due pushes that one round reads. Each subscription still gets at least one. */
     private static final int MAX_PER_ROUND = 2_000;
 
     private static final long CLOSE_TIMEOUT_SECONDS = 3;
@@ -80,8 +81,8 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     /**
-     * Triggers a search for due pushes and returns immediately. Must be called regularly, to pick up pushes that other
-     * nodes did not finish.
+     * Triggers a search for due pushes and returns immediately. Also runs every second, to pick up pushes that other
+     * servers did not finish.
      */
     @Scheduled(fixedDelay = 1_000, initialDelay = 1_000)
     public void wake() {
@@ -89,11 +90,12 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     /**
-     * Moves the clock of an account forward from one due push to the next, and attempts each at its time. Completes when no push is
-     * due until the given time, which the clock has not reached yet. Its listeners have not been told that it was moved.
+     * Moves an account's clock forward from one due push to the next, and attempts each push at its due time. Completes
+     * when no more pushes are due by {@code until}. The caller must then move the clock the rest of the way, which also
+     * notifies the clock's listeners.
      *
      * @param until epoch milliseconds
-     * @param executor runs what may block for a database round trip
+     * @param executor runs the blocking database calls
      */
     public CompletableFuture<?> fastForward(String account, long until, Executor executor) {
         return new FastForward(
@@ -101,14 +103,14 @@ public final class Dispatcher implements AutoCloseable {
                 .run();
     }
 
-    /** How many pushes of an account this node is attempting now. */
+    /** The number of an account's pushes that this server is attempting now. */
     public long inProgress(String account) {
         return inFlight.count(account);
     }
 
     /**
-     * Takes room for the first attempt of a push to an external endpoint; empty if there is none. The caller stores the
-     * push with its lease, and then must either {@link #start} or {@link #finish} it.
+     * Takes a permit for the first attempt of a push to an external endpoint; empty if a limit is reached. The caller
+     * stores the push with its lease, and must then call either {@link #start} or {@link #finish}.
      */
     Optional<InFlightPush> admit(Push push, long now) {
         Room room = inFlight.reserve(
@@ -160,14 +162,14 @@ public final class Dispatcher implements AutoCloseable {
         }
         wakeWhenPushEnds = round.more;
         if (round.more && round.started) {
-            wake(); // some pushes may have ended, which makes room for others
+            wake(); // some pushes may have ended and freed their permits
         }
     }
 
-    /** Wakes the dispatcher at a time of the topic's account. */
+    /** Wakes the dispatcher when the clock of the topic's account shows the given time. */
     void wakeAt(long time, Topic topic) {
         long wait = clocks.of(topic.account()).realMillisUntil(time);
-        if (wait < Long.MAX_VALUE) { // else the clock is frozen
+        if (wait < Long.MAX_VALUE) { // otherwise the clock is frozen
             alarm.setNoLaterThan(clocks.service().now() + wait);
         }
     }
@@ -175,22 +177,22 @@ public final class Dispatcher implements AutoCloseable {
     /**
      * A subscription with due pushes.
      *
-     * @param allowed how many of them may begin at most
+     * @param allowed the most pushes that may start now
      * @param now the time of the topic's account
      */
     private record DueSubscription(Topic topic, Subscription subscription, int allowed, long now) {}
 
-    /** A due push with the lease that it is to get, and its room. */
+    /** A due push with its permit and the lease that it is about to get. */
     private record Reserved(DueSubscription of, DuePush push, Room room) {}
 
     /** One search for due pushes. */
     private final class Round {
 
         private final List<DueSubscription> subscriptions = new ArrayList<>();
-        /** The pushes that have room and were not started. */
+        /** The pushes that have a permit and have not started yet. */
         private final Map<Lease, Reserved> reserved = new LinkedHashMap<>();
 
-        /** Whether it may have left pushes that are due. */
+        /** Whether this round may have left due pushes unstarted. */
         private boolean more;
 
         private boolean started;
@@ -230,7 +232,7 @@ public final class Dispatcher implements AutoCloseable {
                     .toList();
             Map<Long, List<DuePush>> found = store.due(searches).join().stream()
                     .collect(Collectors.groupingBy(push -> push.lease().subscriptionId()));
-            Collections.shuffle(subscriptions); // gives each a chance if the limits do not allow all pushes
+            Collections.shuffle(subscriptions); // for fairness, in case the limits do not allow all pushes
             for (DueSubscription due : subscriptions) {
                 List<DuePush> pushes = found.getOrDefault(due.subscription.id(), List.of());
                 more |= pushes.size() == Math.min(limit, due.allowed);
@@ -274,7 +276,7 @@ public final class Dispatcher implements AutoCloseable {
             Push push = new Push(leased.of.topic, leased.of.subscription, publication, due.failures());
             InFlightPush attempt = new InFlightPush(push, due.lease(), leased.room);
             if (!throttle.tryAcquire(push, clocks.now(push.topic().account()))) {
-                // Others have used up the second while this push was being leased.
+                // Other threads used up this second's rate limit while the push was being leased.
                 var unused =
                         store.postpone(due.lease(), due.failures(), due.dueAt()).thenRun(Dispatcher.this::wake);
             } else if (inFlight.begin(attempt)) {
@@ -308,7 +310,7 @@ public final class Dispatcher implements AutoCloseable {
         });
     }
 
-    /** Gives up the room of a push. */
+    /** Ends an attempt and releases its permit. */
     void finish(InFlightPush attempt) {
         inFlight.end(attempt);
         if (wakeWhenPushEnds) {
@@ -316,7 +318,7 @@ public final class Dispatcher implements AutoCloseable {
         }
     }
 
-    /** Stops starting pushes and releases the leases of those in progress, so that other nodes can take them over. */
+    /** Stops starting pushes and releases the leases of those in progress, so that other servers can take them over. */
     @Override
     public void close() {
         closed = true;

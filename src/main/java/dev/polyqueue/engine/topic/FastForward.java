@@ -16,13 +16,17 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Moves the clock of an account forward from one due push to the next, and attempts each at its time. Leases the pushes until the
- * end and stores only their last result, so that a day of retries takes little longer than their attempts. A message is read
- * for each attempt, so pushes that wait hold no memory.
+ * Moves an account's clock forward from one due push to the next, and attempts each push at its due time.
+ *
+ * <p>The pushes are leased once, for the whole period, and only their final result is stored. A day of retries
+ * therefore takes little longer than the attempts themselves. The message is read again for each attempt, so waiting
+ * pushes hold no memory.
  */
 final class FastForward {
 
-    /** For each subscription. If more are due, the others are attempted when these are done, and so later than planned. */
+    /**
+     * The most pushes leased per subscription at a time. Any others are attempted afterwards, later than they were due.
+     */
     private static final int MAX_PUSHES = 1_000;
 
     private static final long NO_ROOM_MILLIS = 5;
@@ -66,7 +70,7 @@ final class FastForward {
         this.executor = executor;
     }
 
-    /** Completes when no push is due any more until the end. */
+    /** Completes when no more pushes are due by {@code until}. */
     CompletableFuture<?> run() {
         return inFlight.ended(account)
                 .thenComposeAsync(ended -> lease(backlogs.findAll()), executor)
@@ -97,7 +101,10 @@ final class FastForward {
         return done.thenCompose(all -> run()); // others may have been published since
     }
 
-    /** Moves the clock to the next due push, attempts all that are due then, and continues when these attempts are over. */
+    /**
+     * Moves the clock to the next due time and attempts all pushes due by then. Runs again when those attempts have
+     * ended.
+     */
     private void step(CompletableFuture<?> done) {
         List<Reserved> reserved = new ArrayList<>();
         try {
@@ -139,18 +146,18 @@ final class FastForward {
                         executor);
     }
 
-    /** The pushes are due again when their leases end. */
+    /** Releases the permits and fails the run. The pushes become due again when their leases expire. */
     private static void fail(CompletableFuture<?> done, List<Reserved> reserved, Throwable failure) {
         reserved.forEach(each -> each.room.close());
         done.completeExceptionally(failure);
     }
 
-    /** Takes room for a push, unless it cannot be attempted at all. False if there is no room now. */
+    /** Takes a permit for a push, or skips the push if it cannot be attempted at all. False if no permit is free. */
     private boolean reserve(DuePush push, List<Reserved> reserved) {
         Lease lease = push.lease();
         Topic topic = topics.find(lease.topicId(), lease.subscriptionId()).orElse(null);
         if (topic == null) {
-            return true; // it is discarded like all pushes of deleted subscriptions
+            return true; // the dispatcher discards the pushes of deleted subscriptions
         }
         if (inFlight.isTooLarge(push.bytes())) {
             settled.add(store.postponeTooLarge(push, topic, until));
@@ -162,7 +169,10 @@ final class FastForward {
         return room.isPresent();
     }
 
-    /** Completes when the clock may move on. A result that cannot be stored is due again when its lease ends. */
+    /**
+     * Starts the attempts, and completes when the clock may move on. If a result cannot be stored, the push becomes due
+     * again when its lease expires.
+     */
     private synchronized CompletableFuture<?> startAll(List<Reserved> reserved, Map<Long, Publication> publications) {
         List<CompletableFuture<?>> started = new ArrayList<>();
         for (Reserved each : reserved) {
@@ -175,7 +185,7 @@ final class FastForward {
                 .exceptionally(notStored -> null);
     }
 
-    /** Starts an attempt. False if the subscription's rate forbids it, or another attempt has just begun. */
+    /** Starts an attempt. False if the subscription's rate limit is reached, or the push is already in progress. */
     private boolean start(Reserved reserved, Publication publication, List<CompletableFuture<?>> started) {
         DuePush due = reserved.push;
         Push push = new Push(reserved.topic, reserved.subscription, publication, due.failures());
@@ -205,7 +215,10 @@ final class FastForward {
         }
     }
 
-    /** Completes when the clock may move on, so that a message gets to its queue at the time of the attempt. */
+    /**
+     * Schedules a retry or stores the final result. If a queue gets the message, the future completes only after the
+     * commit, so that the message arrives before the clock moves on.
+     */
     private synchronized CompletableFuture<?> end(DuePush due, InFlightPush attempt, Result result) {
         if (result.isRetried() && result.dueAt() <= until) {
             inFlight.end(attempt);

@@ -12,7 +12,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The sequence numbers and deduplication IDs of FIFO topics. In SQL, because they are written with messages. */
+/**
+ * Stores the sequence numbers and deduplication IDs of FIFO topics. Uses SQL because they are written together with
+ * messages.
+ */
 @Repository
 public class FifoTopicRepository {
 
@@ -60,13 +63,13 @@ public class FifoTopicRepository {
             """;
 
     /**
-     * The message that has taken a deduplication ID.
+     * The message that first used a deduplication ID.
      *
-     * @param expiresAt epoch milliseconds from which the ID is free again
+     * @param expiresAt when the ID can be used again, in epoch milliseconds
      */
     record Original(DeduplicationId deduplicationId, Published published, long expiresAt) {}
 
-    /** The last sequence number that a topic has given out. */
+    /** The last sequence number that a topic has assigned. */
     record Sequence(long topicId, long last) {}
 
     private final JdbcClient jdbc;
@@ -91,7 +94,7 @@ public class FifoTopicRepository {
         return last - count + 1;
     }
 
-    /** Also finds those that have expired. */
+    /** Finds the messages that first used the deduplication IDs, including IDs that have expired. */
     List<Original> find(long topicId, List<DeduplicationId> ids) {
         return jdbc.sql(FIND)
                 .param("topicId", topicId)
@@ -108,7 +111,11 @@ public class FifoTopicRepository {
                 row.getLong(5));
     }
 
-    /** The deduplication IDs that a topic has at a time in epoch milliseconds, as a text for {@link #restore}. */
+    /**
+     * Serializes a topic's unexpired deduplication IDs for {@link #restore}.
+     *
+     * @param now epoch milliseconds
+     */
     public String export(long topicId, long now) {
         return JsonMapper.shared()
                 .writeValueAsString(jdbc.sql(ALL_IDS)
@@ -119,21 +126,21 @@ public class FifoTopicRepository {
     }
 
     /**
-     * Gives a new topic the deduplication IDs of another.
+     * Adds exported deduplication IDs to a new topic.
      *
-     * @param shift how many milliseconds later they expire
+     * @param shift milliseconds to add to their expiry times
      */
     public void restore(long topicId, String exported, long shift) {
         List<Original> originals = Stream.of(JsonMapper.shared().readValue(exported, Original[].class))
                 .map(kept -> new Original(kept.deduplicationId(), kept.published(), kept.expiresAt() + shift))
                 .toList();
         originals.stream().mapToLong(each -> each.published().sequence()).max().ifPresent(last -> {
-            takeSequences(topicId, 1, last); // maintenance finds the IDs by the sequence of their topic
+            takeSequences(topicId, 1, last); // maintenance only visits topics that have a sequence row
             remember(topicId, originals);
         });
     }
 
-    /** @param originals with distinct deduplication IDs */
+    /** Stores deduplication IDs, which must be distinct. */
     void remember(long topicId, List<Original> originals) {
         jdbc.sql(REMEMBER)
                 .param("topicId", topicId)
@@ -149,14 +156,16 @@ public class FifoTopicRepository {
                 .update();
     }
 
-    /** Those of all topics that were published to lately, whether they still exist or not. Asks all shards. */
+    /** Lists the sequences of all recently used topics, including deleted ones. Queries every shard. */
     List<Sequence> sequences() {
         return jdbc.sql(SEQUENCES)
                 .query((row, n) -> new Sequence(row.getLong(1), row.getLong(2)))
                 .list();
     }
 
-    /** Deletes some of the IDs that have expired by a time in epoch milliseconds, and returns how many. */
+    /**
+     * Deletes a limited number of IDs that have expired by the given time in epoch milliseconds, and returns how many.
+     */
     int deleteExpired(long topicId, long until) {
         return Shard.of(topicId, List.of())
                 .sql(jdbc, EXPIRED)
@@ -165,7 +174,7 @@ public class FifoTopicRepository {
                 .update();
     }
 
-    /** Deletes a sequence, unless it has moved on or its topic still has deduplication IDs. */
+    /** Deletes a sequence, unless it has advanced since it was read or its topic still has deduplication IDs. */
     void forget(Sequence sequence) {
         jdbc.sql(FORGET)
                 .param("topicId", sequence.topicId())

@@ -19,15 +19,18 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Service;
 
 /**
- * Orders and deduplicates the messages of FIFO topics (SNS contract section 7.1). The transaction that puts messages into
- * the queues holds the topic's sequence until it commits, so all queues get them in the order of their numbers.
+ * Orders and deduplicates the messages of FIFO topics (SNS contract section 7.1). The transaction that puts messages
+ * into the queues locks the topic's sequence until it commits, so all queues get them in sequence order.
  */
 @Service
 class FifoTopicService {
 
     private static final long DEDUPLICATION_MILLIS = 300_000;
 
-    /** A sequence begins again at a new unique ID, which after this time is higher than its last number on every server. */
+    /**
+     * How long a sequence must be idle before it is deleted. A new sequence starts at a new unique ID, and after this
+     * time that ID is higher than the old sequence's last number on every server.
+     */
     private static final long IDLE_MILLIS = 60_000;
 
     private final FifoTopicRepository repository;
@@ -52,7 +55,7 @@ class FifoTopicService {
         this.clocks = clocks;
     }
 
-    /** Decides on admissions in the given order, in the current transaction. Locks their topics in the order of the IDs. */
+    /** Accepts or refuses each publish, in the given order and in the current transaction. Locks topics in ID order. */
     void decide(List<Admission> admissions) {
         admissions.stream()
                 .collect(Collectors.groupingBy(admission -> admission.topicId, TreeMap::new, Collectors.toList()))
@@ -65,7 +68,7 @@ class FifoTopicService {
                 .map(Admission.Candidate::deduplicationId)
                 .toList();
         long sequence = repository.takeSequences(topicId, wanted.size(), ids.next());
-        // A statement of its own, whose snapshot includes what the previous holder of the lock has committed.
+        // A separate statement, so that it sees everything that the previous lock holder committed.
         Map<DeduplicationId, Original> taken = new HashMap<>();
         repository.find(topicId, wanted).forEach(original -> taken.put(original.deduplicationId(), original));
         Map<DeduplicationId, Original> added = new HashMap<>();
@@ -101,7 +104,10 @@ class FifoTopicService {
         Pacing.inBackground(this::removeExpired);
     }
 
-    /** Removes some expired deduplication IDs and those of deleted topics, and returns how many. Also forgets idle sequences. */
+    /**
+     * Removes a limited number of deduplication IDs that have expired or belong to deleted topics, and returns how
+     * many. Also deletes idle sequences.
+     */
     int removeExpired() {
         List<Sequence> sequences = transactions.call(repository::sequences);
         if (sequences.isEmpty()) {

@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The pushes in progress on this server, and the places and memory left for further ones. */
+/** Tracks the pushes in progress on this server, and limits their number and memory use. */
 final class InFlightPushes {
 
-    /** About what an envelope, the headers and the objects of a push take. */
+    /** The approximate memory for the envelope, headers and Java objects of one push. */
     private static final long OVERHEAD_BYTES = 2 << 10;
 
     /** A push in progress on this server. */
@@ -24,7 +24,7 @@ final class InFlightPushes {
         }
     }
 
-    /** The place and the memory of one push. Closing it again has no effect. */
+    /** The slot and the memory reserved for one push. Closing it twice is harmless. */
     final class Room implements AutoCloseable {
 
         private final Endpoint endpoint;
@@ -51,14 +51,16 @@ final class InFlightPushes {
 
     private final PushLimits limits;
     private final Map<Key, InFlightPush> inProgress = new HashMap<>();
-    /** The pushes whose end somebody waits for. */
+    /** The futures handed out by {@link #ended}, for each push that a caller waits for. */
     private final Map<Key, CompletableFuture<?>> awaited = new HashMap<>(0);
 
     private final MemoryBudget memory;
     private final Map<String, Integer> byEndpoint = new HashMap<>();
     private final SharedLimit places;
     private final SharedLimit externalBytes;
-    /** Separate, so that endpoints that hang delay no queue. Each queue counts as a host. */
+    /**
+     * Pushes to queues have their own limit, so that hanging endpoints cannot delay them. Each queue counts as a host.
+     */
     private final SharedLimit queueBytes;
 
     InFlightPushes(PushLimits limits, MemoryBudget memory) {
@@ -69,22 +71,22 @@ final class InFlightPushes {
         this.queueBytes = new SharedLimit(memory.maxForBackground());
     }
 
-    /** The memory of a push: its message, and the copy that is rendered for the subscriber. */
+    /** The memory that a push needs: its message, and the copy that is rendered for the subscriber. */
     static long memoryFor(long messageBytes) {
         return 2 * messageBytes + OVERHEAD_BYTES;
     }
 
-    /** Whether a message of this size is more than this server can ever push. */
+    /** Whether a message of this size is too large for this server ever to push. */
     boolean isTooLarge(long messageBytes) {
         return messageBytes > memory.maxMessageBytes();
     }
 
-    /** How many more pushes an endpoint can have at most. {@link #reserve} may grant fewer. */
+    /** The number of free slots of an endpoint. {@link #reserve} may grant fewer because of the other limits. */
     synchronized int available(Endpoint endpoint) {
         return endpoint.queue() == null ? limits.perEndpoint() - count(endpoint) : Integer.MAX_VALUE;
     }
 
-    /** Takes room for a push of a message of the given size; empty if there is none now. */
+    /** Takes a permit to push a message of the given size; empty if a limit is reached. */
     synchronized Optional<Room> reserve(Endpoint endpoint, long messageBytes) {
         boolean external = endpoint.queue() == null;
         boolean idle = count(endpoint) == 0;
@@ -126,7 +128,7 @@ final class InFlightPushes {
         return endpoint.queue() == null ? externalBytes : queueBytes;
     }
 
-    /** Registers a push in progress. False if it was already registered; only its lease is then renewed. */
+    /** Registers a push as in progress. If it already is, only renews its lease and returns false. */
     synchronized boolean begin(InFlightPush push) {
         InFlightPush before =
                 inProgress.computeIfPresent(Key.of(push.lease()), (key, present) -> present.withLease(push.lease()));
@@ -141,7 +143,7 @@ final class InFlightPushes {
         return inProgress.get(Key.of(push.lease()));
     }
 
-    /** Removes a push that has begun, and releases its room. */
+    /** Unregisters a push and releases its permit. */
     synchronized void end(InFlightPush push) {
         push.room().close();
         Key key = Key.of(push.lease());
@@ -152,7 +154,7 @@ final class InFlightPushes {
         }
     }
 
-    /** Completes when those pushes of an account have ended that are in progress now. */
+    /** Completes when all of an account's pushes that are in progress now have ended. */
     synchronized CompletableFuture<?> ended(String account) {
         return CompletableFuture.allOf(inProgress.entrySet().stream()
                 .filter(push -> push.getValue().push().topic().account().equals(account))

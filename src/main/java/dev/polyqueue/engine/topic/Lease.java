@@ -3,6 +3,6 @@ package dev.polyqueue.engine.topic;
 /**
  * Identifies a push and its current lease.
  *
- * @param until epoch milliseconds at which it is due again
+ * @param until when the lease expires and the push becomes due again, in epoch milliseconds
  */
 record Lease(long topicId, long publicationId, long subscriptionId, long until) {}

@@ -6,8 +6,8 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 
 /**
- * A topic whose row the current transaction has locked, see {@link TopicService#edit}. All its changes are committed
- * together. Without any, nothing is written and no cache is cleared.
+ * A topic whose row is locked by the current transaction; see {@link TopicService#edit}. All changes are committed
+ * together. If there are none, nothing is written and no cache is cleared.
  */
 public final class LockedTopic {
 
@@ -24,7 +24,7 @@ public final class LockedTopic {
         this.confirmations = confirmations;
     }
 
-    /** A new snapshot, with the changes so far. */
+    /** Returns a snapshot of the topic that includes the changes so far. */
     public Topic topic() {
         return entity.toTopic();
     }
@@ -46,7 +46,7 @@ public final class LockedTopic {
         return subscription.toSubscription();
     }
 
-    /** Writes nothing if the definition is the same. */
+    /** Changes a subscription. Writes nothing if the definition is unchanged. */
     public Subscription change(Subscription subscription, Subscription.Definition definition) {
         SubscriptionEntity stored =
                 Objects.requireNonNull(entity.subscriptions().get(subscription.name()));
@@ -65,8 +65,8 @@ public final class LockedTopic {
     }
 
     /**
-     * Stores a message to one subscriber about its subscription. It is pushed after the commit and retried like any other,
-     * but never becomes a dead letter.
+     * Stores a message that tells one subscriber about its subscription. It is pushed after the commit and retried like
+     * any other, but never becomes a dead letter.
      *
      * @param origin as in {@link Publication.Draft}
      */

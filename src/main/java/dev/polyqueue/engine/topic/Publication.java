@@ -9,19 +9,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id unique across all topics and queues
  * @param publishedAt epoch milliseconds
- * @param expiresAt epoch milliseconds from which it is no longer pushed
- * @param draft what the publisher sent
+ * @param expiresAt when push attempts stop, in epoch milliseconds
+ * @param draft the content as the publisher sent it
  */
 public record Publication(long id, long publishedAt, long expiresAt, Draft draft) {
 
     /**
-     * A message to be published, already validated by the dialect.
+     * A message to be published, already validated by the API.
      *
      * @param body the payload; text is UTF-8
      * @param attributes user and system attributes
-     * @param tag tag that subscriptions filter by, or null
-     * @param origin URL of the service as the publisher sees it, for links in pushed messages
-     * @param confirmation whether it is a message to one subscriber about its subscription, see {@link LockedTopic#confirm}
+     * @param tag the tag that subscriptions filter by, or null
+     * @param origin the server's URL as the publisher sees it, for links in pushed messages
+     * @param confirmation whether it tells one subscriber about its subscription; see {@link LockedTopic#confirm}
      */
     public record Draft(
             byte[] body, Attributes attributes, @Nullable String tag, String origin, boolean confirmation) {
@@ -31,7 +31,7 @@ public record Publication(long id, long publishedAt, long expiresAt, Draft draft
             this(body, attributes, tag, origin, false);
         }
 
-        /** About how much memory it takes. */
+        /** The message's approximate size in memory. */
         long bytes() {
             return NewMessage.standard(body, attributes, 0).bytes();
         }

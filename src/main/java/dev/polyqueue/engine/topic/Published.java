@@ -1,9 +1,9 @@
 package dev.polyqueue.engine.topic;
 
 /**
- * What a publisher is told about its message. For a duplicate, that is what the publisher of the original was told.
+ * The result of publishing a message. A duplicate gets the result of the original publish.
  *
- * @param id of the {@link Publication}
- * @param sequence grows within a FIFO topic, with gaps; 0 in a standard topic
+ * @param id the ID of the {@link Publication}
+ * @param sequence increases within a FIFO topic, with gaps; 0 in a standard topic
  */
 public record Published(long id, long sequence) {}

@@ -27,14 +27,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 
-/** Accepts messages for topics. */
+/** Publishes messages to topics. */
 @Component
 public final class Publisher {
 
     /**
-     * A message, and the subscriptions of its topic that are to get it.
+     * A message and the subscriptions that should get it.
      *
-     * @param deduplicationId required in a FIFO topic, else null
+     * @param deduplicationId required in a FIFO topic, otherwise null
      */
     public record Entry(
             Publication.Draft draft,
@@ -57,7 +57,10 @@ public final class Publisher {
     private final Clocks clocks;
     private final Executor lookups;
 
-    /** @param lookups goes on after a duplicate, which a thread of the store must not wait for */
+    /**
+     * @param lookups retries a publish that contained duplicates. The retry may block, so it must not run on a writer
+     *     thread
+     */
     Publisher(
             MessageService messages,
             PushService store,
@@ -79,7 +82,10 @@ public final class Publisher {
         this.lookups = lookups;
     }
 
-    /** Publishes a message to the subscriptions of a standard topic that want its tag, see {@link #publish(Topic, List)}. */
+    /**
+     * Publishes a message to those subscriptions of a standard topic whose tag filter matches; see
+     * {@link #publish(Topic, List)}.
+     */
     public CompletableFuture<Publication> publish(Topic topic, Publication.Draft draft) {
         List<Subscription> wanted = topic.subscriptions().stream()
                 .filter(subscription -> subscription.wants(draft.tag()))
@@ -88,10 +94,15 @@ public final class Publisher {
     }
 
     /**
-     * Publishes messages, all or none. One commit puts them into the subscribed queues in the given order, each as its
-     * {@link PushSender} writes it, or into the dead-letter queue if it will not be retried, and stores a push for every
-     * other delivery. These continue in the background. A FIFO topic leaves out duplicates. Fails with
-     * {@link dev.polyqueue.engine.EngineException}. Blocks only for subscribed queues that are not cached.
+     * Publishes messages, all or none. A FIFO topic leaves out duplicates.
+     *
+     * <p>A single commit puts the messages into the subscribed queues in the given order, formatted by the
+     * {@link PushSender}. If a queue is missing or refuses a message and there is no retry, the message goes to the
+     * subscription's dead-letter queue instead. Every other delivery is stored as a push and continues in the
+     * background.
+     *
+     * <p>Blocks only to look up subscribed queues that are not cached. The future fails with
+     * {@link dev.polyqueue.engine.EngineException}.
      */
     public CompletableFuture<List<Published>> publish(Topic topic, List<Entry> entries) {
         if (topic.isFifo()) {
@@ -103,7 +114,10 @@ public final class Publisher {
                         .toList());
     }
 
-    /** A transaction that finds duplicates stores nothing. The next one goes without them, so there is an end. */
+    /**
+     * Publishes the entries of a FIFO topic that have no result yet. A transaction that finds duplicates stores
+     * nothing, and is repeated without them. Each repetition has fewer entries, so the recursion ends.
+     */
     private CompletableFuture<List<Published>> publishUnanswered(
             Topic topic, List<Entry> entries, Map<DeduplicationId, Published> answers) {
         Map<DeduplicationId, Entry> unanswered = new LinkedHashMap<>();
@@ -136,7 +150,7 @@ public final class Publisher {
         return messages.onCurrentQueue(() -> new Fanout(topic, entries).publish());
     }
 
-    /** One attempt to publish, with the queues as this node knows them. */
+    /** One attempt to publish, using this server's cached copies of the queues. */
     private final class Fanout {
 
         private final Topic topic;
@@ -148,12 +162,12 @@ public final class Publisher {
         private final List<NewPush> pushes = new ArrayList<>();
         private final List<InFlightPush> admitted = new ArrayList<>();
         private final List<Runnable> afterwards = new ArrayList<>();
-        /** In a FIFO topic, one for each message so far. */
+        /** In a FIFO topic, one candidate for each message added so far. */
         private final List<Admission.Candidate> candidates = new ArrayList<>();
 
         private final @Nullable Admission admission;
         private Reservation written = memory.reserve(0);
-        /** The memory of the {@link #admitted} pushes. */
+        /** The memory reserved for {@link #firstAttempts}. */
         private long admittedBytes;
 
         Fanout(Topic topic, List<Entry> entries) {
@@ -227,7 +241,7 @@ public final class Publisher {
         private void addExternal(Push push) {
             long bytes = InFlightPushes.memoryFor(push.publication().draft().bytes());
             if (written.bytes() + admittedBytes + bytes > memory.maxPerRequest()) {
-                leaveToDispatcher(push); // else it could take the memory that the commit needs
+                leaveToDispatcher(push); // otherwise it could take memory that the commit needs
                 return;
             }
             dispatcher
@@ -267,7 +281,8 @@ public final class Publisher {
         }
 
         private void addToQueue(Push push, Queue queue, Result result) {
-            // Else such a publish could never succeed. But in a FIFO topic, later messages would overtake it.
+            // Copies that exceed the request's memory limit are pushed later; otherwise the publish could never
+            // succeed. A FIFO topic cannot do that, because later messages would overtake them.
             if (written.bytes() + admittedBytes >= memory.maxPerRequest() && !topic.isFifo()) {
                 leaveToDispatcher(push);
                 return;

@@ -7,7 +7,7 @@ package dev.polyqueue.engine.topic;
  */
 public record Push(Topic topic, Subscription subscription, Publication publication, int failures) {
 
-    /** Its lease until a time in epoch milliseconds. */
+    /** Returns a lease on this push that expires at the given time, in epoch milliseconds. */
     Lease leaseUntil(long time) {
         return new Lease(topic.id(), publication.id(), subscription.id(), time);
     }

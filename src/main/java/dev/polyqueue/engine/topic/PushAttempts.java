@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 
-/** Attempts single pushes, to a queue of this service or through a {@link PushSender}, and records their outcome. */
+/** Attempts single pushes, either to a local queue or through a {@link PushSender}, and records their outcome. */
 @Component
 final class PushAttempts {
 
@@ -42,8 +42,8 @@ final class PushAttempts {
     private final Executor lookups;
 
     /**
-     * @param pushSenders one for each dialect that has topics
-     * @param lookups finds dead-letter queues, which the threads that end an attempt must not wait for
+     * @param pushSenders one for each provider that has topics
+     * @param lookups looks up dead-letter queues, which would block the thread that completes an attempt
      */
     PushAttempts(
             PushService store,
@@ -64,7 +64,7 @@ final class PushAttempts {
     }
 
     /**
-     * What follows an attempt.
+     * The outcome of an attempt and the next step.
      *
      * @param dueAt when the next attempt is due, in epoch milliseconds; 0 if there is none
      * @param queue the queue that gets the message when the push ends, or null
@@ -80,7 +80,7 @@ final class PushAttempts {
             return new Result(Outcome.DELIVERED, 0, push.topic().queueOf(push.subscription()), null);
         }
 
-        /** What becomes of a dead letter that its queue does not take. */
+        /** The result when the dead-letter queue is missing or refuses the message. */
         Result dropped(@Nullable String refusal) {
             String cause = reason == null ? "" : reason + "; ";
             return new Result(Outcome.DROPPED, 0, null, cause + "cannot dead-letter it: " + refusal);
@@ -91,7 +91,7 @@ final class PushAttempts {
         }
     }
 
-    /** A queue that can take a message, or else the reason why it cannot. */
+    /** Either a queue that accepts the message, or the reason why there is none. */
     record Target(@Nullable Queue queue, @Nullable String refusal) {}
 
     /** Finds the subscribed queue of a push. Blocks for a database round trip if it is not cached. */
@@ -122,8 +122,8 @@ final class PushAttempts {
     }
 
     /**
-     * Attempts a push. A queue gets the message only when the result is {@link #settle settled}. The future never fails.
-     * Blocks like {@link #target}, and throws if that fails.
+     * Attempts a push. A queue does not get the message until the result is {@link #settle settled}. The future never
+     * fails, but the queue lookup blocks like {@link #target} and may throw.
      */
     CompletableFuture<Result> attempt(Push push) {
         if (push.publication().expiresAt() <= now(push)) {
@@ -149,7 +149,7 @@ final class PushAttempts {
                 });
     }
 
-    /** The result of an attempt that has failed. */
+    /** Returns the result of a failed attempt: a retry if one is left and the message lives until then. */
     Result failed(Push push, @Nullable String reason) {
         OptionalLong pause = pushSender(push).retryDelayMillis(push);
         long dueAt = now(push) + pause.orElse(0);
@@ -180,8 +180,8 @@ final class PushAttempts {
         Executor executor = result.outcome() == Outcome.DEAD_LETTERED ? lookups : Runnable::run;
         return READY.thenComposeAsync(ready -> messages.onCurrentQueue(() -> endIn(queue, attempt, result)), executor)
                 .exceptionallyCompose(failure -> {
-                    // Not the subscriber's fault, so it uses up no retry. If it was committed after all, the lease is
-                    // gone.
+                    // The subscriber is not at fault, so no retry is used up. If the commit did succeed, the lease is
+                    // gone and this changes nothing.
                     log.debug("Cannot push a message to the queue {}: {}", queue.name(), failure.toString());
                     return store.postpone(attempt.lease(), push.failures(), now(push) + UNAVAILABLE_MILLIS);
                 });
@@ -232,7 +232,7 @@ final class PushAttempts {
         observers.forEach(observer -> observer.published(topic, publication, subscriptions));
     }
 
-    /** Reports a message that a FIFO topic has taken for a duplicate. */
+    /** Reports a message that a FIFO topic dropped as a duplicate. */
     void reportDeduplicated(Topic topic, long originalId, Publication.Draft draft) {
         observers.forEach(observer -> observer.deduplicated(topic, originalId, draft));
     }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Stores and settles pushes, in a transaction of its own or in one that sends messages to queues. */
+/** Stores and settles pushes, either in its own transaction or in one that also sends messages to queues. */
 @Service
 class PushBatchService implements JointWrite.Writer<PushChange> {
 
@@ -59,7 +59,7 @@ class PushBatchService implements JointWrite.Writer<PushChange> {
         Set<Lease> postponed = new HashSet<>(postponements.isEmpty() ? List.of() : repository.postpone(postponements));
 
         List<Boolean> made = new ArrayList<>(changes.size());
-        for (PushChange change : changes) { // of two changes with the same lease, only one counts
+        for (PushChange change : changes) { // if two changes have the same lease, only one is applied
             if (change instanceof End end) {
                 made.add(ended.remove(end.lease()));
             } else if (change instanceof Postpone postpone) {

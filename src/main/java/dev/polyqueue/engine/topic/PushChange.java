@@ -8,20 +8,20 @@ sealed interface PushChange {
 
     long topicId();
 
-    /** About how many rows it changes. */
+    /** The approximate number of rows that it changes. */
     default int rows() {
         return 1;
     }
 
-    /** About how many bytes it writes. */
+    /** The approximate number of bytes that it writes. */
     default long bytes() {
         return 0;
     }
 
     /**
-     * Stores pushes, of which there may be none, with their messages.
+     * Stores pushes, possibly none, with their messages.
      *
-     * @param admission for a FIFO topic, which refuses the change unless it admits them; else null
+     * @param sequencing null for a standard topic. In a FIFO topic, the change is refused if it contains duplicates
      */
     record Add(
             long topicId,
@@ -53,7 +53,7 @@ sealed interface PushChange {
     /**
      * A push to be stored.
      *
-     * @param lease ends when the push is due
+     * @param lease expires when the push is due
      * @param failures number of failed attempts so far
      */
     record NewPush(Lease lease, int failures) {}

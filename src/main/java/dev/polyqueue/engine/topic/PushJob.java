@@ -2,7 +2,7 @@ package dev.polyqueue.engine.topic;
 
 import dev.polyqueue.engine.database.Job;
 
-/** A change of pushes that comes without messages for queues. The result tells whether it was made. */
+/** A push change that is written on its own, without messages for queues. The result is whether it was applied. */
 final class PushJob extends Job<Boolean> {
 
     final PushChange change;

@@ -1,9 +1,9 @@
 package dev.polyqueue.engine.topic;
 
 /**
- * How many pushes to external endpoints a node may have in progress at a time, each at least 1.
+ * The most pushes to external endpoints that one server may have in progress. Both limits are at least 1.
  *
- * @param total over all endpoints
+ * @param total across all endpoints
  * @param perEndpoint to a single endpoint
  */
 public record PushLimits(int total, int perEndpoint) {

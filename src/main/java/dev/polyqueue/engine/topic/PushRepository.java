@@ -28,7 +28,16 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
 
-/** Published messages and their pushes. In SQL, like all messages: most statements take arrays, and so serve several topics at once. */
+/**
+ * Stores published messages and their pushes. Most statements take one array per column, so that a single statement
+ * serves several topics.
+ *
+ * <p>The end of a push's lease is stored in {@code due_at}. A statement that requires the lease therefore matches on
+ * {@code due_at}, and skips the push if another server has leased it since.
+ *
+ * <p>Statements that join a table with a list of keys apply the topic condition to the keys as well. A Citus node
+ * estimates that few rows meet that condition, and would otherwise scan all keys for each row of the table.
+ */
 @Repository
 class PushRepository {
 
@@ -50,7 +59,6 @@ class PushRepository {
     private static final String NEXT_TOPIC =
             "SELECT topic_id FROM push WHERE topic_id > :after ORDER BY topic_id LIMIT 1";
 
-    // Steps through the index from one subscription to the next, however many pushes each one has.
     private static final String BACKLOGS = """
             WITH RECURSIVE walk AS (
               (SELECT topic_id, subscription_id, due_at FROM push WHERE (:anyQueue OR topic_id = :queueId OR topic_id = ANY (:queueIds))
@@ -64,7 +72,6 @@ class PushRepository {
             SELECT topic_id, subscription_id, due_at FROM walk
             """;
 
-    // PostgreSQL knows the size of a body without reading it.
     private static final String DUE = """
             SELECT next.topic_id, next.publication_id, next.subscription_id, next.due_at, next.failures,
                    (SELECT octet_length(body) + coalesce(octet_length(attributes), 0) FROM publication
@@ -80,8 +87,6 @@ class PushRepository {
             ORDER BY next.due_at, next.publication_id
             """;
 
-    // Here and below, the keys have the condition on the topic too. A node of Citus believes that few rows meet it, and
-    // would otherwise go through all keys for each row of the table.
     private static final String LEASE = """
             WITH due AS (
               SELECT next.topic_id, next.publication_id, next.subscription_id, wanted.leased_until
@@ -147,8 +152,6 @@ class PushRepository {
             RETURNING push.topic_id, push.publication_id, push.subscription_id, lease.due_at
             """;
 
-    // Locks messages after their pushes were removed. If two nodes remove the last two pushes of a message, the one
-    // that gets the lock second sees that none is left.
     private static final String LOCK = """
             SELECT 1 FROM unnest(:topicId::int8[], :publicationId::int8[]) AS ended(topic_id, publication_id)
             JOIN publication ON publication.topic_id = ended.topic_id AND publication.id = ended.publication_id
@@ -157,7 +160,7 @@ class PushRepository {
             ORDER BY publication.topic_id, publication.id FOR UPDATE OF publication
             """;
 
-    /** Deletes messages that have no pushes left. */
+    /** Deletes the given publications if they have no pushes left. */
     private static final String FORGET = """
             DELETE FROM publication
             USING unnest(:topicId::int8[], :publicationId::int8[]) AS ended(topic_id, publication_id)
@@ -224,7 +227,7 @@ class PushRepository {
         return jdbc.sql(TOPICS).query((row, n) -> row.getLong(1)).list();
     }
 
-    /** The ID of the next topic that has pushes, whether it still exists or not. Asks all shards. */
+    /** The next higher topic ID that has pushes, even if the topic was deleted. Queries every shard. */
     Optional<Long> nextTopicWithPushes(long afterTopicId) {
         return jdbc.sql(NEXT_TOPIC)
                 .param("after", afterTopicId)
@@ -252,7 +255,7 @@ class PushRepository {
                 .toList();
     }
 
-    /** Gives the pushes their leases if they still have their due times, and returns those. */
+    /** Leases the pushes whose due time is unchanged, and returns them. */
     List<DuePush> lease(List<DuePush> wanted) {
         Set<Lease> granted = byTopic(wanted, push -> push.lease().topicId())
                 .flatMap(shard -> leases(withLeases(
@@ -266,7 +269,7 @@ class PushRepository {
         return wanted.stream().filter(push -> granted.contains(push.lease())).toList();
     }
 
-    /** Reads the messages of pushes, each once, by ID. */
+    /** Reads the pushes' messages, each only once, and returns them by ID. */
     Map<Long, Publication> read(List<DuePush> pushes) {
         return byTopic(publicationsOf(pushes.stream().map(DuePush::lease)), PublicationKey::topicId)
                 .flatMap(shard -> withPublications(READ, shard).query((row, n) -> publication(row)).list().stream())
@@ -283,14 +286,14 @@ class PushRepository {
         return new Publication(row.getLong(1), row.getLong(2), row.getLong(3), draft);
     }
 
-    /** Deletes the pushes that still have the given leases, and returns them. */
+    /** Deletes the pushes that still have the given leases, and returns those leases. */
     List<Lease> end(List<Lease> leases) {
         return forgetPublications(byTopic(leases, Lease::topicId)
                 .flatMap(shard -> leases(withLeases(shard.sql(jdbc, END), shard.rows())))
                 .toList());
     }
 
-    /** Postpones the pushes that still have the given leases, and returns them. */
+    /** Postpones the pushes that still have the given leases, and returns those leases. */
     List<Lease> postpone(List<Postpone> changes) {
         return byTopic(changes, Postpone::topicId)
                 .flatMap(shard -> leases(withLeases(
@@ -329,7 +332,7 @@ class PushRepository {
         return counts;
     }
 
-    /** Deletes the messages that had one of the pushes, which are gone, and have no others. Returns its argument. */
+    /** Deletes the messages of the ended pushes, unless they have other pushes left. Returns its argument. */
     private List<Lease> forgetPublications(List<Lease> ended) {
         byTopic(publicationsOf(ended.stream()), PublicationKey::topicId).forEach(shard -> {
             withPublications(LOCK, shard).query(row -> {});

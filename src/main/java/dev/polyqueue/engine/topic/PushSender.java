@@ -13,12 +13,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
-/** Delivers the messages of a dialect's topics to their subscribers. */
+/** Formats and delivers the messages of one provider's topics. */
 public interface PushSender {
 
     Dialect dialect();
 
-    /** Why a subscribed queue cannot take a message, for people; empty if it can. */
+    /** A human-readable reason why a subscribed queue refuses the message; empty if it accepts it. */
     default Optional<String> refusal(Push push, Queue queue) {
         return Optional.empty();
     }
@@ -28,7 +28,7 @@ public interface PushSender {
         return Optional.empty();
     }
 
-    /** Why a subscription of the topic is not given a message, for people; empty if it is. Has no side effects. */
+    /** A human-readable reason why the subscription does not get the message; empty if it does. Has no side effects. */
     default Optional<String> whySkipped(Topic topic, Subscription subscription, Publication.Draft draft) {
         return subscription.wants(draft.tag())
                 ? Optional.empty()
@@ -37,34 +37,40 @@ public interface PushSender {
     }
 
     /**
-     * The message for a subscribed queue or a dead-letter queue that does not refuse it. If its body is the one
-     * that was published, it should be the same array, which then counts only once against the memory budget.
+     * Builds the message for a subscribed queue or dead-letter queue that accepts it. If the body is unchanged, return
+     * the published array itself, so that it counts only once against the memory budget.
      */
     NewMessage write(Push push, Queue queue);
 
-    /** The queues that store a message which was written for the given one. The first gets at least that message. */
+    /**
+     * Returns the sends that deliver a message addressed to the given queue, which may forward it to other queues. The
+     * first send includes that message.
+     */
     default List<SendRequest> route(Queue queue, NewMessage message) {
         return List.of(new SendRequest(queue, List.of(message)));
     }
 
     /**
-     * Overwrites the place that {@link #write} has left in the body for the sequence number of a FIFO topic. The number is
-     * known only in the transaction, so this must be quick, and may be called again with another number.
+     * Writes a FIFO topic's sequence number into the placeholder that {@link #write} left in the body. Runs inside the
+     * transaction, so it must be fast, and is called again with another number if the transaction is retried.
      */
     default void writeSequence(Push push, NewMessage message, long sequence) {}
 
     /**
-     * Pushes a message to an external endpoint. Returns immediately; within a bounded time the future completes with
-     * the result. A failed future is a failure that may be retried.
+     * Pushes a message to an external endpoint. Returns immediately, and the future completes within a bounded time. A
+     * failed future counts as a failure that may be retried.
      */
     CompletableFuture<AttemptResult> send(Push push);
 
-    /** Milliseconds to wait after this attempt has failed, unless permanently; empty if there is no further retry. */
+    /** Milliseconds to wait before retrying if this attempt fails; empty if no retry is left. */
     default OptionalLong retryDelayMillis(Push push) {
         return push.subscription().definition().retry().pauseMillis(push.failures() + 1, ThreadLocalRandom.current());
     }
 
-    /** How many pushes to an external endpoint each server may begin per second of the account's clock; empty for any number. */
+    /**
+     * The most pushes to an external endpoint that each server may start per second of the account's clock; empty for
+     * no limit.
+     */
     default OptionalInt maxPerSecond(Topic topic, Subscription subscription) {
         return OptionalInt.empty();
     }
@@ -75,15 +81,16 @@ public interface PushSender {
     /**
      * Why a push failed.
      *
-     * @param reason for people
+     * @param reason a human-readable explanation
      * @param age how long ago it failed
      */
     record Failure(String reason, Duration age) {}
 
     /**
-     * Called after each attempt to push, including pushes to queues, with its outcome. Must return quickly.
+     * Called with the outcome of each push attempt, including pushes to queues. Must return quickly.
      *
-     * @param reason why it failed or was discarded, for people; null if it succeeded, or if only {@link #send} knows
+     * @param reason a human-readable explanation of why it failed or was discarded; null if it succeeded, or if
+     *     {@link #send} did not return its reason
      */
     void ended(Push push, Push.Outcome outcome, @Nullable String reason);
 }

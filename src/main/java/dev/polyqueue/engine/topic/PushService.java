@@ -24,9 +24,13 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Service;
 
 /**
- * Stores published messages that cannot be delivered at once. A push has a due time. Leasing it moves that time to the end
- * of the lease, and until then only the holder of the lease settles the push. Calls return immediately; concurrent
- * calls are merged into batches. Futures fail with {@link dev.polyqueue.engine.EngineException}.
+ * Stores published messages that cannot be delivered at once.
+ *
+ * <p>Each push has a due time. Leasing a push moves its due time to the end of the lease, and until then only the lease
+ * holder settles it.
+ *
+ * <p>Calls return immediately, and concurrent writes are merged into batches. Futures fail with
+ * {@link dev.polyqueue.engine.EngineException}.
  */
 @Service
 class PushService implements MeterBinder, AutoCloseable {
@@ -58,10 +62,11 @@ class PushService implements MeterBinder, AutoCloseable {
     }
 
     /**
-     * Stores pushes and sends messages to queues, in one commit. Either may be missing. Nothing is stored if the
+     * Stores pushes and sends messages to queues, in one commit. Either part may be empty. Nothing is stored if the
      * change is {@link Add#isRefused refused}. Fails like {@link MessageService#send}.
      *
-     * @param committed runs after the commit unless the change is refused, before anything about the messages is reported
+     * @param committed runs after the commit, before observers hear of the queue messages; not run if the change is
+     *     refused
      */
     CompletableFuture<?> add(Add add, List<SendRequest> toQueues, Runnable committed) {
         if (!toQueues.isEmpty()) {
@@ -77,7 +82,7 @@ class PushService implements MeterBinder, AutoCloseable {
         });
     }
 
-    /** Finds due pushes without reading their messages; for each subscription, those that have waited longest. */
+    /** Finds each subscription's oldest due pushes, without reading their messages. */
     CompletableFuture<List<DuePush>> due(List<DuePush.Search> searches) {
         return submitUnlessEmpty(searches, repository::due, List.of());
     }
@@ -87,7 +92,10 @@ class PushService implements MeterBinder, AutoCloseable {
         return submitUnlessEmpty(pushes, repository::lease, List.of());
     }
 
-    /** Reads the messages of pushes by ID, for which the caller has reserved memory. Deleted ones are missing. */
+    /**
+     * Reads the pushes' messages and returns them by ID, without deleted ones. The caller must have reserved the
+     * memory.
+     */
     CompletableFuture<Map<Long, Publication>> read(List<DuePush> pushes) {
         return submitUnlessEmpty(pushes, repository::read, Map.of());
     }
@@ -107,7 +115,10 @@ class PushService implements MeterBinder, AutoCloseable {
                 Map.of());
     }
 
-    /** Leaves a push whose message is too large for this server to other servers, for a minute after the given time. */
+    /**
+     * Postpones a push that is too large for this server until a minute after {@code now}, so that another server can
+     * take it.
+     */
     CompletableFuture<Boolean> postponeTooLarge(DuePush push, Topic topic, long now) {
         log.warn(
                 "Cannot push a message of {} bytes of topic {}, which waits for a server with more memory. Raise -Xmx",
@@ -139,12 +150,12 @@ class PushService implements MeterBinder, AutoCloseable {
         return shortTransactions.submit(() -> repository.discard(topicId, subscriptionId));
     }
 
-    /** What the subscriptions of a topic still have to get. Those that have got everything are missing. */
+    /** Summarizes the pending pushes of each subscription. Subscriptions without any are left out. */
     public CompletableFuture<List<WaitingPushes>> waiting(long topicId, List<Long> subscriptionIds) {
         return shortTransactions.submit(() -> repository.waiting(topicId, subscriptionIds));
     }
 
-    /** How many messages of each topic are still to be pushed; a topic without any may be missing. */
+    /** Counts each topic's messages with pending pushes. Topics without any are left out. */
     CompletableFuture<Map<Long, Long>> count(List<Long> topicIds) {
         return shortTransactions.submit(() -> repository.count(topicIds));
     }

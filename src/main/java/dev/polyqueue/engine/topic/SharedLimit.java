@@ -4,12 +4,15 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A limit on places or bytes of which no host can take all. A host may hold only as much as it leaves free, so the
- * first one that hangs gets half, the next one half of the rest, and so on. Not thread-safe.
+ * A limit on slots or bytes that no single host can use up. A host may hold only as much as it leaves free, so the
+ * first host that hangs gets half, the next one half of the rest, and so on. Not thread-safe.
  */
 final class SharedLimit {
 
-    /** Lets a host hold three quarters, so that its hanging endpoints do not shut out its working ones. */
+    /**
+     * For an idle endpoint, a host may hold three times what it leaves free, so that its hanging endpoints do not block
+     * its working ones.
+     */
     private static final int IDLE_ENDPOINT_FACTOR = 3;
 
     private final long capacity;
@@ -20,7 +23,11 @@ final class SharedLimit {
         this.capacity = capacity;
     }
 
-    /** @param idleEndpoint whether it is for an endpoint that holds nothing */
+    /**
+     * Whether the host may take the amount now.
+     *
+     * @param idleEndpoint whether the amount is for an endpoint with no push in progress
+     */
     boolean allows(String host, long amount, boolean idleEndpoint) {
         long held = byHost.getOrDefault(host, 0L);
         long free = capacity - used - counted(amount);
@@ -35,7 +42,7 @@ final class SharedLimit {
         add(host, -counted(amount));
     }
 
-    /** A very large amount counts as half of the capacity, so that it gets its turn and leaves room for others. */
+    /** Caps an amount at half the capacity, so that a very large one still fits and leaves room for others. */
     private long counted(long amount) {
         return Math.min(amount, (capacity + 1) / 2);
     }

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id unique and never reused
  * @param name unique within its topic
- * @param format format of the pushed messages, in the dialect's terms
+ * @param format the API's name for the format of pushed messages
  * @param createdAt epoch milliseconds
- * @param modifiedAt epoch milliseconds of the last change of the definition
+ * @param modifiedAt when the definition last changed, in epoch milliseconds
  */
 public record Subscription(
         long id,
@@ -26,15 +26,16 @@ public record Subscription(
         long modifiedAt) {
 
     /**
-     * The part that the subscriber may change.
+     * The part of a subscription that the subscriber may change.
      *
-     * @param retry when a push that was not accepted is retried
-     * @param tag the only tag of interest, or null for every message
-     * @param deadLetterQueue name of the queue that gets a message when there are no more retries; null to drop the
-     *     message. See {@link Topic#deadLetterQueueOf}
-     * @param deadLetterLocation null for that of the topic
-     * @param attributes values that only the dialect interprets, stored and returned unchanged
-     * @param expiresAt epoch milliseconds of the account's clock at which it expires, and is soon removed; null for never
+     * @param retry the retry schedule for failed pushes
+     * @param tag only messages with this tag are pushed; null for all messages
+     * @param deadLetterQueue the name of the queue that gets a message after the last retry; null to drop the message.
+     *     See {@link Topic#deadLetterQueueOf}
+     * @param deadLetterLocation that queue's account and region; null if they are the topic's
+     * @param attributes values that only the API interprets, stored and returned unchanged
+     * @param expiresAt when the subscription expires, in epoch milliseconds of the account's clock; null for never. It
+     *     is removed soon afterwards
      */
     public record Definition(
             RetrySchedule retry,
@@ -48,12 +49,12 @@ public record Subscription(
             attributes = Map.copyOf(attributes);
         }
 
-        /** A definition without a dead-letter queue and attributes. */
+        /** A definition with no dead-letter queue and no attributes. */
         public Definition(RetrySchedule retry, @Nullable String tag) {
             this(retry, tag, null, null, Map.of(), null);
         }
 
-        /** A definition that leaves filters and retries to the dialect's {@link PushSender}. */
+        /** A definition that leaves filters and retries to the API's {@link PushSender}. */
         public static Definition of(Map<String, String> attributes, @Nullable QueueKey deadLetterQueue) {
             String name = deadLetterQueue == null ? null : deadLetterQueue.name();
             Location location = deadLetterQueue == null ? null : Location.of(deadLetterQueue);
@@ -68,13 +69,13 @@ public record Subscription(
             return new Definition(retry, tag, deadLetterQueue, deadLetterLocation, attributes, time);
         }
 
-        /** A copy with a dead-letter queue in the account and region of the topic, or with none. */
+        /** Returns a copy with the given dead-letter queue in the topic's account and region, or with none if null. */
         public Definition withDeadLetterQueue(@Nullable String queue) {
             return new Definition(retry, tag, queue, null, attributes, expiresAt);
         }
     }
 
-    /** The account and region of a queue. Its dialect is that of the topic. */
+    /** The account and region of a queue. Its provider is always the topic's. */
     public record Location(String account, String region) {
 
         static Location of(QueueKey queue) {
@@ -90,13 +91,13 @@ public record Subscription(
         }
     }
 
-    /** @param now epoch milliseconds of the clock of the topic's account */
+    /** @param now the time of the topic's account, in epoch milliseconds */
     public boolean hasExpired(long now) {
         Long expiresAt = definition.expiresAt();
         return expiresAt != null && expiresAt <= now;
     }
 
-    /** Whether a message with the given tag, or without a tag if null, is pushed to it. */
+    /** Whether the subscription's tag filter matches a message's tag, which is null if the message has none. */
     public boolean wants(@Nullable String messageTag) {
         return definition.tag() == null || definition.tag().equals(messageTag);
     }
@@ -105,8 +106,8 @@ public record Subscription(
      * The destination of a subscription's messages.
      *
      * @param address as given by the subscriber
-     * @param queue name of the subscribed queue; null for an external endpoint. See {@link Topic#queueOf}
-     * @param location of that queue; null for that of the topic
+     * @param queue the name of the subscribed queue; null for an external endpoint. See {@link Topic#queueOf}
+     * @param location that queue's account and region; null if they are the topic's
      */
     public record Endpoint(
             String address,
@@ -115,7 +116,7 @@ public record Subscription(
 
         private static final Pattern URL_HOST = Pattern.compile("[^:/]+://(?:[^/?#]*@)?(\\[[^]]*]|[^:/?#]*)");
 
-        /** A queue in the account and region of the topic, or an external endpoint if null. */
+        /** A queue in the topic's account and region, or an external endpoint if {@code queue} is null. */
         public Endpoint(String address, @Nullable String queue) {
             this(address, queue, null);
         }
@@ -130,7 +131,7 @@ public record Subscription(
             return new Endpoint(address, null);
         }
 
-        /** The host of a URL in lower case, without the port; any other address as it is. */
+        /** The URL's host in lower case, without the port. An address that is not a URL is returned unchanged. */
         String host() {
             Matcher url = URL_HOST.matcher(address);
             return url.lookingAt() ? url.group(1).toLowerCase(Locale.ROOT) : address;

@@ -6,15 +6,15 @@ import java.util.OptionalInt;
 import java.util.function.BiFunction;
 
 /**
- * Counts the pushes that this node begins to a subscription in a second of its account's clock, to keep them within
- * {@link PushSender#maxPerSecond}. Times are epoch milliseconds.
+ * Enforces {@link PushSender#maxPerSecond} on this server by counting the pushes started for each subscription. Times
+ * are epoch milliseconds of the account's clock.
  */
 final class Throttle {
 
     private static final long SECOND = 1_000;
     private static final int MAX_SUBSCRIPTIONS = 10_000;
 
-    /** A second, which starts with its first push. */
+    /** A one-second window, which starts with its first push. */
     private record Window(long start, long pushes) {
 
         static final Window NONE = new Window(0, 0);
@@ -30,7 +30,7 @@ final class Throttle {
         this.limits = limits;
     }
 
-    /** How many pushes may begin now, unless other threads {@link #tryAcquire} them first. */
+    /** The number of pushes that may start now, unless other threads {@link #tryAcquire} them first. */
     int available(Topic topic, Subscription subscription, long now) {
         OptionalInt limit = limit(topic, subscription);
         if (limit.isEmpty()) {
@@ -40,12 +40,14 @@ final class Throttle {
         return (int) Math.max(0, limit.getAsInt() - window.pushes);
     }
 
-    /** When to ask again if none is {@link #available}; later than now. */
+    /**
+     * The start of the next window: the time to try again if nothing is {@link #available}. Always after {@code now}.
+     */
     long nextSecond(Subscription subscription, long now) {
         return now + SECOND - Math.floorMod(now - latest(subscription).start, SECOND);
     }
 
-    /** Counts a push that begins. False if its second is used up; the push must then wait. */
+    /** Counts a push that is about to start. False if the current window is full, in which case the push must wait. */
     boolean tryAcquire(Push push, long now) {
         OptionalInt limit = limit(push.topic(), push.subscription());
         return limit.isEmpty() || tryAcquire(push.subscription(), limit.getAsInt(), now);
@@ -70,7 +72,8 @@ final class Throttle {
 
     private Window current(Subscription subscription, long now) {
         Window latest = latest(subscription);
-        // A thread may have read the clock just before the start. Much earlier, the clock was set back.
+        // A thread may have read the clock just before the window started. A much earlier time means that the clock was
+        // set back.
         return Math.abs(now - latest.start) < SECOND ? latest : new Window(now, 0);
     }
 }

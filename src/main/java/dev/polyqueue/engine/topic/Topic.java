@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param id unique and never reused
  * @param subscriptions in code point order of their names
  * @param createdAt epoch milliseconds
- * @param modifiedAt epoch milliseconds of the last change of the definition
+ * @param modifiedAt when the definition last changed, in epoch milliseconds
  */
 public record Topic(
         long id,
@@ -28,7 +28,7 @@ public record Topic(
         subscriptions = List.copyOf(subscriptions);
     }
 
-    /** The account that owns the topic, whose clock it follows. */
+    /** The account that owns the topic. All of the topic's times come from this account's clock. */
     public String account() {
         return key.account();
     }
@@ -72,10 +72,10 @@ public record Topic(
     /**
      * The part of a topic that its owner may change.
      *
-     * @param maximumMessageSize in bytes, enforced by the dialect
-     * @param retention how long pushes of a message are retried at most, counted from its publication
-     * @param attributes values that only the dialect interprets, stored and returned unchanged
-     * @param deduplicationScope null for a standard topic; with one, the topic is FIFO
+     * @param maximumMessageSize in bytes, enforced by the API
+     * @param retention how long after publication a message's pushes may be retried
+     * @param attributes values that only the API interprets, stored and returned unchanged
+     * @param deduplicationScope set for a FIFO topic, null for a standard topic
      */
     public record TopicDefinition(
             int maximumMessageSize,
@@ -103,16 +103,19 @@ public record Topic(
         }
     }
 
-    /** Where a deduplication ID of a FIFO topic is unique. */
+    /** The scope in which a deduplication ID of a FIFO topic is unique. */
     public enum DeduplicationScope {
         TOPIC,
         MESSAGE_GROUP
     }
 
-    /** The full name of a topic. The name is unique within its dialect, account and region and is compared case-sensitively. */
+    /**
+     * The full name of a topic. The name is unique within its provider, account and region and is compared
+     * case-sensitively.
+     */
     public record TopicKey(Dialect dialect, String account, String region, String name) {
 
-        /** The key of a queue in the same dialect, account and region. */
+        /** The key of a queue in the same provider, account and region. */
         public QueueKey queue(String queueName) {
             return new QueueKey(dialect, account, region, queueName);
         }

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** A cache of topics and their subscriptions that is cleared when a topic changes on any node. */
+/** A cache of topics and their subscriptions that is cleared when a topic changes on any server. */
 @Component
 public class TopicCache {
 
@@ -75,12 +75,15 @@ public class TopicCache {
     private Optional<Topic> read(Supplier<Optional<TopicEntity>> lookup) {
         long before = changes.get();
         Optional<Topic> found = transactions.call(() -> lookup.get().map(this::detach));
-        // a transaction also sees what it may yet roll back
+        // Cached only after the commit, because an uncommitted change may still be rolled back.
         found.ifPresent(topic -> Transactions.afterCommit(() -> remember(topic, before)));
         return found;
     }
 
-    /** Otherwise a later lock in the same transaction would get this state of the topic instead of the current one. */
+    /**
+     * Converts the entity and detaches it. Otherwise a later lock in the same transaction would get this state from
+     * Hibernate instead of the current row.
+     */
     Topic detach(TopicEntity entity) {
         Topic topic = entity.toTopic();
         entities.detach(entity);
@@ -90,7 +93,7 @@ public class TopicCache {
     private void remember(Topic topic, long expectedChanges) {
         byKey.put(topic.key(), topic);
         byId.put(topic.id(), topic);
-        if (changes.get() != expectedChanges) { // something changed during the read: may be outdated
+        if (changes.get() != expectedChanges) { // a topic changed during the read, so this may be outdated
             byKey.remove(topic.key());
             byId.remove(topic.id());
         }

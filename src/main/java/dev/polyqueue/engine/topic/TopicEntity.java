@@ -61,7 +61,7 @@ class TopicEntity {
     @Enumerated(EnumType.STRING)
     private Topic.DeduplicationScope deduplicationScope;
 
-    /** By name. Those of all topics of a list are read with one statement. */
+    /** The subscriptions by name. When topics are listed, their subscriptions are loaded in one batch. */
     @OneToMany(mappedBy = "topic", cascade = CascadeType.ALL, orphanRemoval = true)
     @MapKey(name = "name")
     @SortNatural

@@ -48,7 +48,7 @@ interface TopicRepository extends JpaRepository<TopicEntity, Long> {
     List<SubscriptionEntity> findSubscriptions(
             Dialect dialect, String region, String attribute, String value, long afterId, Limit limit);
 
-    /** A topic, and when the first of its subscriptions expires. */
+    /** A topic and the earliest expiry time among its subscriptions. */
     record Expiry(Dialect dialect, String account, String region, String name, Instant at) {
 
         TopicKey topic() {

@@ -21,8 +21,8 @@ import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Creates, changes, lists and deletes topics and their subscriptions. A change shows on this server as soon as its transaction has
- * committed, and applies to publications on other servers within a second.
+ * Creates, changes, lists and deletes topics and their subscriptions. A change takes effect on this server when its
+ * transaction commits, and on other servers within a second.
  */
 @Service
 public class TopicService {
@@ -63,7 +63,7 @@ public class TopicService {
     /** Creates the topic; empty if the key is taken (the caller then compares with {@link #find}). */
     @Transactional
     public Optional<Topic> create(TopicKey key, TopicDefinition definition) {
-        Transactions.afterCommit(cache::forgetAll); // another server may have deleted one with this key
+        Transactions.afterCommit(cache::forgetAll); // another server may have deleted a topic with this key
         return find(key).isPresent()
                 ? Optional.empty()
                 : Optional.of(save(repository.save(new TopicEntity(key, definition, now(key)))));
@@ -105,10 +105,9 @@ public class TopicService {
     }
 
     /**
-     * The subscriptions in a region that have an attribute with a value, whatever the account of their topic, in the order
-     * of their creation.
+     * Lists a region's subscriptions that have the given attribute value, across all accounts, in creation order.
      *
-     * @param afterId of the last subscription of the previous page; 0 for the first page
+     * @param afterId the ID of the last subscription on the previous page; 0 for the first page
      */
     @Transactional(readOnly = true)
     public List<TopicSubscription> listSubscriptions(
@@ -119,9 +118,9 @@ public class TopicService {
     }
 
     /**
-     * Topics whose name contains a text in any case, by name.
+     * Finds topics whose name contains the text, ignoring case, sorted by name.
      *
-     * @param accounts null for all
+     * @param accounts null for all accounts
      */
     @Transactional(readOnly = true)
     public List<Topic> search(@Nullable Set<String> accounts, String part, int limit) {
@@ -134,8 +133,8 @@ public class TopicService {
     }
 
     /**
-     * Decides about the subscriptions of a topic and changes them under its lock; empty if the topic does not exist. The
-     * function is called as in {@link #change}.
+     * Locks a topic and lets the function read and change it and its subscriptions; empty if the topic does not exist.
+     * The function must follow the same rules as the operator of {@link #change}.
      */
     @Transactional
     public <T> Optional<T> edit(TopicKey key, Function<LockedTopic, T> edit) {
@@ -151,7 +150,10 @@ public class TopicService {
                         (subscription, draft) -> confirmations.store(topic.toTopic(), subscription, draft))));
     }
 
-    /** Adds a subscription to messages published from now on; empty if the topic does not exist or the name is taken. */
+    /**
+     * Adds a subscription, which gets the messages published from now on; empty if the topic does not exist or the name
+     * is taken.
+     */
     @Transactional
     public Optional<Topic> subscribe(TopicKey key, Subscription.Draft draft) {
         return lock(key)
@@ -183,14 +185,14 @@ public class TopicService {
         });
     }
 
-    /** How many messages of each topic are still to be pushed. */
+    /** Counts each topic's messages with pending pushes, by topic ID. Topics without any are left out. */
     public CompletableFuture<Map<Long, Long>> messageCounts(List<Topic> topics) {
         return topics.isEmpty()
                 ? CompletableFuture.completedFuture(Map.of())
                 : pushes.count(topics.stream().map(Topic::id).toList());
     }
 
-    /** What the subscriptions of a topic still have to get. Those that have got everything are missing. */
+    /** Summarizes the pending pushes of each subscription. Subscriptions without any are left out. */
     public CompletableFuture<List<WaitingPushes>> waiting(Topic topic) {
         return topic.subscriptions().isEmpty()
                 ? CompletableFuture.completedFuture(List.of())
@@ -199,7 +201,7 @@ public class TopicService {
                         topic.subscriptions().stream().map(Subscription::id).toList());
     }
 
-    /** Whatever the transaction finds or does, the cached copy may be outdated afterwards. */
+    /** Locks a topic. Clears the cache after the commit, even if the transaction found no topic or changed nothing. */
     private Optional<TopicEntity> lock(TopicKey key) {
         Transactions.afterCommit(cache::forgetAll);
         return repository.lock(key);

@@ -1,14 +1,14 @@
 package dev.polyqueue.engine.topic;
 
 /**
- * What a subscription still has to get.
+ * A summary of a subscription's pending pushes.
  *
- * @param messages how many messages, at most {@link #MAX_COUNTED}
- * @param failures the largest number of failed attempts of one of them
- * @param dueAt when the next attempt begins, in epoch milliseconds
+ * @param messages their number, capped at {@link #MAX_COUNTED}
+ * @param failures the highest number of failed attempts among them
+ * @param dueAt when the next attempt is due, in epoch milliseconds
  */
 public record WaitingPushes(long subscriptionId, int messages, int failures, long dueAt) {
 
-    /** Counting more would take long. */
+    /** Counting stops here, to keep the query fast. */
     public static final int MAX_COUNTED = 10_000;
 }

@@ -1,7 +1,7 @@
 /**
- * Topics: a message published to a topic is pushed to each of its subscriptions and retried until it is accepted or
- * expires. {@link dev.polyqueue.engine.topic.Publisher} puts a message into the subscribed queues, in the commit that
- * stores the other pushes for the {@link dev.polyqueue.engine.topic.Dispatcher}.
+ * Topics. A published message is pushed to each subscription, and retried until it is accepted or expires.
+ * {@link dev.polyqueue.engine.topic.Publisher} writes it to the subscribed queues and, in the same commit, stores all
+ * other deliveries as pushes for the {@link dev.polyqueue.engine.topic.Dispatcher}.
  */
 @NullMarked
 package dev.polyqueue.engine.topic;

@@ -6,14 +6,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The record of an operation that a client requested. It is kept even if the resource that it concerns is deleted.
+ * The record of an operation that a client requested. It outlives the resource that it refers to.
  *
- * @param id unique within the dialect
+ * @param id unique within the provider
  * @param account the account that owns the resource
- * @param operation the dialect's name for it
- * @param owner used to filter listings
- * @param attributes values that only the dialect interprets
- * @param retry identifies repetitions of the request, which are not carried out again; or null
+ * @param operation the API's name for the operation
+ * @param owner a value that listings can filter by
+ * @param attributes values that only the API interprets
+ * @param retry identifies retries of the request, which are not carried out again; null without a retry token
  * @param acceptedAt epoch milliseconds
  * @param finishedAt epoch milliseconds; may be in the future
  */
@@ -39,15 +39,15 @@ public record WorkRequest(
     }
 
     /**
-     * Identifies repetitions of a request.
+     * Identifies retries of a request.
      *
-     * @param scope scope in which the token is unique
+     * @param scope the scope in which the token is unique
      * @param token chosen by the caller
-     * @param fingerprint fingerprint of the original request; {@link #SPENT} once the token is no longer valid
+     * @param fingerprint the original request's fingerprint; {@link #INVALIDATED} once the token is no longer valid
      */
     public record Retry(String scope, String token, String fingerprint) {
 
-        /** Matches the fingerprint of no request. */
+        /** A fingerprint that matches no request. */
         public static final String SPENT = "";
     }
 }

@@ -16,7 +16,7 @@ interface WorkRequestRepository extends JpaRepository<WorkRequestEntity, String>
 
     Optional<WorkRequestEntity> findByDialectAndRetryScopeAndRetryToken(Dialect dialect, String scope, String token);
 
-    /** The newest first, beginning after the one with the given time and ID. */
+    /** Lists work requests, newest first, starting after the one with the given time and ID. */
     @Query("""
             select w from WorkRequestEntity w
             where w.dialect = :dialect and w.account = :account and (:owner is null or w.owner = :owner)

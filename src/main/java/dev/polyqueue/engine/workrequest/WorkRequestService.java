@@ -18,7 +18,7 @@ import org.springframework.transaction.annotation.Transactional;
 @Transactional
 public class WorkRequestService {
 
-    /** Comes before all work requests, whatever a test has done to the clock. */
+    /** The position before the first page. It is far in the future because tests can move the clock forward. */
     private static final Position START =
             new Position(Instant.parse("9999-01-01T00:00:00Z").toEpochMilli(), "");
 
@@ -51,12 +51,12 @@ public class WorkRequestService {
                 .map(WorkRequestEntity::toWorkRequest);
     }
 
-    /** Invalidates the retry token of a request, if it has one, because what the request created is removed. */
+    /** Invalidates a request's retry token, if it has one. Called when the resource that it created is deleted. */
     public void spendToken(Dialect dialect, String id) {
         repository.replaceFingerprint(dialect, id, Retry.SPENT);
     }
 
-    /** Frees the retry token of a request for another one. */
+    /** Frees a request's retry token, so that another request can use it. */
     public void removeToken(Dialect dialect, String id) {
         repository.clearToken(dialect, id);
     }
@@ -76,7 +76,11 @@ public class WorkRequestService {
                 .toList();
     }
 
-    /** The latest requests for some operations, newest first, that were accepted after a time in epoch milliseconds. */
+    /**
+     * Lists the requests for the given operations, newest first.
+     *
+     * @param after only requests accepted after this time, in epoch milliseconds
+     */
     public List<WorkRequest> latest(Dialect dialect, String account, List<String> operations, long after, int limit) {
         return repository
                 .findLatest(dialect, account, operations, Instant.ofEpochMilli(after), Limit.of(limit))
@@ -85,12 +89,16 @@ public class WorkRequestService {
                 .toList();
     }
 
-    /** Removes an account's requests for some operations. */
+    /** Deletes an account's requests for the given operations. */
     public void remove(Dialect dialect, String account, List<String> operations) {
         repository.deleteOfOperations(dialect, account, operations);
     }
 
-    /** Removes the retry tokens and the requests that were accepted before the given times, in epoch milliseconds; returns how many. */
+    /**
+     * Clears old retry tokens and deletes old requests. Both limits are acceptance times in epoch milliseconds.
+     *
+     * @return the number of cleared tokens plus the number of deleted requests
+     */
     public int forget(long tokensBefore, long requestsBefore) {
         return repository.clearTokensAcceptedBefore(Instant.ofEpochMilli(tokensBefore))
                 + repository.deleteAcceptedBefore(Instant.ofEpochMilli(requestsBefore));

@@ -1,6 +1,4 @@
-/**
- * What an API was asked to do and reports on later, such as the work requests of OCI.
- */
+/** Records of asynchronous operations that clients can look up later, such as OCI's work requests. */
 @NullMarked
 package dev.polyqueue.engine.workrequest;
 
