@@ -94,7 +94,7 @@ class MessageMaintenanceIT {
         AccountService accounts = server.bean(AccountService.class);
         Queue original = engine.standard();
         engine.send(original, "a");
-        accounts.keep(original.account(), "kept");
+        accounts.takeSnapshot(original.account(), "kept");
         engine.queues.delete(original.key());
         accounts.restore(original.account(), "kept");
         Queue restored = engine.queues.find(original.key()).orElseThrow();

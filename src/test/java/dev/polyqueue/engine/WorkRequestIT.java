@@ -66,11 +66,11 @@ class WorkRequestIT {
         store.add(request("a", retry("t"), 1_000));
         store.add(request("b", null, 1_000));
 
-        store.spendToken(Dialect.OCI, id("a"));
-        store.spendToken(Dialect.OCI, id("b"));
+        store.invalidateToken(Dialect.OCI, id("a"));
+        store.invalidateToken(Dialect.OCI, id("b"));
 
         assertThat(store.findByToken(Dialect.OCI, owner, "t").orElseThrow().retry())
-                .isEqualTo(new Retry(owner, "t", Retry.SPENT));
+                .isEqualTo(new Retry(owner, "t", Retry.INVALIDATED));
         assertThat(store.find(Dialect.OCI, id("b")).orElseThrow().retry()).isNull();
         assertThat(store.add(request("c", retry("t"), 1_000))).isFalse();
     }
@@ -110,13 +110,13 @@ class WorkRequestIT {
         own.add(request("middle", retry("middle"), 2_000));
         own.add(request("new", retry("new"), 3_000));
 
-        assertThat(own.forget(3_000, 2_000)).isEqualTo(3);
+        assertThat(own.deleteOlderThan(3_000, 2_000)).isEqualTo(3);
 
         assertThat(own.find(Dialect.OCI, id("old"))).isEmpty();
         assertThat(own.find(Dialect.OCI, id("middle")).orElseThrow().retry()).isNull();
         assertThat(own.findByToken(Dialect.OCI, owner, "middle")).isEmpty();
         assertThat(own.findByToken(Dialect.OCI, owner, "new")).isPresent();
-        assertThat(own.forget(3_000, 2_000)).isZero();
+        assertThat(own.deleteOlderThan(3_000, 2_000)).isZero();
     }
 
     private WorkRequest request(String name, @Nullable Retry retry, long acceptedAt) {

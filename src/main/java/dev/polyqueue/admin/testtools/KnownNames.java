@@ -28,7 +28,7 @@ public final class KnownNames {
             Set<String> known = new TreeSet<>();
             apis.forEach(api -> known.addAll(names.apply(api)));
             throw new InvalidRequest(otherwise + ". "
-                    + Words.didYouMean(name, known, MAX_TYPOS)
+                    + FailureTexts.didYouMean(name, known, MAX_TYPOS)
                             .orElseGet(() -> "Choose from " + String.join(", ", known)));
         }
         return having;

@@ -98,7 +98,7 @@ public record TestAccounts(Set<String> names) {
                     .toList();
             request.getParameterMap().forEach((name, values) -> {
                 if (!readsOthers && !known.contains(name)) {
-                    throw new InvalidRequest("There is no parameter " + name + ", only " + Words.list(known)
+                    throw new InvalidRequest("There is no parameter " + name + ", only " + FailureTexts.list(known)
                             + (request.getMethod().equals("GET") ? "" : ". Everything else is in the body"));
                 }
                 if (values.length > 1) {

@@ -4,9 +4,12 @@ import static dev.polyqueue.engine.database.SqlArrays.ints;
 
 import dev.polyqueue.engine.database.Shard;
 import dev.polyqueue.engine.database.Shards;
+import dev.polyqueue.engine.topic.FifoTopicRepository;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -28,6 +31,20 @@ class AccountClockRepository {
     private static final String REMOVE =
             "DELETE FROM account_clock WHERE account = :account RETURNING account, lead_ms, frozen_at";
 
+    /**
+     * Adjusts the messages of some consumer groups to a clock that was set back by {@code :lead}. A deadline keeps its
+     * remaining time, one that had passed stays passed, and send and receive times are capped at {@code :now}. The five
+     * statements update:
+     *
+     * <ol>
+     *   <li>standard messages. {@code visible_at} is part of the key that a receipt holds, so the new position of each
+     *       received message is recorded in {@code moved_delivery};
+     *   <li>non-empty FIFO message groups, locked in the usual order to avoid deadlocks;
+     *   <li>FIFO messages;
+     *   <li>deduplication IDs;
+     *   <li>the records of receive attempts, which are deleted, so earlier receives can no longer be repeated.
+     * </ol>
+     */
     private static final String MOVE_BACK = """
             WITH moved AS (
               UPDATE delivery
@@ -64,6 +81,7 @@ class AccountClockRepository {
               AND consumer_group_id = ANY (:consumerGroups::int4[])
             """;
 
+    /** Like {@link #MOVE_BACK}, for a topic's pushes, publications and deduplication IDs. */
     private static final String MOVE_PUSHES_BACK = """
             UPDATE push SET due_at = greatest(due_at - :lead, :now)
             WHERE topic_id = :topicId AND due_at > :now;
@@ -71,13 +89,14 @@ class AccountClockRepository {
             UPDATE publication SET published_at = least(published_at, :now), expires_at = greatest(expires_at - :lead, :now)
             WHERE topic_id = :topicId AND expires_at > :now;
             UPDATE topic_deduplication SET expires_at = greatest(expires_at - :lead, :now)
-            WHERE topic_id = :topicId AND expires_at > 0 AND expires_at > :now
-            """;
+            WHERE topic_id = :topicId AND %s AND expires_at > :now
+            """.formatted(FifoTopicRepository.USE_EXPIRY_INDEX);
 
+    /** Finishes the work requests whose finish time would now be in the future. */
     private static final String MOVE_WORK_REQUESTS_BACK = """
             UPDATE work_request
-            SET accepted_at = least(accepted_at, to_timestamp(:now / 1000.0)), finished_at = to_timestamp(:now / 1000.0)
-            WHERE account = :account AND finished_at > to_timestamp(:now / 1000.0)
+            SET accepted_at = least(accepted_at, :now), finished_at = :now
+            WHERE account = :account AND finished_at > :now
             """;
 
     private final JdbcClient jdbc;
@@ -124,7 +143,7 @@ class AccountClockRepository {
         }
         for (long topicId : jdbc.sql(AccountRepository.TOPICS)
                 .param("account", account)
-                .query((row, n) -> row.getLong(1))
+                .query((row, n) -> row.getLong("id"))
                 .list()) {
             jdbc.sql(MOVE_PUSHES_BACK)
                     .param("topicId", topicId)
@@ -134,11 +153,11 @@ class AccountClockRepository {
         }
         jdbc.sql(MOVE_WORK_REQUESTS_BACK)
                 .param("account", account)
-                .param("now", now)
+                .param("now", Instant.ofEpochMilli(now).atOffset(ZoneOffset.UTC))
                 .update();
     }
 
     private static SavedClock clock(ResultSet row) throws SQLException {
-        return new SavedClock(row.getString(1), row.getLong(2), row.getObject(3, Long.class));
+        return new SavedClock(row.getString("account"), row.getLong("lead_ms"), row.getObject("frozen_at", Long.class));
     }
 }

@@ -11,7 +11,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 record AccountConsumerGroup(long queueId, int id, boolean fifo, long retention) {
 
     private static final String OF_ACCOUNT = """
-            SELECT queue.id, consumer_group.consumer_group_id, queue.kind = 'FIFO', queue.retention_ms
+            SELECT queue.id, consumer_group.consumer_group_id, queue.kind = 'FIFO' AS fifo, queue.retention_ms
             FROM queue JOIN consumer_group ON consumer_group.queue_id = queue.id
             WHERE queue.account = :account ORDER BY consumer_group.consumer_group_id
             """;
@@ -19,8 +19,11 @@ record AccountConsumerGroup(long queueId, int id, boolean fifo, long retention) 
     static List<AccountConsumerGroup> of(JdbcClient jdbc, String account) {
         return jdbc.sql(OF_ACCOUNT)
                 .param("account", account)
-                .query((row, n) ->
-                        new AccountConsumerGroup(row.getLong(1), row.getInt(2), row.getBoolean(3), row.getLong(4)))
+                .query((row, n) -> new AccountConsumerGroup(
+                        row.getLong("id"),
+                        row.getInt("consumer_group_id"),
+                        row.getBoolean("fifo"),
+                        row.getLong("retention_ms")))
                 .list();
     }
 }

@@ -47,7 +47,7 @@ class AccountRepository {
             UNION SELECT account FROM test_account
             """;
 
-    private static final String MOVE_TASKS = "DELETE FROM move_task WHERE account = :account";
+    private static final String DELETE_MOVE_TASKS = "DELETE FROM move_task WHERE account = :account";
 
     /** Locks the account's queues in ID order, like all other transactions, to avoid deadlocks. */
     private static final String LOCK_QUEUES = "SELECT id FROM queue WHERE account = :account ORDER BY id FOR UPDATE";
@@ -56,7 +56,7 @@ class AccountRepository {
      * Deletes the account's consumer groups and topics, but not its queues. The messages are not deleted here: their
      * consumer groups are marked as discarded, and maintenance removes them in small steps.
      */
-    private static final String EMPTY = """
+    private static final String DELETE_GROUPS_AND_TOPICS = """
             INSERT INTO discarded_consumer_group (consumer_group_id, queue_id, since)
             SELECT consumer_group.consumer_group_id, consumer_group.queue_id, :since
             FROM queue JOIN consumer_group ON consumer_group.queue_id = queue.id WHERE queue.account = :account;
@@ -79,7 +79,7 @@ class AccountRepository {
     private static final String RAISE_VERSIONS =
             "UPDATE queue SET version = version + 1 WHERE account = :account RETURNING id";
 
-    private static final String BULK_TASKS = "DELETE FROM bulk_task WHERE account = :account";
+    private static final String DELETE_BULK_TASKS = "DELETE FROM bulk_task WHERE account = :account";
 
     static final String TOPICS = "SELECT id FROM topic WHERE account = :account ORDER BY id";
 
@@ -89,9 +89,9 @@ class AccountRepository {
      */
     private static final String DISCARD_PUSHES = """
             WITH pushes AS (DELETE FROM push WHERE topic_id = :topicId),
-                 accepted AS (DELETE FROM topic_deduplication WHERE topic_id = :topicId AND expires_at > 0)
+                 accepted AS (DELETE FROM topic_deduplication WHERE topic_id = :topicId AND %s)
             DELETE FROM publication WHERE topic_id = :topicId
-            """;
+            """.formatted(FifoTopicRepository.USE_EXPIRY_INDEX);
 
     private static final String DELETE_QUEUES = "DELETE FROM queue WHERE account = :account RETURNING id";
 
@@ -108,7 +108,7 @@ class AccountRepository {
      * subscriptions and deduplication IDs. Every consumer group gets a new ID for the copies of its messages, and
      * {@code source} records the original ID. The message count is set after the messages have been copied.
      */
-    private static final String KEEP = """
+    private static final String INSERT_SNAPSHOT = """
             INSERT INTO snapshot (account, name, taken_at, used_at, queues, topics, messages)
             SELECT :account, :name, :now, :usedAt,
               (SELECT coalesce(jsonb_agg(to_jsonb(queue) || jsonb_build_object('consumer_groups', (
@@ -120,32 +120,35 @@ class AccountRepository {
                  SELECT coalesce(jsonb_agg(to_jsonb(subscription)), '[]')
                  FROM subscription WHERE topic_id = topic.id),
                  'deduplication_ids', jsonb_object(:fifoTopicId::text[], :deduplicationIds::text[]) -> topic.id::text)), '[]')
-               FROM topic WHERE account = :account), 0
+               FROM topic WHERE account = :account), 0 AS messages
             """;
 
+    /** Pairs each of the account's consumer groups with the snapshot's consumer group that gets its copies. */
     private static final String COPIES = """
-            SELECT copy.queue_id, copy.source, copy.queue_id, copy.consumer_group_id FROM snapshot
+            SELECT copy.queue_id AS source_queue_id, copy.source,
+                   copy.queue_id AS target_queue_id, copy.consumer_group_id AS target FROM snapshot
             CROSS JOIN LATERAL jsonb_array_elements(snapshot.queues) AS kept(queue)
             CROSS JOIN LATERAL jsonb_to_recordset(kept.queue -> 'consumer_groups')
                        AS copy(queue_id int8, source int4, consumer_group_id int4)
             WHERE snapshot.account = :account AND snapshot.name = :name
             """;
 
-    private static final String SET_MESSAGES = """
+    private static final String SET_MESSAGE_COUNT = """
             UPDATE snapshot SET messages = :messages WHERE account = :account AND name = :name
-            RETURNING name, jsonb_array_length(queues), messages
+            RETURNING name, jsonb_array_length(queues) AS queue_count, messages
             """;
 
     /** Reads a snapshot and locks it against removal. */
     private static final String LOCK = """
-            SELECT name, jsonb_array_length(queues), messages, taken_at FROM snapshot
+            SELECT name, jsonb_array_length(queues) AS queue_count, messages, taken_at FROM snapshot
             WHERE account = :account AND name = :name FOR UPDATE
             """;
 
     private static final String LIST = """
-            SELECT name, jsonb_array_length(queues), messages FROM snapshot WHERE account = :account ORDER BY name
+            SELECT name, jsonb_array_length(queues) AS queue_count, messages FROM snapshot WHERE account = :account ORDER BY name
             """;
 
+    /** Deletes the account's queues that are not in the snapshot. */
     private static final String DELETE_OTHER_QUEUES = """
             DELETE FROM queue WHERE account = :account AND (dialect, region, name) NOT IN (
               SELECT kept.dialect, kept.region, kept.name FROM snapshot
@@ -165,7 +168,7 @@ class AccountRepository {
             SELECT nextval('queue_number'), kept.dialect, kept.account, kept.region, kept.name, kept.kind, kept.delay_ms,
               kept.visibility_timeout_ms, kept.retention_ms, kept.receive_wait_ms, kept.maximum_message_size,
               kept.dead_letter_queue, kept.max_receive_count, kept.deduplication_scope, kept.bucketing, kept.attributes,
-              kept.tags, kept.created_at, kept.modified_at, 0
+              kept.tags, kept.created_at, kept.modified_at, 0 AS version
             FROM snapshot CROSS JOIN LATERAL jsonb_populate_recordset(NULL::queue, snapshot.queues) AS kept
             WHERE snapshot.account = :account AND snapshot.name = :name
             ON CONFLICT (dialect, account, region, name) DO UPDATE
@@ -179,6 +182,10 @@ class AccountRepository {
             RETURNING id
             """;
 
+    /**
+     * Recreates the snapshot's consumer groups under new IDs, and pairs each with the snapshot's consumer group that
+     * holds its messages. Queues are matched by name, because a queue that was deleted in the meantime has a new ID.
+     */
     private static final String RESTORE_GROUPS = """
             WITH kept AS MATERIALIZED (
               SELECT consumer.*, queue.id AS current_queue_id, nextval('consumer_group_number') AS new_id FROM snapshot
@@ -194,9 +201,12 @@ class AccountRepository {
               SELECT current_queue_id, name, new_id, dead_letters_of, enabled, filter, max_receive_count,
                 attributes, tags, created_at, modified_at
               FROM kept)
-            SELECT queue_id, consumer_group_id, current_queue_id, new_id FROM kept
+            SELECT queue_id AS source_queue_id, consumer_group_id AS source,
+                   current_queue_id AS target_queue_id, new_id AS target
+            FROM kept
             """;
 
+    /** Recreates the snapshot's topics under new IDs. */
     private static final String RESTORE_TOPICS = """
             INSERT INTO topic (id, dialect, account, region, name, maximum_message_size, retention_ms, attributes,
               tags, deduplication_scope, created_at, modified_at)
@@ -206,6 +216,10 @@ class AccountRepository {
             WHERE snapshot.account = :account AND snapshot.name = :name
             """;
 
+    /**
+     * Recreates the snapshot's subscriptions on the restored topics, which are matched by name. Expiry times move by
+     * {@code :shift}, the time since the snapshot was taken.
+     */
     private static final String RESTORE_SUBSCRIPTIONS = """
             INSERT INTO subscription (topic_id, id, name, endpoint, queue, format, retry, tag, dead_letter_queue,
               attributes, queue_account, queue_region, dead_letter_account, dead_letter_region, expires_at, created_at, modified_at)
@@ -222,6 +236,7 @@ class AccountRepository {
             WHERE snapshot.account = :account AND snapshot.name = :name
             """;
 
+    /** Reads the snapshot's deduplication IDs for each restored FIFO topic. */
     private static final String KEPT_DEDUPLICATION_IDS = """
             SELECT topic.id, kept.deduplication_ids FROM snapshot
             CROSS JOIN LATERAL jsonb_to_recordset(snapshot.topics)
@@ -232,7 +247,8 @@ class AccountRepository {
             ORDER BY topic.id
             """;
 
-    private static final String USED = "UPDATE snapshot SET used_at = :usedAt WHERE account = ANY (:account::text[])";
+    private static final String MARK_USED =
+            "UPDATE snapshot SET used_at = :usedAt WHERE account = ANY (:account::text[])";
 
     /**
      * Deletes snapshots and counts them; a null account or name matches all. The consumer groups that hold their
@@ -255,8 +271,18 @@ class AccountRepository {
      * Added to the expiry times of a snapshot's deduplication IDs, and subtracted on restore. Otherwise maintenance
      * would remove them, because it deletes expired IDs in every consumer group.
      */
-    private static final long NEVER = 9_000_000_000_000_000_000L;
+    private static final long SNAPSHOT_EXPIRY_OFFSET = 9_000_000_000_000_000_000L;
 
+    /**
+     * Copies the messages, non-empty FIFO message groups and deduplication IDs of each source consumer group to its
+     * target, and counts the messages. Times move by {@code :shift}, and the expiry of deduplication IDs by
+     * {@code :expiryShift}. Each copy gets its own body, even if the original shares one in {@code payload}.
+     *
+     * <p>All four tables are read in one query so that they are seen at the same moment; Citus would run separate parts
+     * of a WITH one by one. The rows therefore share one set of columns: {@code kind} names the table, and
+     * {@code time}, {@code id}, {@code name} and {@code number} hold whichever columns that table's INSERT assigns them
+     * to. {@code OFFSET 0} keeps the planner from merging the subquery into a join.
+     */
     private static final String COPY = """
             WITH original AS MATERIALIZED (
               SELECT copy.target_queue_id, copy.target, kept.*
@@ -351,7 +377,11 @@ class AccountRepository {
     private record Copy(long sourceQueueId, int source, long targetQueueId, int target) {
 
         private static Copy of(ResultSet row) throws SQLException {
-            return new Copy(row.getLong(1), row.getInt(2), row.getLong(3), row.getInt(4));
+            return new Copy(
+                    row.getLong("source_queue_id"),
+                    row.getInt("source"),
+                    row.getLong("target_queue_id"),
+                    row.getInt("target"));
         }
     }
 
@@ -381,17 +411,20 @@ class AccountRepository {
     void delete(String account) {
         long since = clocks.service().now();
         discardPushes(account);
-        empty(account, since);
+        deleteAllButQueues(account, since);
         ids(jdbc.sql(DELETE_QUEUES).param("account", account)).forEach(active::deactivate);
         jdbc.sql(DELETE_REST).param("account", account).update();
         remove(account, null, Long.MAX_VALUE, since);
     }
 
-    /** Deletes all messages, deduplication IDs, pushes, tasks and snapshots of an account. Returns the IDs of its queues. */
+    /**
+     * Deletes all messages, deduplication IDs, pushes, tasks and snapshots of an account. Returns the IDs of its
+     * queues.
+     */
     Set<Long> purge(String account) {
         long since = clocks.service().now();
-        jdbc.sql(MOVE_TASKS).param("account", account).update(); // locked first, as in each step of a task
-        jdbc.sql(BULK_TASKS).param("account", account).update();
+        jdbc.sql(DELETE_MOVE_TASKS).param("account", account).update(); // locked first, as in each step of a task
+        jdbc.sql(DELETE_BULK_TASKS).param("account", account).update();
         jdbc.sql(LOCK_QUEUES).param("account", account).query((row, n) -> true).list();
         jdbc.sql(PURGE).param("account", account).param("since", since).update();
         Set<Long> queueIds = ids(jdbc.sql(RAISE_VERSIONS).param("account", account));
@@ -404,7 +437,7 @@ class AccountRepository {
     void discardPushes(String account) {
         jdbc.sql(TOPICS)
                 .param("account", account)
-                .query((row, n) -> row.getLong(1))
+                .query((row, n) -> row.getLong("id"))
                 .list()
                 .forEach(id -> jdbc.sql(DISCARD_PUSHES).param("topicId", id).update());
     }
@@ -413,10 +446,13 @@ class AccountRepository {
      * Deletes all messages, consumer groups, topics and move tasks. The queues remain, and are locked until the
      * transaction ends.
      */
-    private void empty(String account, long since) {
-        jdbc.sql(MOVE_TASKS).param("account", account).update(); // locked first, as in each step of a task
+    private void deleteAllButQueues(String account, long since) {
+        jdbc.sql(DELETE_MOVE_TASKS).param("account", account).update(); // locked first, as in each step of a task
         jdbc.sql(LOCK_QUEUES).param("account", account).query((row, n) -> true).list();
-        jdbc.sql(EMPTY).param("account", account).param("since", since).update();
+        jdbc.sql(DELETE_GROUPS_AND_TOPICS)
+                .param("account", account)
+                .param("since", since)
+                .update();
     }
 
     /**
@@ -425,13 +461,13 @@ class AccountRepository {
      *
      * @param now the account's time, in epoch milliseconds
      */
-    Snapshot keep(String account, String name, long now) {
+    Snapshot takeSnapshot(String account, String name, long now) {
 
         Key key = new Key(account, name);
         long realNow = clocks.service().now();
         remove(account, name, Long.MAX_VALUE, realNow);
         List<Long> topicIds = List.copyOf(ids(jdbc.sql(FIFO_TOPICS).param("account", account)));
-        key.on(jdbc, KEEP)
+        key.on(jdbc, INSERT_SNAPSHOT)
                 .param("now", now)
                 .param("usedAt", realNow)
                 .param("fifoTopicId", texts(topicIds, String::valueOf))
@@ -441,8 +477,8 @@ class AccountRepository {
         if (copies.size() > 1) { // shards are read in turn, so no message may move between them meanwhile
             copies.forEach(shard -> shard.sql(jdbc, LOCK_CONSUMER_GROUPS).query(row -> {}));
         }
-        return key.on(jdbc, SET_MESSAGES)
-                .param("messages", copy(copies, 0, NEVER))
+        return key.on(jdbc, SET_MESSAGE_COUNT)
+                .param("messages", copy(copies, 0, SNAPSHOT_EXPIRY_OFFSET))
                 .query((row, n) -> AccountRepository.snapshot(row))
                 .list()
                 .get(0);
@@ -458,20 +494,20 @@ class AccountRepository {
     Optional<Restored> restore(String account, String name, long now) {
         Key key = new Key(account, name);
         return key.on(jdbc, LOCK)
-                .query((row, n) -> new Taken(snapshot(row), row.getLong(4)))
+                .query((row, n) -> new Taken(snapshot(row), row.getLong("taken_at")))
                 .optional()
                 .map(taken -> new Restored(taken.snapshot(), restore(key, now - taken.at())));
     }
 
     private Set<Long> restore(Key key, long shift) {
-        empty(key.account(), clocks.service().now());
+        deleteAllButQueues(key.account(), clocks.service().now());
         ids(key.on(jdbc, DELETE_OTHER_QUEUES)).forEach(active::deactivate);
         Set<Long> queueIds = ids(key.on(jdbc, RESTORE_QUEUES));
         key.on(jdbc, RESTORE_TOPICS).update();
         key.on(jdbc, RESTORE_SUBSCRIPTIONS).param("shift", shift).update();
-        copy(copies(key.on(jdbc, RESTORE_GROUPS)), shift, shift - NEVER);
+        copy(copies(key.on(jdbc, RESTORE_GROUPS)), shift, shift - SNAPSHOT_EXPIRY_OFFSET);
         key.on(jdbc, KEPT_DEDUPLICATION_IDS)
-                .query((row, n) -> Map.entry(row.getLong(1), row.getString(2)))
+                .query((row, n) -> Map.entry(row.getLong("id"), row.getString("deduplication_ids")))
                 .list()
                 .forEach(kept -> fifoTopics.restore(kept.getKey(), kept.getValue(), shift));
         return queueIds;
@@ -479,7 +515,7 @@ class AccountRepository {
 
     /** Runs a statement that returns IDs, and sorts them, because rows are locked in ID order. */
     private static Set<Long> ids(StatementSpec queues) {
-        return new TreeSet<>(queues.query((row, n) -> row.getLong(1)).list());
+        return new TreeSet<>(queues.query((row, n) -> row.getLong("id")).list());
     }
 
     private List<Shard<Copy>> copies(StatementSpec select) {
@@ -500,14 +536,15 @@ class AccountRepository {
                         .param("target", ints(shard.rows(), Copy::target))
                         .param("shift", shift)
                         .param("expiryShift", expiryShift)
-                        .query((row, n) -> row.getLong(1))
+                        .query(Long.class)
                         .single())
                 .sum();
     }
 
     Set<String> allAccounts() {
-        return Set.copyOf(
-                jdbc.sql(ALL_ACCOUNTS).query((row, n) -> row.getString(1)).list());
+        return Set.copyOf(jdbc.sql(ALL_ACCOUNTS)
+                .query((row, n) -> row.getString("account"))
+                .list());
     }
 
     /** Lists an account's snapshots, sorted by name. */
@@ -519,8 +556,8 @@ class AccountRepository {
     }
 
     /** Records that the accounts were just used, which keeps their snapshots from expiring. */
-    void used(Collection<String> accounts) {
-        jdbc.sql(USED)
+    void markUsed(Collection<String> accounts) {
+        jdbc.sql(MARK_USED)
                 .param("account", texts(List.copyOf(accounts), account -> account))
                 .param("usedAt", clocks.service().now())
                 .update();
@@ -535,7 +572,7 @@ class AccountRepository {
     /** Removes the snapshots of accounts that have been unused for {@link Snapshot#RETENTION}, and returns how many. */
     int removeUnused() {
         long now = clocks.service().now();
-        return remove(null, null, now - Snapshot.KEPT.toMillis(), now);
+        return remove(null, null, now - Snapshot.RETENTION.toMillis(), now);
     }
 
     /**
@@ -552,12 +589,11 @@ class AccountRepository {
                 .param("name", name)
                 .param("usedUntil", usedUntil)
                 .param("since", since)
-                .query((row, n) -> row.getInt(1))
-                .list()
-                .get(0);
+                .query(Integer.class)
+                .single();
     }
 
     private static Snapshot snapshot(ResultSet row) throws SQLException {
-        return new Snapshot(row.getString(1), row.getInt(2), row.getLong(3));
+        return new Snapshot(row.getString("name"), row.getInt("queue_count"), row.getLong("messages"));
     }
 }

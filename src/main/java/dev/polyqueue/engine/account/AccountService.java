@@ -85,8 +85,8 @@ public class AccountService {
     }
 
     /** Takes a snapshot of the queues with their messages and the topics with their subscriptions. */
-    public Snapshot keep(String account, String name) {
-        return repository.keep(account, name, clocks.now(account));
+    public Snapshot takeSnapshot(String account, String name) {
+        return repository.takeSnapshot(account, name, clocks.now(account));
     }
 
     /** Restores a snapshot, which can be restored again later; empty if there is none with that name. */
@@ -95,7 +95,7 @@ public class AccountService {
         Optional<Restored> restored = repository.restore(account, name, clocks.now(account));
         if (restored.isPresent()) {
             replaced(before, queues.ofAccount(account), restored.get().queueIds());
-            pendingWork.forEach(work -> work.finish(account)); // the restored queues must not look busy
+            pendingWork.forEach(work -> work.finish(account)); // its finish times were not shifted
         }
         return restored.map(Restored::snapshot);
     }
@@ -110,7 +110,7 @@ public class AccountService {
         after.stream().filter(queue -> changed.contains(queue.id())).forEach(active::activate);
         changes.raise();
         Transactions.afterCommit(() -> {
-            topics.forgetAll();
+            topics.clear();
             queues.replaced(before, after);
         });
     }
@@ -121,18 +121,18 @@ public class AccountService {
     }
 
     /** Removes a snapshot; false if it did not exist. */
-    public boolean remove(String account, String name) {
+    public boolean removeSnapshot(String account, String name) {
         return repository.remove(account, name);
     }
 
     /** Records that the accounts were just used, which keeps their snapshots from expiring. */
-    public void used(Collection<String> accounts) {
-        repository.used(accounts);
+    public void markUsed(Collection<String> accounts) {
+        repository.markUsed(accounts);
     }
 
     /** Removes the snapshots of accounts that have been unused for {@link Snapshot#RETENTION}, and returns how many. */
     @Scheduled(fixedDelay = 60_000, initialDelay = 60_000)
-    public int removeUnused() {
+    public int removeUnusedSnapshots() {
         return repository.removeUnused();
     }
 

@@ -28,7 +28,7 @@ public final class AccountTime {
 
     private final Clocks clocks;
     private final AccountService accounts;
-    private final AccountClockService saved;
+    private final AccountClockService savedClocks;
     private final QueueService queues;
     private final MessageService messages;
     private final Dispatcher pushes;
@@ -41,7 +41,7 @@ public final class AccountTime {
     public AccountTime(
             Clocks clocks,
             AccountService accounts,
-            AccountClockService saved,
+            AccountClockService savedClocks,
             QueueService queues,
             MessageService messages,
             Dispatcher pushes,
@@ -49,7 +49,7 @@ public final class AccountTime {
             Executor executor) {
         this.clocks = clocks;
         this.accounts = accounts;
-        this.saved = saved;
+        this.savedClocks = savedClocks;
         this.queues = queues;
         this.messages = messages;
         this.pushes = pushes;
@@ -63,7 +63,7 @@ public final class AccountTime {
      * receivers got the messages that became visible.
      */
     public CompletableFuture<Due> advance(String account, Duration by) {
-        return inTurn(account, () -> advanceNow(account, by.toMillis()));
+        return runSerially(account, () -> advanceNow(account, by.toMillis()));
     }
 
     /** Freezes an account's clock. */
@@ -77,9 +77,9 @@ public final class AccountTime {
     }
 
     private CompletableFuture<?> change(String account, Consumer<String> change) {
-        return inTurn(account, () -> {
+        return runSerially(account, () -> {
             change.accept(account);
-            saved.save(account, clocks.now(account));
+            savedClocks.save(account, clocks.now(account));
             return READY;
         });
     }
@@ -90,7 +90,7 @@ public final class AccountTime {
      */
     public CompletableFuture<?> returnToRealTime(String account) {
         // Receives are paused: a visibility timeout set after the reset would be moved back like the older ones.
-        return inTurn(
+        return runSerially(
                 account,
                 () -> receivers.whilePaused(
                         Set.of(account), () -> READY.thenComposeAsync(paused -> setBack(account), executor)));
@@ -106,7 +106,7 @@ public final class AccountTime {
         // messages would stay hidden.
         return CompletableFuture.allOf(
                         affected.stream().map(messages::awaitWrites).toArray(CompletableFuture[]::new))
-                .thenRunAsync(() -> saved.forget(account, lead), executor)
+                .thenRunAsync(() -> savedClocks.forget(account, lead), executor)
                 .whenComplete((movedBack, failure) -> {
                     if (failure != null) {
                         clocks.restore(account, lead, frozenAt);
@@ -114,7 +114,7 @@ public final class AccountTime {
                 });
     }
 
-    private <T> CompletableFuture<T> inTurn(String account, Supplier<CompletableFuture<T>> call) {
+    private <T> CompletableFuture<T> runSerially(String account, Supplier<CompletableFuture<T>> call) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         CompletableFuture<?> before = Objects.requireNonNullElse(latest.put(account, done), READY);
         return before.thenComposeAsync(ended -> call.get(), executor).whenComplete((result, failure) -> {
@@ -133,7 +133,7 @@ public final class AccountTime {
         long now = clocks.now(account);
         long until = now + millis;
         Due due = accounts.due(account, now, until);
-        saved.save(account, until); // first, so that no stored time is ahead of the saved clock
+        savedClocks.save(account, until); // first, so that no stored time is ahead of the saved clock
         return pushes.fastForward(account, until, executor)
                 .thenComposeAsync(
                         pushed -> {

@@ -26,10 +26,14 @@ import org.springframework.stereotype.Repository;
 @Repository
 class DueMessageRepository {
 
+    /**
+     * Counts the messages that become visible by {@code :until} without expiring, and those that have expired by then.
+     * Each consumer group is looked up in only one table, depending on whether its queue is FIFO.
+     */
     private static final String COUNT = """
             SELECT count(*) FILTER (WHERE message.visible_at > :now AND message.visible_at <= :until
-                                      AND message.sent_at > :until - kept.retention),
-                   count(*) FILTER (WHERE message.sent_at <= :until - kept.retention)
+                                      AND message.sent_at > :until - kept.retention) AS visible,
+                   count(*) FILTER (WHERE message.sent_at <= :until - kept.retention) AS expired
             FROM unnest(:consumerGroupId::int4[], :fifo::bool[], :retention::int8[]) AS kept(consumer_group_id, fifo, retention)
             CROSS JOIN LATERAL (
               SELECT visible_at, sent_at FROM delivery
@@ -40,6 +44,11 @@ class DueMessageRepository {
               ) AS message
             """;
 
+    /**
+     * Deletes the expired messages of standard queues, and returns their IDs by queue. Skips messages that another
+     * transaction has locked. The inner query finds and locks the rows, and the DELETE addresses them by {@code ctid},
+     * their physical position.
+     */
     private static final String REMOVE_EXPIRED = """
             WITH gone AS (
               DELETE FROM delivery WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND ctid = ANY (ARRAY(
@@ -51,7 +60,7 @@ class DueMessageRepository {
                     AND NOT kept.fifo AND consumer_group_id = kept.consumer_group_id AND sent_at <= :now - kept.retention
                   FOR UPDATE SKIP LOCKED) AS expired))
               RETURNING queue_id, id)
-            SELECT queue_id, array_agg(id) FROM gone GROUP BY queue_id
+            SELECT queue_id, array_agg(id) AS ids FROM gone GROUP BY queue_id
             """;
 
     /**
@@ -59,7 +68,7 @@ class DueMessageRepository {
      * transactions, to avoid deadlocks.
      */
     private static final String LOCK_EXPIRED_GROUPS = """
-            SELECT locked.*, :now - kept.retention
+            SELECT locked.*, :now - kept.retention AS expired_until
             FROM unnest(:consumerGroupId::int4[], :fifo::bool[], :retention::int8[]) AS kept(consumer_group_id, fifo, retention)
             CROSS JOIN LATERAL (
               SELECT queue_id, consumer_group_id, message_group FROM fifo_message_group AS candidate
@@ -71,6 +80,10 @@ class DueMessageRepository {
               ORDER BY message_group FOR UPDATE) AS locked
             """;
 
+    /**
+     * Deletes the expired messages of the message groups that {@link #LOCK_EXPIRED_GROUPS} has locked, and returns
+     * their IDs by queue.
+     */
     private static final String REMOVE_EXPIRED_FIFO = """
             WITH gone AS (
               DELETE FROM fifo_delivery WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND ctid = ANY (ARRAY(
@@ -83,7 +96,7 @@ class DueMessageRepository {
                     AND message_group = locked.message_group AND sent_at <= locked.expired_until
                   FOR UPDATE) AS expired))
               RETURNING queue_id, id)
-            SELECT queue_id, array_agg(id) FROM gone GROUP BY queue_id
+            SELECT queue_id, array_agg(id) AS ids FROM gone GROUP BY queue_id
             """;
 
     private final JdbcClient jdbc;
@@ -109,7 +122,8 @@ class DueMessageRepository {
     record Expired(long queueId, List<Long> ids) {
 
         private static Expired of(ResultSet row) throws SQLException {
-            return new Expired(row.getLong(1), List.of((Long[]) row.getArray(2).getArray()));
+            return new Expired(row.getLong("queue_id"), List.of((Long[])
+                    row.getArray("ids").getArray()));
         }
     }
 
@@ -120,7 +134,7 @@ class DueMessageRepository {
         return shardsOf(account).stream()
                 .map(shard -> sql(COUNT, shard, now)
                         .param("until", until)
-                        .query((row, n) -> new Due(row.getLong(1), row.getLong(2)))
+                        .query((row, n) -> new Due(row.getLong("visible"), row.getLong("expired")))
                         .single())
                 .reduce(
                         new Due(0, 0),
@@ -135,7 +149,11 @@ class DueMessageRepository {
                     .list());
             List<Locked> locked = sql(LOCK_EXPIRED_GROUPS, shard, now)
                     .query((row, n) -> new Locked(
-                            new MessageGroupKey(row.getLong(1), row.getInt(2), row.getString(3)), row.getLong(4)))
+                            new MessageGroupKey(
+                                    row.getLong("queue_id"),
+                                    row.getInt("consumer_group_id"),
+                                    row.getString("message_group")),
+                            row.getLong("expired_until")))
                     .list();
             if (!locked.isEmpty()) {
                 List<MessageGroupKey> groups = locked.stream().map(Locked::key).toList();

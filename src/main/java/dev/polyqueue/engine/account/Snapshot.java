@@ -11,5 +11,5 @@ import java.time.Duration;
 public record Snapshot(String name, int queues, long messages) {
 
     /** How long snapshots are kept after their account was last used. */
-    public static final Duration KEPT = Duration.ofHours(1);
+    public static final Duration RETENTION = Duration.ofHours(1);
 }

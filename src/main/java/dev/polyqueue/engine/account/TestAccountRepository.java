@@ -19,7 +19,8 @@ class TestAccountRepository {
 
     private static final String QUEUES = "SELECT queues FROM test_account WHERE account = :account";
 
-    private static final String USED = "UPDATE test_account SET used_at = :now WHERE account = ANY (:accounts::text[])";
+    private static final String MARK_USED =
+            "UPDATE test_account SET used_at = :now WHERE account = ANY (:accounts::text[])";
 
     private static final String UNUSED = "SELECT account FROM test_account WHERE temporary AND used_at <= :since";
 
@@ -43,12 +44,12 @@ class TestAccountRepository {
     Optional<String> queues(String account) {
         return jdbc.sql(QUEUES)
                 .param("account", account)
-                .query((row, n) -> row.getString(1))
+                .query((row, n) -> row.getString("queues"))
                 .optional();
     }
 
-    void used(Collection<String> accounts, long now) {
-        jdbc.sql(USED)
+    void markUsed(Collection<String> accounts, long now) {
+        jdbc.sql(MARK_USED)
                 .param("accounts", texts(List.copyOf(accounts), account -> account))
                 .param("now", now)
                 .update();
@@ -57,7 +58,7 @@ class TestAccountRepository {
     List<String> unusedSince(long since) {
         return jdbc.sql(UNUSED)
                 .param("since", since)
-                .query((row, n) -> row.getString(1))
+                .query((row, n) -> row.getString("account"))
                 .list();
     }
 

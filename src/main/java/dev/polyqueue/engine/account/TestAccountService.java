@@ -37,8 +37,8 @@ public class TestAccountService {
     }
 
     /** Records that the accounts were just used. */
-    public void used(Collection<String> accounts) {
-        repository.used(accounts, clocks.service().now());
+    public void markUsed(Collection<String> accounts) {
+        repository.markUsed(accounts, clocks.service().now());
     }
 
     /** Lists the temporary accounts that have been unused for at least the given time. */

@@ -23,14 +23,19 @@ public class ActiveConsumerGroupRepository {
             DELETE FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id <> ALL (:consumerGroupId::int4[])
             """;
 
+    /** Stores the queue's version for each of its consumer groups. Locks the rows in ID order to avoid deadlocks. */
     private static final String UPSERT = """
             INSERT INTO active_consumer_group (queue_id, queue_version, consumer_group_id)
             SELECT :queueId, :queueVersion, id FROM unnest(:consumerGroupId::int4[]) AS consumer_group(id) ORDER BY id
             ON CONFLICT (queue_id, consumer_group_id) DO UPDATE SET queue_version = EXCLUDED.queue_version
             """;
 
+    /**
+     * Counts the given queues that still have the given version. All rows of a queue have the same version, so one row
+     * for each queue is enough. A deleted queue has no row, and is not counted.
+     */
     private static final String COUNT_CURRENT = """
-            SELECT count(*) FROM unnest(:queueIds::int8[], :queueVersion::int8[]) AS known(queue_id, version)
+            SELECT count(*) AS current_queues FROM unnest(:queueIds::int8[], :queueVersion::int8[]) AS known(queue_id, version)
             CROSS JOIN LATERAL (
               SELECT queue_version FROM active_consumer_group
               WHERE queue_id = known.queue_id AND (:anyQueue OR queue_id = :queueId) LIMIT 1) AS active
@@ -73,14 +78,16 @@ public class ActiveConsumerGroupRepository {
                 .update();
     }
 
-    /** Statements that throw {@link QueueChanged} if one of the queues is outdated; the transaction must then roll back. */
+    /**
+     * Statements that throw {@link QueueChanged} if one of the queues is outdated; the transaction must then roll back.
+     */
     public List<BoundStatement> versionChecks(Collection<Queue> queues) {
         return distribution.split(queues, Queue::id).stream()
                 .map(part -> part.bind(COUNT_CURRENT)
                         .param("queueIds", longs(part.rows(), Queue::id))
                         .param("queueVersion", longs(part.rows(), Queue::version))
                         .onRow(row -> {
-                            if (row.getInt(1) < part.rows().size()) {
+                            if (row.getInt("current_queues") < part.rows().size()) {
                                 throw new QueueChanged();
                             }
                         }))

@@ -26,8 +26,9 @@ public enum Dialect {
     }
 
     /**
-     * Whether a message moves to the dead-letter queue when its last visibility timeout ends, and is a new message there. That queue
-     * may then be of either kind. Otherwise it moves when a receive finds it, and keeps its ID and its receive count.
+     * Whether a message moves to the dead-letter queue when its last visibility timeout ends, and is a new message
+     * there. That queue may then be of either kind. Otherwise it moves when a receive finds it, and keeps its ID and
+     * its receive count.
      */
     public boolean deadLettersOnTimeout() {
         return this == MNS;

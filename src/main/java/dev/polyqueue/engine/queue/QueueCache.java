@@ -44,8 +44,7 @@ public class QueueCache {
         // A claim may look up its dead-letter queue, and on Citus only the coordinator has the queue table.
         Optional<Queue> found =
                 AnyNode.isAllowed() ? AnyNode.suspend(() -> loader.findSeparately(key)) : loader.find(key);
-        Transactions.afterCommit(
-                () -> remember(key, found, before)); // an uncommitted change may still be rolled back
+        Transactions.afterCommit(() -> remember(key, found, before)); // an uncommitted change may still be rolled back
         return found;
     }
 

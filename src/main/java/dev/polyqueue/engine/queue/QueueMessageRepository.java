@@ -27,12 +27,17 @@ class QueueMessageRepository {
             FOR UPDATE
             """;
 
+    /** Applies the new delay to the messages that were never received. */
     private static final String DELAY_WAITING = """
             UPDATE fifo_delivery SET visible_at = sent_at + :delay
             WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND receive_count = 0
             """;
 
-    private static final String READY_WAITING = """
+    /**
+     * Sets each message group's {@code ready_at} to the time when its first message becomes visible. Empty groups keep
+     * their value. Like every change to a message group, it increments {@code version}.
+     */
+    private static final String UPDATE_READY_TIMES = """
             UPDATE fifo_message_group
             SET version = version + 1, ready_at = coalesce((
               SELECT fifo_delivery.visible_at FROM fifo_delivery
@@ -66,7 +71,7 @@ class QueueMessageRepository {
     void delayWaiting(Queue queue, Duration delay) {
         on(queue, LOCK_MESSAGE_GROUPS).query(row -> {});
         on(queue, DELAY_WAITING).param("delay", delay.toMillis()).update();
-        on(queue, READY_WAITING).update();
+        on(queue, UPDATE_READY_TIMES).update();
     }
 
     private StatementSpec on(Queue queue, String sql) {

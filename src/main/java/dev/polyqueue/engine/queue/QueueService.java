@@ -89,13 +89,13 @@ public class QueueService {
         active.activate(created);
         changes.raise();
         Transactions.afterCommit(() -> cache.forget(draft.key())); // another server may have deleted a queue with this
-                                                                   // key
+        // key
         return Optional.of(created);
     }
 
     /**
-     * Changes the definition of a queue; empty if it does not exist. The operator may be called more than once; if it throws, nothing is
-     * stored.
+     * Changes the definition of a queue; empty if it does not exist. The operator may be called more than once; if it
+     * throws, nothing is stored.
      */
     @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
     public Optional<Queue> change(QueueKey key, UnaryOperator<QueueDefinition> change) {
@@ -173,7 +173,10 @@ public class QueueService {
         });
     }
 
-    /** Removes a consumer group with its messages and its dead-letter group; empty if there is none or it is the primary one. */
+    /**
+     * Removes a consumer group with its messages and its dead-letter group; empty if there is none or it is the primary
+     * one.
+     */
     @Transactional
     public Optional<Queue> removeConsumerGroup(QueueKey key, String name) {
         return lockForChange(key).flatMap(entity -> {

@@ -25,18 +25,18 @@ public class ClusterSecretService {
      *
      * @param generator runs outside a transaction, because it can take longer than a transaction may be idle
      */
-    public byte[] getOrMake(String name, Supplier<byte[]> maker) {
+    public byte[] getOrCreate(String name, Supplier<byte[]> generator) {
         return transactions
                 .call(() -> secrets.findById(name))
-                .orElseGet(() -> add(name, maker.get()))
+                .orElseGet(() -> add(name, generator.get()))
                 .content();
     }
 
     private ClusterSecretEntity add(String name, byte[] content) {
         return transactions.call(() -> secrets.findById(name).orElseGet(() -> {
-            ClusterSecretEntity made = new ClusterSecretEntity(name, content);
-            entities.persist(made); // save() would overwrite a secret that another server has added meanwhile
-            return made;
+            ClusterSecretEntity created = new ClusterSecretEntity(name, content);
+            entities.persist(created); // save() would overwrite a secret that another server has added meanwhile
+            return created;
         }));
     }
 }

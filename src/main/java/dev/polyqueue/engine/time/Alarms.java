@@ -77,10 +77,10 @@ public final class Alarms implements AutoCloseable {
                 scheduled.cancel(false);
             }
             long wait = Math.min(clock.realMillisUntil(setFor), MAX_ESTIMATED_MILLIS);
-            scheduled = timer.schedule(this::ring, wait, TimeUnit.MILLISECONDS);
+            scheduled = timer.schedule(this::fire, wait, TimeUnit.MILLISECONDS);
         }
 
-        private void ring() {
+        private void fire() {
             synchronized (this) {
                 if (setFor == Long.MAX_VALUE) {
                     return; // the alarm fired just before this run was cancelled

@@ -32,7 +32,7 @@ public final class SteadyClock implements Clock {
      *
      * @param offset added to the elapsed time to get the reference time
      */
-    private record Pace(long offset, Lead lead) {
+    private record Calibration(long offset, Lead lead) {
 
         long reference(long elapsed) {
             return offset + elapsed;
@@ -46,7 +46,7 @@ public final class SteadyClock implements Clock {
     private final LongSupplier nanoTime;
     private final long origin;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
-    private volatile Pace pace;
+    private volatile Calibration calibration;
     /** The shared lead as of the last measurement; null before the first one. */
     private @Nullable Lead agreed;
 
@@ -58,17 +58,17 @@ public final class SteadyClock implements Clock {
     SteadyClock(long now, LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.origin = nanoTime.getAsLong();
-        this.pace = new Pace(now, new Lead(now, 0));
+        this.calibration = new Calibration(now, new Lead(now, 0));
     }
 
     @Override
     public long now() {
-        return pace.time(elapsed());
+        return calibration.time(elapsed());
     }
 
     @Override
     public long realMillisUntil(long time) {
-        Pace current = pace;
+        Calibration current = calibration;
         long elapsed = elapsed();
         long left = time - current.time(elapsed);
         if (left <= 0) {
@@ -84,7 +84,7 @@ public final class SteadyClock implements Clock {
 
     /** The time of the reference clock itself, for dates that clients compare with their own clocks. */
     public InstantSource wallClock() {
-        return () -> Instant.ofEpochMilli(pace.reference(elapsed()));
+        return () -> Instant.ofEpochMilli(calibration.reference(elapsed()));
     }
 
     /**
@@ -105,14 +105,15 @@ public final class SteadyClock implements Clock {
         Reading reading = reference.read();
         long endedAt = elapsed();
         Lead shared = reading.lead();
-        long referenceNow = clamp(reading.now(), pace.reference(endedAt), reading.now() + endedAt - startedAt + 1);
-        long ahead = (agreed == null ? lastUse(reading) : pace.time(endedAt)) - referenceNow;
+        long referenceNow =
+                clamp(reading.now(), calibration.reference(endedAt), reading.now() + endedAt - startedAt + 1);
+        long ahead = (agreed == null ? lastUse(reading) : calibration.time(endedAt)) - referenceNow;
         long sharedAhead = shared.at(referenceNow);
         boolean setBack = ahead > sharedAhead + TOLERANCE_MILLIS;
         // If another server has changed the lead, this server is the one that is wrong: it was suspended.
         boolean setForward = ahead < sharedAhead - TOLERANCE_MILLIS && shared.equals(agreed);
         Lead own = new Lead(referenceNow, Math.max(ahead, setForward ? 0 : sharedAhead));
-        setPace(new Pace(referenceNow - endedAt, own), endedAt);
+        setCalibration(new Calibration(referenceNow - endedAt, own), endedAt);
         agreed = shared;
         if (setBack || setForward) {
             replaceLead(reference, own);
@@ -133,9 +134,9 @@ public final class SteadyClock implements Clock {
         }
     }
 
-    private void setPace(Pace next, long elapsed) {
-        Pace before = pace;
-        pace = next;
+    private void setCalibration(Calibration next, long elapsed) {
+        Calibration before = calibration;
+        calibration = next;
         boolean movedForward = next.offset - before.offset > TOLERANCE_MILLIS
                 || next.time(elapsed) - before.time(elapsed) > TOLERANCE_MILLIS;
         if (movedForward) {

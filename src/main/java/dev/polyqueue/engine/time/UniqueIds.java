@@ -11,27 +11,27 @@ public final class UniqueIds {
 
     private static final long EPOCH = 1_577_836_800_000L; // 2020-01-01
     private static final int COUNTER_BITS = 12;
-    private static final int NODE_BITS = 10;
+    private static final int SERVER_BITS = 10;
 
-    private final long node;
+    private final long server;
     private final SteadyClock clock;
     private final AtomicLong last = new AtomicLong();
 
     /** @param server this server's number; only the lowest 10 bits are used */
-    public UniqueIds(int node, SteadyClock clock) {
+    public UniqueIds(int server, SteadyClock clock) {
         this.clock = clock;
-        this.node = node & ((1 << NODE_BITS) - 1);
+        this.server = server & ((1 << SERVER_BITS) - 1);
     }
 
     /** When an ID was generated, in epoch milliseconds. */
     public static long millisOf(long id) {
-        return (id >> (NODE_BITS + COUNTER_BITS)) + EPOCH;
+        return (id >> (SERVER_BITS + COUNTER_BITS)) + EPOCH;
     }
 
     public long next() {
         long floor = (clock.now() - EPOCH) << COUNTER_BITS;
         long tick = last.updateAndGet(previous -> Math.max(previous + 1, floor));
         long counter = tick & ((1 << COUNTER_BITS) - 1);
-        return (tick >> COUNTER_BITS) << (NODE_BITS + COUNTER_BITS) | node << COUNTER_BITS | counter;
+        return (tick >> COUNTER_BITS) << (SERVER_BITS + COUNTER_BITS) | server << COUNTER_BITS | counter;
     }
 }

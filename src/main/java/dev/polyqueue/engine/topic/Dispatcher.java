@@ -6,7 +6,7 @@ import dev.polyqueue.engine.time.Alarms;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.DuePush.Search;
 import dev.polyqueue.engine.topic.InFlightPushes.InFlightPush;
-import dev.polyqueue.engine.topic.InFlightPushes.Room;
+import dev.polyqueue.engine.topic.InFlightPushes.Permit;
 import dev.polyqueue.engine.topic.PushAttempts.Result;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -49,7 +49,7 @@ public final class Dispatcher implements AutoCloseable {
     private final TopicCache topics;
     private final InFlightPushes inFlight;
     private final Throttle throttle;
-    private final PushAttempts deliveries;
+    private final PushAttempts attempts;
     private final Clocks clocks;
     private final Alarms.Alarm alarm;
     private final Semaphore signal = new Semaphore(0);
@@ -61,7 +61,7 @@ public final class Dispatcher implements AutoCloseable {
             PushService store,
             BacklogService backlogs,
             TopicCache topics,
-            PushAttempts deliveries,
+            PushAttempts attempts,
             Optional<PushLimits> limits,
             MemoryBudget memory,
             Alarms alarms,
@@ -70,8 +70,8 @@ public final class Dispatcher implements AutoCloseable {
         this.backlogs = backlogs;
         this.topics = topics;
         this.inFlight = new InFlightPushes(limits.orElse(PushLimits.DEFAULT), memory);
-        this.throttle = new Throttle(deliveries::maxPerSecond);
-        this.deliveries = deliveries;
+        this.throttle = new Throttle(attempts::maxPerSecond);
+        this.attempts = attempts;
         this.clocks = clocks;
         this.alarm = alarms.create(clocks.service(), this::wake);
         this.thread = new Thread(this::run, "push");
@@ -98,8 +98,7 @@ public final class Dispatcher implements AutoCloseable {
      * @param executor runs the blocking database calls
      */
     public CompletableFuture<?> fastForward(String account, long until, Executor executor) {
-        return new FastForward(
-                        store, backlogs, topics, inFlight, throttle, deliveries, clocks, account, until, executor)
+        return new FastForward(store, backlogs, topics, inFlight, throttle, attempts, clocks, account, until, executor)
                 .run();
     }
 
@@ -112,19 +111,19 @@ public final class Dispatcher implements AutoCloseable {
      * Takes a permit for the first attempt of a push to an external endpoint; empty if a limit is reached. The caller
      * stores the push with its lease, and must then call either {@link #start} or {@link #finish}.
      */
-    Optional<InFlightPush> admit(Push push, long now) {
-        Room room = inFlight.reserve(
+    Optional<InFlightPush> reserveFirstAttempt(Push push, long now) {
+        Permit permit = inFlight.reserve(
                         push.subscription().endpoint(),
                         push.publication().draft().bytes())
                 .orElse(null);
-        if (room == null) {
+        if (permit == null) {
             return Optional.empty();
         }
         if (!throttle.tryAcquire(push, clocks.now(push.topic().account()))) {
-            room.close();
+            permit.close();
             return Optional.empty();
         }
-        InFlightPush attempt = new InFlightPush(push, push.leaseUntil(now + LEASE_MILLIS), room);
+        InFlightPush attempt = new InFlightPush(push, push.leaseUntil(now + LEASE_MILLIS), permit);
         inFlight.begin(attempt);
         return Optional.of(attempt);
     }
@@ -158,10 +157,10 @@ public final class Dispatcher implements AutoCloseable {
             round.reserve();
             round.leaseAndStart();
         } finally {
-            round.reserved.values().forEach(unused -> unused.room.close());
+            round.reserved.values().forEach(unused -> unused.permit.close());
         }
-        wakeWhenPushEnds = round.more;
-        if (round.more && round.started) {
+        wakeWhenPushEnds = round.pushesLeft;
+        if (round.pushesLeft && round.started) {
             wake(); // some pushes may have ended and freed their permits
         }
     }
@@ -183,7 +182,7 @@ public final class Dispatcher implements AutoCloseable {
     private record DueSubscription(Topic topic, Subscription subscription, int allowed, long now) {}
 
     /** A due push with its permit and the lease that it is about to get. */
-    private record Reserved(DueSubscription of, DuePush push, Room room) {}
+    private record Reserved(DueSubscription of, DuePush push, Permit permit) {}
 
     /** One search for due pushes. */
     private final class Round {
@@ -193,7 +192,7 @@ public final class Dispatcher implements AutoCloseable {
         private final Map<Lease, Reserved> reserved = new LinkedHashMap<>();
 
         /** Whether this round may have left due pushes unstarted. */
-        private boolean more;
+        private boolean pushesLeft;
 
         private boolean started;
 
@@ -214,13 +213,13 @@ public final class Dispatcher implements AutoCloseable {
             Subscription subscription =
                     topic.subscription(backlog.subscriptionId()).orElseThrow();
             int byRate = throttle.available(topic, subscription, now);
-            int byPlaces = inFlight.available(subscription.endpoint());
+            int bySlots = inFlight.available(subscription.endpoint());
             if (byRate == 0) {
                 wakeAt(throttle.nextSecond(subscription, now), topic);
-            } else if (byPlaces == 0) {
-                more = true;
+            } else if (bySlots == 0) {
+                pushesLeft = true;
             } else {
-                subscriptions.add(new DueSubscription(topic, subscription, Math.min(byRate, byPlaces), now));
+                subscriptions.add(new DueSubscription(topic, subscription, Math.min(byRate, bySlots), now));
             }
         }
 
@@ -235,7 +234,7 @@ public final class Dispatcher implements AutoCloseable {
             Collections.shuffle(subscriptions); // for fairness, in case the limits do not allow all pushes
             for (DueSubscription due : subscriptions) {
                 List<DuePush> pushes = found.getOrDefault(due.subscription.id(), List.of());
-                more |= pushes.size() == Math.min(limit, due.allowed);
+                pushesLeft |= pushes.size() == Math.min(limit, due.allowed);
                 reserve(due, pushes);
             }
         }
@@ -247,14 +246,14 @@ public final class Dispatcher implements AutoCloseable {
                             store.postponeTooLarge(push, due.topic, due.now).thenRun(Dispatcher.this::wake);
                     continue;
                 }
-                Room room = inFlight.reserve(due.subscription.endpoint(), push.bytes())
+                Permit permit = inFlight.reserve(due.subscription.endpoint(), push.bytes())
                         .orElse(null);
-                if (room == null) {
-                    more = true;
+                if (permit == null) {
+                    pushesLeft = true;
                     return;
                 }
                 DuePush leased = push.leasedUntil(due.now + LEASE_MILLIS);
-                reserved.put(leased.lease(), new Reserved(due, leased, room));
+                reserved.put(leased.lease(), new Reserved(due, leased, permit));
             }
         }
 
@@ -274,7 +273,7 @@ public final class Dispatcher implements AutoCloseable {
         private void begin(Reserved leased, Publication publication) {
             DuePush due = leased.push;
             Push push = new Push(leased.of.topic, leased.of.subscription, publication, due.failures());
-            InFlightPush attempt = new InFlightPush(push, due.lease(), leased.room);
+            InFlightPush attempt = new InFlightPush(push, due.lease(), leased.permit);
             if (!throttle.tryAcquire(push, clocks.now(push.topic().account()))) {
                 // Other threads used up this second's rate limit while the push was being leased.
                 var unused =
@@ -290,7 +289,7 @@ public final class Dispatcher implements AutoCloseable {
     /** Starts a push. If its outcome cannot be stored, it is due again when its lease expires. */
     void start(InFlightPush attempt) {
         var unused = CompletableFuture.completedFuture(attempt.push())
-                .thenCompose(deliveries::attempt)
+                .thenCompose(attempts::attempt)
                 .thenCompose(result -> settle(attempt, result))
                 .whenComplete((settled, failure) -> finish(attempt));
     }
@@ -300,7 +299,7 @@ public final class Dispatcher implements AutoCloseable {
         if (current == null || closed && result.outcome() != Push.Outcome.DELIVERED) {
             return CompletableFuture.completedFuture(false);
         }
-        return deliveries.settle(current, result).thenCompose(settled -> {
+        return attempts.settle(current, result).thenCompose(settled -> {
             if (result.isRetried()) {
                 wakeAt(result.dueAt(), attempt.push().topic());
             }

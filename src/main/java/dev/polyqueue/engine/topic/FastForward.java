@@ -3,7 +3,7 @@ package dev.polyqueue.engine.topic;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.DuePush.Search;
 import dev.polyqueue.engine.topic.InFlightPushes.InFlightPush;
-import dev.polyqueue.engine.topic.InFlightPushes.Room;
+import dev.polyqueue.engine.topic.InFlightPushes.Permit;
 import dev.polyqueue.engine.topic.PushAttempts.Result;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,9 +29,9 @@ final class FastForward {
      */
     private static final int MAX_PUSHES = 1_000;
 
-    private static final long NO_ROOM_MILLIS = 5;
+    private static final long NO_PERMIT_PAUSE_MILLIS = 5;
 
-    private record Reserved(Topic topic, Subscription subscription, DuePush push, Room room) {}
+    private record Reserved(Topic topic, Subscription subscription, DuePush push, Permit permit) {}
 
     private final PushService store;
     private final BacklogService backlogs;
@@ -129,7 +129,7 @@ final class FastForward {
             return;
         }
         if (reserved.isEmpty()) {
-            CompletableFuture.delayedExecutor(NO_ROOM_MILLIS, TimeUnit.MILLISECONDS, executor)
+            CompletableFuture.delayedExecutor(NO_PERMIT_PAUSE_MILLIS, TimeUnit.MILLISECONDS, executor)
                     .execute(() -> step(done));
             return;
         }
@@ -148,7 +148,7 @@ final class FastForward {
 
     /** Releases the permits and fails the run. The pushes become due again when their leases expire. */
     private static void fail(CompletableFuture<?> done, List<Reserved> reserved, Throwable failure) {
-        reserved.forEach(each -> each.room.close());
+        reserved.forEach(each -> each.permit.close());
         done.completeExceptionally(failure);
     }
 
@@ -164,9 +164,9 @@ final class FastForward {
             return true;
         }
         Subscription subscription = topic.subscription(lease.subscriptionId()).orElseThrow();
-        Optional<Room> room = inFlight.reserve(subscription.endpoint(), push.bytes());
-        room.ifPresent(granted -> reserved.add(new Reserved(topic, subscription, push, granted)));
-        return room.isPresent();
+        Optional<Permit> permit = inFlight.reserve(subscription.endpoint(), push.bytes());
+        permit.ifPresent(granted -> reserved.add(new Reserved(topic, subscription, push, granted)));
+        return permit.isPresent();
     }
 
     /**
@@ -178,7 +178,7 @@ final class FastForward {
         for (Reserved each : reserved) {
             Publication publication = publications.get(each.push.lease().publicationId());
             if (publication == null || !start(each, publication, started)) {
-                each.room.close();
+                each.permit.close();
             }
         }
         return CompletableFuture.allOf(started.toArray(CompletableFuture[]::new))
@@ -189,7 +189,7 @@ final class FastForward {
     private boolean start(Reserved reserved, Publication publication, List<CompletableFuture<?>> started) {
         DuePush due = reserved.push;
         Push push = new Push(reserved.topic, reserved.subscription, publication, due.failures());
-        InFlightPush attempt = new InFlightPush(push, due.lease(), reserved.room);
+        InFlightPush attempt = new InFlightPush(push, due.lease(), reserved.permit);
         long now = clocks.now(account);
         if (!throttle.tryAcquire(push, now)) {
             defer(due, throttle.nextSecond(reserved.subscription, now));

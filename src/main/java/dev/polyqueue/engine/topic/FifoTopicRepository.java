@@ -19,14 +19,26 @@ import tools.jackson.databind.json.JsonMapper;
 @Repository
 public class FifoTopicRepository {
 
+    /**
+     * A condition that is true for every deduplication ID. It is the predicate of the partial index
+     * {@code topic_deduplication_expiry}, so PostgreSQL uses that index only for statements that include it. A lookup
+     * of a single ID leaves it out, because through that index it would read all of the topic's IDs.
+     */
+    public static final String USE_EXPIRY_INDEX = "expires_at > 0";
+
     private static final int MAX_PER_STEP = 1_000;
 
+    /**
+     * Advances the topic's sequence by {@code :count}, or to {@code :atLeast} if that is higher, and returns the last
+     * number taken. Creates the row if there is none. The row lock makes publishers to a topic run one after another.
+     */
     private static final String TAKE_SEQUENCES = """
             INSERT INTO topic_sequence AS known (topic_id, last_sequence) VALUES (:topicId, :atLeast)
             ON CONFLICT (topic_id) DO UPDATE SET last_sequence = greatest(known.last_sequence + :count, EXCLUDED.last_sequence)
             RETURNING last_sequence
             """;
 
+    /** Looks up each given deduplication ID. {@code LATERAL ... LIMIT 1} forces one primary key lookup per ID. */
     private static final String FIND = """
             SELECT wanted.scope, wanted.deduplication, original.publication_id, original.sequence, original.expires_at
             FROM unnest(:scope::text[], :deduplication::text[]) AS wanted(scope, deduplication)
@@ -36,7 +48,8 @@ public class FifoTopicRepository {
               LIMIT 1) AS original
             """;
 
-    private static final String REMEMBER = """
+    /** Inserts deduplication IDs. An expired ID may still have its row, which is then overwritten. */
+    private static final String STORE_IDS = """
             INSERT INTO topic_deduplication (topic_id, scope, deduplication, publication_id, sequence, expires_at)
             VALUES (:topicId, unnest(:scope::text[]), unnest(:deduplication::text[]), unnest(:publicationId::int8[]),
                     unnest(:sequence::int8[]), unnest(:expiresAt::int8[]))
@@ -46,21 +59,25 @@ public class FifoTopicRepository {
 
     private static final String ALL_IDS = """
             SELECT scope, deduplication, publication_id, sequence, expires_at FROM topic_deduplication
-            WHERE topic_id = :topicId AND expires_at > 0 AND expires_at > :now
-            """;
+            WHERE topic_id = :topicId AND %s AND expires_at > :now
+            """.formatted(USE_EXPIRY_INDEX);
 
     private static final String SEQUENCES = "SELECT topic_id, last_sequence FROM topic_sequence";
 
-    private static final String EXPIRED = """
+    /**
+     * Deletes up to {@code :limit} of a topic's expired deduplication IDs, oldest first, skipping locked rows. DELETE
+     * has no LIMIT, so a subquery selects the rows by {@code ctid}, their physical position.
+     */
+    private static final String DELETE_EXPIRED = """
             DELETE FROM topic_deduplication WHERE (:anyQueue OR topic_id = :queueId OR topic_id = ANY (:queueIds)) AND ctid = ANY (ARRAY(
-              SELECT ctid FROM topic_deduplication WHERE topic_id = :queueId AND expires_at > 0 AND expires_at <= :until
+              SELECT ctid FROM topic_deduplication WHERE topic_id = :queueId AND %s AND expires_at <= :until
               ORDER BY expires_at LIMIT :limit FOR UPDATE SKIP LOCKED))
-            """;
+            """.formatted(USE_EXPIRY_INDEX);
 
-    private static final String FORGET = """
+    private static final String DELETE_SEQUENCE = """
             DELETE FROM topic_sequence WHERE topic_id = :topicId AND last_sequence = :last
-              AND NOT EXISTS (SELECT 1 FROM topic_deduplication WHERE topic_id = :topicId AND expires_at > 0)
-            """;
+              AND NOT EXISTS (SELECT 1 FROM topic_deduplication WHERE topic_id = :topicId AND %s)
+            """.formatted(USE_EXPIRY_INDEX);
 
     /**
      * The message that first used a deduplication ID.
@@ -106,9 +123,9 @@ public class FifoTopicRepository {
 
     private static Original original(ResultSet row) throws SQLException {
         return new Original(
-                new DeduplicationId(row.getString(1), row.getString(2)),
-                new Published(row.getLong(3), row.getLong(4)),
-                row.getLong(5));
+                new DeduplicationId(row.getString("scope"), row.getString("deduplication")),
+                new Published(row.getLong("publication_id"), row.getLong("sequence")),
+                row.getLong("expires_at"));
     }
 
     /**
@@ -136,13 +153,13 @@ public class FifoTopicRepository {
                 .toList();
         originals.stream().mapToLong(each -> each.published().sequence()).max().ifPresent(last -> {
             takeSequences(topicId, 1, last); // maintenance only visits topics that have a sequence row
-            remember(topicId, originals);
+            storeIds(topicId, originals);
         });
     }
 
     /** Stores deduplication IDs, which must be distinct. */
-    void remember(long topicId, List<Original> originals) {
-        jdbc.sql(REMEMBER)
+    void storeIds(long topicId, List<Original> originals) {
+        jdbc.sql(STORE_IDS)
                 .param("topicId", topicId)
                 .param("scope", texts(originals, each -> each.deduplicationId().scope()))
                 .param(
@@ -159,7 +176,7 @@ public class FifoTopicRepository {
     /** Lists the sequences of all recently used topics, including deleted ones. Queries every shard. */
     List<Sequence> sequences() {
         return jdbc.sql(SEQUENCES)
-                .query((row, n) -> new Sequence(row.getLong(1), row.getLong(2)))
+                .query((row, n) -> new Sequence(row.getLong("topic_id"), row.getLong("last_sequence")))
                 .list();
     }
 
@@ -168,15 +185,15 @@ public class FifoTopicRepository {
      */
     int deleteExpired(long topicId, long until) {
         return Shard.of(topicId, List.of())
-                .sql(jdbc, EXPIRED)
+                .sql(jdbc, DELETE_EXPIRED)
                 .param("until", until)
                 .param("limit", MAX_PER_STEP)
                 .update();
     }
 
     /** Deletes a sequence, unless it has advanced since it was read or its topic still has deduplication IDs. */
-    void forget(Sequence sequence) {
-        jdbc.sql(FORGET)
+    void deleteSequence(Sequence sequence) {
+        jdbc.sql(DELETE_SEQUENCE)
                 .param("topicId", sequence.topicId())
                 .param("last", sequence.last())
                 .update();

@@ -56,46 +56,46 @@ class FifoTopicService {
     }
 
     /** Accepts or refuses each publish, in the given order and in the current transaction. Locks topics in ID order. */
-    void decide(List<Admission> admissions) {
-        admissions.stream()
-                .collect(Collectors.groupingBy(admission -> admission.topicId, TreeMap::new, Collectors.toList()))
+    void decide(List<FifoSequencing> sequencings) {
+        sequencings.stream()
+                .collect(Collectors.groupingBy(sequencing -> sequencing.topicId, TreeMap::new, Collectors.toList()))
                 .forEach(this::decide);
     }
 
-    private void decide(long topicId, List<Admission> admissions) {
-        List<DeduplicationId> wanted = admissions.stream()
-                .flatMap(admission -> admission.candidates.stream())
-                .map(Admission.Candidate::deduplicationId)
+    private void decide(long topicId, List<FifoSequencing> sequencings) {
+        List<DeduplicationId> wanted = sequencings.stream()
+                .flatMap(sequencing -> sequencing.candidates.stream())
+                .map(FifoSequencing.Candidate::deduplicationId)
                 .toList();
         long sequence = repository.takeSequences(topicId, wanted.size(), ids.next());
         // A separate statement, so that it sees everything that the previous lock holder committed.
         Map<DeduplicationId, Original> taken = new HashMap<>();
         repository.find(topicId, wanted).forEach(original -> taken.put(original.deduplicationId(), original));
         Map<DeduplicationId, Original> added = new HashMap<>();
-        for (Admission admission : admissions) {
-            Map<DeduplicationId, Published> originals = originals(admission, taken);
+        for (FifoSequencing sequencing : sequencings) {
+            Map<DeduplicationId, Published> originals = originals(sequencing, taken);
             if (originals.isEmpty()) {
-                admission.admit(sequence);
-                sequence += admission.candidates.size();
-                admission.answers().forEach((id, published) -> {
-                    Original original = new Original(id, published, admission.now + DEDUPLICATION_MILLIS);
+                sequencing.accept(sequence);
+                sequence += sequencing.candidates.size();
+                sequencing.results().forEach((id, published) -> {
+                    Original original = new Original(id, published, sequencing.now + DEDUPLICATION_MILLIS);
                     taken.put(id, original);
                     added.put(id, original);
                 });
             } else {
-                admission.refuse(originals);
+                sequencing.refuse(originals);
             }
         }
         if (!added.isEmpty()) {
-            repository.remember(topicId, List.copyOf(added.values()));
+            repository.storeIds(topicId, List.copyOf(added.values()));
         }
     }
 
     private static Map<DeduplicationId, Published> originals(
-            Admission admission, Map<DeduplicationId, Original> taken) {
-        return admission.candidates.stream()
+            FifoSequencing sequencing, Map<DeduplicationId, Original> taken) {
+        return sequencing.candidates.stream()
                 .flatMap(candidate -> Stream.ofNullable(taken.get(candidate.deduplicationId())))
-                .filter(original -> original.expiresAt() > admission.now)
+                .filter(original -> original.expiresAt() > sequencing.now)
                 .collect(Collectors.toMap(Original::deduplicationId, Original::published));
     }
 
@@ -131,7 +131,7 @@ class FifoTopicService {
         int removed = repository.deleteExpired(
                 sequence.topicId(), topicExists ? clocks.times().earliest() : Long.MAX_VALUE);
         if (UniqueIds.millisOf(sequence.last()) + IDLE_MILLIS < clocks.service().now()) {
-            repository.forget(sequence);
+            repository.deleteSequence(sequence);
         }
         return removed;
     }

@@ -17,21 +17,21 @@ final class InFlightPushes {
     private static final long OVERHEAD_BYTES = 2 << 10;
 
     /** A push in progress on this server. */
-    record InFlightPush(Push push, Lease lease, Room room) {
+    record InFlightPush(Push push, Lease lease, Permit permit) {
 
         InFlightPush withLease(Lease renewed) {
-            return new InFlightPush(push, renewed, room);
+            return new InFlightPush(push, renewed, permit);
         }
     }
 
     /** The slot and the memory reserved for one push. Closing it twice is harmless. */
-    final class Room implements AutoCloseable {
+    final class Permit implements AutoCloseable {
 
         private final Endpoint endpoint;
         private final String host;
         private final Reservation memory;
 
-        private Room(Endpoint endpoint, String host, Reservation memory) {
+        private Permit(Endpoint endpoint, String host, Reservation memory) {
             this.endpoint = endpoint;
             this.host = host;
             this.memory = memory;
@@ -56,7 +56,7 @@ final class InFlightPushes {
 
     private final MemoryBudget memory;
     private final Map<String, Integer> byEndpoint = new HashMap<>();
-    private final SharedLimit places;
+    private final SharedLimit slots;
     private final SharedLimit externalBytes;
     /**
      * Pushes to queues have their own limit, so that hanging endpoints cannot delay them. Each queue counts as a host.
@@ -66,7 +66,7 @@ final class InFlightPushes {
     InFlightPushes(PushLimits limits, MemoryBudget memory) {
         this.limits = limits;
         this.memory = memory;
-        this.places = new SharedLimit(limits.total());
+        this.slots = new SharedLimit(limits.total());
         this.externalBytes = new SharedLimit(memory.maxForBackground());
         this.queueBytes = new SharedLimit(memory.maxForBackground());
     }
@@ -87,37 +87,37 @@ final class InFlightPushes {
     }
 
     /** Takes a permit to push a message of the given size; empty if a limit is reached. */
-    synchronized Optional<Room> reserve(Endpoint endpoint, long messageBytes) {
+    synchronized Optional<Permit> reserve(Endpoint endpoint, long messageBytes) {
         boolean external = endpoint.queue() == null;
         boolean idle = count(endpoint) == 0;
         String host = endpoint.host();
         long bytes = memoryFor(messageBytes);
         if (available(endpoint) == 0
-                || (external && !places.allows(host, 1, idle))
+                || (external && !slots.allows(host, 1, idle))
                 || !bytesOf(endpoint).allows(host, bytes, idle)) {
             return Optional.empty();
         }
         return memory.tryReserve(bytes).map(reserved -> {
             if (external) {
-                places.take(host, 1);
+                slots.take(host, 1);
             }
             bytesOf(endpoint).take(host, bytes);
             byEndpoint.merge(endpoint.address(), 1, Integer::sum);
-            return new Room(endpoint, host, reserved);
+            return new Permit(endpoint, host, reserved);
         });
     }
 
-    private synchronized void release(Room room) {
-        long bytes = room.memory.bytes();
+    private synchronized void release(Permit permit) {
+        long bytes = permit.memory.bytes();
         if (bytes == 0) {
             return;
         }
-        room.memory.close();
-        if (room.endpoint.queue() == null) {
-            places.release(room.host, 1);
+        permit.memory.close();
+        if (permit.endpoint.queue() == null) {
+            slots.release(permit.host, 1);
         }
-        bytesOf(room.endpoint).release(room.host, bytes);
-        byEndpoint.computeIfPresent(room.endpoint.address(), (address, pushes) -> pushes > 1 ? pushes - 1 : null);
+        bytesOf(permit.endpoint).release(permit.host, bytes);
+        byEndpoint.computeIfPresent(permit.endpoint.address(), (address, pushes) -> pushes > 1 ? pushes - 1 : null);
     }
 
     private int count(Endpoint endpoint) {
@@ -145,7 +145,7 @@ final class InFlightPushes {
 
     /** Unregisters a push and releases its permit. */
     synchronized void end(InFlightPush push) {
-        push.room().close();
+        push.permit().close();
         Key key = Key.of(push.lease());
         inProgress.remove(key);
         CompletableFuture<?> ended = awaited.remove(key);

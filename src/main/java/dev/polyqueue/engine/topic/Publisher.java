@@ -106,7 +106,7 @@ public final class Publisher {
      */
     public CompletableFuture<List<Published>> publish(Topic topic, List<Entry> entries) {
         if (topic.isFifo()) {
-            return publishUnanswered(topic, entries, new HashMap<>());
+            return publishFifo(topic, entries, new HashMap<>());
         }
         return fanOut(topic, entries)
                 .thenApply(fanout -> fanout.publications.stream()
@@ -118,27 +118,27 @@ public final class Publisher {
      * Publishes the entries of a FIFO topic that have no result yet. A transaction that finds duplicates stores
      * nothing, and is repeated without them. Each repetition has fewer entries, so the recursion ends.
      */
-    private CompletableFuture<List<Published>> publishUnanswered(
-            Topic topic, List<Entry> entries, Map<DeduplicationId, Published> answers) {
-        Map<DeduplicationId, Entry> unanswered = new LinkedHashMap<>();
-        entries.forEach(entry -> unanswered.putIfAbsent(deduplicationId(entry), entry));
-        unanswered.keySet().removeAll(answers.keySet());
-        return fanOut(topic, List.copyOf(unanswered.values())).thenCompose(fanout -> {
-            Admission admission = Objects.requireNonNull(fanout.admission);
-            answers.putAll(admission.answers());
-            if (!answers.keySet().containsAll(unanswered.keySet())) {
-                return CompletableFuture.completedFuture(answers)
-                        .thenComposeAsync(known -> publishUnanswered(topic, entries, known), lookups);
+    private CompletableFuture<List<Published>> publishFifo(
+            Topic topic, List<Entry> entries, Map<DeduplicationId, Published> results) {
+        Map<DeduplicationId, Entry> remaining = new LinkedHashMap<>();
+        entries.forEach(entry -> remaining.putIfAbsent(deduplicationId(entry), entry));
+        remaining.keySet().removeAll(results.keySet());
+        return fanOut(topic, List.copyOf(remaining.values())).thenCompose(fanout -> {
+            FifoSequencing sequencing = Objects.requireNonNull(fanout.sequencing);
+            results.putAll(sequencing.results());
+            if (!results.keySet().containsAll(remaining.keySet())) {
+                return CompletableFuture.completedFuture(results)
+                        .thenComposeAsync(known -> publishFifo(topic, entries, known), lookups);
             }
-            List<Published> results = new ArrayList<>();
+            List<Published> inOrder = new ArrayList<>();
             for (Entry entry : entries) {
-                Published published = Objects.requireNonNull(answers.get(deduplicationId(entry)));
-                if (unanswered.remove(deduplicationId(entry)) == null || !admission.isAdmitted()) {
+                Published published = Objects.requireNonNull(results.get(deduplicationId(entry)));
+                if (remaining.remove(deduplicationId(entry)) == null || !sequencing.isAccepted()) {
                     attempts.reportDeduplicated(topic, published.id(), entry.draft());
                 }
-                results.add(published);
+                inOrder.add(published);
             }
-            return CompletableFuture.completedFuture(results);
+            return CompletableFuture.completedFuture(inOrder);
         });
     }
 
@@ -160,15 +160,15 @@ public final class Publisher {
         private final List<SendRequest> toQueues = new ArrayList<>();
         private final List<Publication> stored = new ArrayList<>();
         private final List<NewPush> pushes = new ArrayList<>();
-        private final List<InFlightPush> admitted = new ArrayList<>();
-        private final List<Runnable> afterwards = new ArrayList<>();
+        private final List<InFlightPush> firstAttempts = new ArrayList<>();
+        private final List<Runnable> afterCommit = new ArrayList<>();
         /** In a FIFO topic, one candidate for each message added so far. */
-        private final List<Admission.Candidate> candidates = new ArrayList<>();
+        private final List<FifoSequencing.Candidate> candidates = new ArrayList<>();
 
-        private final @Nullable Admission admission;
+        private final @Nullable FifoSequencing sequencing;
         private Reservation written = memory.reserve(0);
         /** The memory reserved for {@link #firstAttempts}. */
-        private long admittedBytes;
+        private long firstAttemptBytes;
 
         Fanout(Topic topic, List<Entry> entries) {
             this.topic = topic;
@@ -178,7 +178,7 @@ public final class Publisher {
             this.publications = entries.stream()
                     .map(entry -> new Publication(ids.next(), now, expiresAt, entry.draft()))
                     .toList();
-            this.admission = topic.isFifo() ? new Admission(topic.id(), now, candidates) : null;
+            this.sequencing = topic.isFifo() ? new FifoSequencing(topic.id(), now, candidates) : null;
         }
 
         CompletableFuture<Fanout> publish() {
@@ -190,14 +190,14 @@ public final class Publisher {
             }
             return committed
                     .whenComplete((done, failure) -> {
-                        if (failure == null && (admission == null || admission.isAdmitted())) {
+                        if (failure == null && (sequencing == null || sequencing.isAccepted())) {
                             if (!pushes.isEmpty()) {
                                 backlogs.stored(topic.id());
                             }
-                            admitted.forEach(dispatcher::start);
-                            afterwards.forEach(Runnable::run);
+                            firstAttempts.forEach(dispatcher::start);
+                            afterCommit.forEach(Runnable::run);
                         } else {
-                            admitted.forEach(dispatcher::finish);
+                            firstAttempts.forEach(dispatcher::finish);
                         }
                     })
                     .thenApply(done -> this);
@@ -211,7 +211,7 @@ public final class Publisher {
             } finally {
                 written.close(); // the send reserves it again
             }
-            return store.add(new Add(topic.id(), stored, pushes, admission), toQueues, () -> {
+            return store.add(new Add(topic.id(), stored, pushes, sequencing), toQueues, () -> {
                 for (int i = 0; i < entries.size(); i++) {
                     attempts.reportPublished(
                             topic, publications.get(i), entries.get(i).subscriptions());
@@ -221,7 +221,8 @@ public final class Publisher {
 
         private void add(Publication publication, Entry entry) {
             if (topic.isFifo()) {
-                candidates.add(new Admission.Candidate(deduplicationId(entry), publication.id(), new ArrayList<>()));
+                candidates.add(
+                        new FifoSequencing.Candidate(deduplicationId(entry), publication.id(), new ArrayList<>()));
             }
             int before = pushes.size();
             for (Subscription subscription : entry.subscriptions()) {
@@ -240,16 +241,16 @@ public final class Publisher {
 
         private void addExternal(Push push) {
             long bytes = InFlightPushes.memoryFor(push.publication().draft().bytes());
-            if (written.bytes() + admittedBytes + bytes > memory.maxPerRequest()) {
+            if (written.bytes() + firstAttemptBytes + bytes > memory.maxPerRequest()) {
                 leaveToDispatcher(push); // otherwise it could take memory that the commit needs
                 return;
             }
             dispatcher
-                    .admit(push, now)
+                    .reserveFirstAttempt(push, now)
                     .ifPresentOrElse(
                             attempt -> {
-                                admitted.add(attempt);
-                                admittedBytes += bytes;
+                                firstAttempts.add(attempt);
+                                firstAttemptBytes += bytes;
                                 pushes.add(new NewPush(attempt.lease(), 0));
                             },
                             () -> leaveToDispatcher(push));
@@ -264,7 +265,7 @@ public final class Publisher {
             if (result.isRetried()) {
                 pushes.add(new NewPush(push.leaseUntil(result.dueAt()), 1));
                 report(push, result);
-                afterwards.add(() -> dispatcher.wakeAt(result.dueAt(), topic));
+                afterCommit.add(() -> dispatcher.wakeAt(result.dueAt(), topic));
             } else if (result.queue() == null) {
                 report(push, result);
             } else {
@@ -283,7 +284,7 @@ public final class Publisher {
         private void addToQueue(Push push, Queue queue, Result result) {
             // Copies that exceed the request's memory limit are pushed later; otherwise the publish could never
             // succeed. A FIFO topic cannot do that, because later messages would overtake them.
-            if (written.bytes() + admittedBytes >= memory.maxPerRequest() && !topic.isFifo()) {
+            if (written.bytes() + firstAttemptBytes >= memory.maxPerRequest() && !topic.isFifo()) {
                 leaveToDispatcher(push);
                 return;
             }
@@ -297,7 +298,7 @@ public final class Publisher {
             if (topic.isFifo()) {
                 candidates
                         .get(candidates.size() - 1)
-                        .copies()
+                        .sequenceWriters()
                         .add(sequence -> sender.writeSequence(push, message, sequence));
             }
             toQueues.addAll(sender.route(queue, message));
@@ -305,12 +306,12 @@ public final class Publisher {
         }
 
         private void report(Push push, Result result) {
-            afterwards.add(() -> attempts.report(push, result));
+            afterCommit.add(() -> attempts.report(push, result));
         }
 
         private void leaveToDispatcher(Push push) {
             pushes.add(new NewPush(push.leaseUntil(now), 0));
-            afterwards.add(dispatcher::wake);
+            afterCommit.add(dispatcher::wake);
         }
     }
 }

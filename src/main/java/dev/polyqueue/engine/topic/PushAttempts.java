@@ -165,7 +165,10 @@ final class PushAttempts {
         return new Result(target == null ? Outcome.DROPPED : Outcome.DEAD_LETTERED, 0, target, reason);
     }
 
-    /** Stores the result of an attempt, in the same commit as the message if a queue gets one. False if the lease was lost. */
+    /**
+     * Stores the result of an attempt, in the same commit as the message if a queue gets one. False if the lease was
+     * lost.
+     */
     CompletableFuture<Boolean> settle(InFlightPush attempt, Result result) {
         Push push = attempt.push();
         QueueKey queue = result.queue();

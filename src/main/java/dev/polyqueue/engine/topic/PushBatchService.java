@@ -36,15 +36,15 @@ class PushBatchService implements JointWrite.Writer<PushChange> {
     @Transactional
     void execute(Batch<PushJob> batch) {
         lockTimeout.applyTo(batch);
-        Iterator<Boolean> made =
+        Iterator<Boolean> applied =
                 write(batch.jobs().stream().map(job -> job.change).toList()).iterator();
-        batch.jobs().forEach(job -> job.setResult(made.next()));
+        batch.jobs().forEach(job -> job.setResult(applied.next()));
     }
 
     @Override
     public List<Boolean> write(List<PushChange> changes) {
         fifoTopics.decide(only(Add.class, changes).stream()
-                .flatMap(add -> Stream.ofNullable(add.admission()))
+                .flatMap(add -> Stream.ofNullable(add.sequencing()))
                 .toList());
         List<Add> adds = only(Add.class, changes).stream()
                 .filter(add -> !add.pushes().isEmpty() && !add.isRefused())
@@ -58,17 +58,17 @@ class PushBatchService implements JointWrite.Writer<PushChange> {
         List<Postpone> postponements = only(Postpone.class, changes);
         Set<Lease> postponed = new HashSet<>(postponements.isEmpty() ? List.of() : repository.postpone(postponements));
 
-        List<Boolean> made = new ArrayList<>(changes.size());
+        List<Boolean> applied = new ArrayList<>(changes.size());
         for (PushChange change : changes) { // if two changes have the same lease, only one is applied
             if (change instanceof End end) {
-                made.add(ended.remove(end.lease()));
+                applied.add(ended.remove(end.lease()));
             } else if (change instanceof Postpone postpone) {
-                made.add(postponed.remove(postpone.lease()));
+                applied.add(postponed.remove(postpone.lease()));
             } else {
-                made.add(!((Add) change).isRefused());
+                applied.add(!((Add) change).isRefused());
             }
         }
-        return made;
+        return applied;
     }
 
     private static <T> List<T> only(Class<T> kind, List<PushChange> changes) {

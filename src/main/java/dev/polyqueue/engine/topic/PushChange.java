@@ -27,19 +27,19 @@ sealed interface PushChange {
             long topicId,
             List<Publication> publications,
             List<NewPush> pushes,
-            @Nullable Admission admission) implements PushChange {
+            @Nullable FifoSequencing sequencing) implements PushChange {
 
         Add(long topicId, List<Publication> publications, List<NewPush> pushes) {
             this(topicId, publications, pushes, null);
         }
 
         boolean isRefused() {
-            return admission != null && !admission.isAdmitted();
+            return sequencing != null && !sequencing.isAccepted();
         }
 
         @Override
         public int rows() {
-            return publications.size() + pushes.size() + (admission == null ? 0 : admission.candidates.size());
+            return publications.size() + pushes.size() + (sequencing == null ? 0 : sequencing.candidates.size());
         }
 
         @Override
@@ -58,7 +58,9 @@ sealed interface PushChange {
      */
     record NewPush(Lease lease, int failures) {}
 
-    /** Removes a push, and its message if this was the last push. Refused if the push has been leased again or is gone. */
+    /**
+     * Removes a push, and its message if this was the last push. Refused if the push has been leased again or is gone.
+     */
     record End(Lease lease) implements PushChange {
 
         @Override

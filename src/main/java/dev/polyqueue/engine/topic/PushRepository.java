@@ -43,13 +43,13 @@ class PushRepository {
 
     private static final int MAX_PER_STEP = 1_000;
 
-    private static final String PUBLICATIONS = """
+    private static final String INSERT_PUBLICATIONS = """
             INSERT INTO publication (topic_id, id, published_at, expires_at, tag, origin, attributes, body, confirmation)
             VALUES (:queueId, unnest(:id::int8[]), unnest(:publishedAt::int8[]), unnest(:expiresAt::int8[]), unnest(:tag::text[]),
                     unnest(:origin::text[]), unnest(:attributes::bytea[]), unnest(:body::bytea[]), unnest(:confirmation::bool[]))
             """;
 
-    private static final String PUSHES = """
+    private static final String INSERT_PUSHES = """
             INSERT INTO push (topic_id, publication_id, subscription_id, due_at, failures)
             VALUES (:queueId, unnest(:publicationId::int8[]), unnest(:subscriptionId::int8[]), unnest(:dueAt::int8[]), unnest(:failures::int4[]))
             """;
@@ -59,6 +59,10 @@ class PushRepository {
     private static final String NEXT_TOPIC =
             "SELECT topic_id FROM push WHERE topic_id > :after ORDER BY topic_id LIMIT 1";
 
+    /**
+     * Lists each subscription that has pushes, with its earliest due time. The recursive query jumps through the index
+     * {@code push_due} from one subscription to the next, so its cost does not depend on how many pushes each one has.
+     */
     private static final String BACKLOGS = """
             WITH RECURSIVE walk AS (
               (SELECT topic_id, subscription_id, due_at FROM push WHERE (:anyQueue OR topic_id = :queueId OR topic_id = ANY (:queueIds))
@@ -72,11 +76,15 @@ class PushRepository {
             SELECT topic_id, subscription_id, due_at FROM walk
             """;
 
+    /**
+     * Finds the oldest due pushes of each given subscription, up to that subscription's limit, with the size of their
+     * messages. PostgreSQL knows the size of a body without reading it. Takes no locks.
+     */
     private static final String DUE = """
             SELECT next.topic_id, next.publication_id, next.subscription_id, next.due_at, next.failures,
                    (SELECT octet_length(body) + coalesce(octet_length(attributes), 0) FROM publication
                     WHERE (:anyQueue OR topic_id = :queueId OR topic_id = ANY (:queueIds))
-                      AND topic_id = next.topic_id AND id = next.publication_id)
+                      AND topic_id = next.topic_id AND id = next.publication_id) AS bytes
             FROM unnest(:topicId::int8[], :subscriptionId::int8[], :limit::int4[], :now::int8[])
                  AS wanted(topic_id, subscription_id, number, now)
             CROSS JOIN LATERAL (
@@ -87,6 +95,10 @@ class PushRepository {
             ORDER BY next.due_at, next.publication_id
             """;
 
+    /**
+     * Leases pushes by moving {@code due_at} to the end of the lease, and returns the ones that it leased. Skips a push
+     * that is locked or whose due time has changed since {@link #DUE} read it, because another server is taking it.
+     */
     private static final String LEASE = """
             WITH due AS (
               SELECT next.topic_id, next.publication_id, next.subscription_id, wanted.leased_until
@@ -107,6 +119,7 @@ class PushRepository {
             RETURNING push.topic_id, push.publication_id, push.subscription_id, push.due_at
             """;
 
+    /** Reads the given publications. {@code LATERAL ... LIMIT 1} forces one primary key lookup for each. */
     private static final String READ = """
             SELECT message.* FROM unnest(:topicId::int8[], :publicationId::int8[]) AS wanted(topic_id, publication_id)
             CROSS JOIN LATERAL (
@@ -116,8 +129,9 @@ class PushRepository {
               LIMIT 1) AS message
             """;
 
+    /** Summarizes each given subscription's pushes, reading only the {@code :limit} that are due first. */
     private static final String WAITING = """
-            SELECT wanted.id, count(*), max(waiting.failures), min(waiting.due_at)
+            SELECT wanted.id, count(*) AS pushes, max(waiting.failures) AS failures, min(waiting.due_at) AS due_at
             FROM unnest(:subscriptionId::int8[]) AS wanted(id)
             CROSS JOIN LATERAL (
               SELECT failures, due_at FROM push WHERE topic_id = :topicId AND subscription_id = wanted.id
@@ -126,9 +140,11 @@ class PushRepository {
             """;
 
     private static final String COUNT = """
-            SELECT topic_id, count(*) FROM publication WHERE topic_id = ANY (:topicId::int8[]) GROUP BY topic_id
+            SELECT topic_id, count(*) AS messages FROM publication
+            WHERE topic_id = ANY (:topicId::int8[]) GROUP BY topic_id
             """;
 
+    /** Deletes the pushes whose lease is still held, and returns those leases. */
     private static final String END = """
             DELETE FROM push
             USING unnest(:topicId::int8[], :publicationId::int8[], :subscriptionId::int8[], :dueAt::int8[])
@@ -140,6 +156,7 @@ class PushRepository {
             RETURNING push.topic_id, push.publication_id, push.subscription_id, lease.due_at
             """;
 
+    /** Sets a new due time and failure count on the pushes whose lease is still held, and returns those leases. */
     private static final String POSTPONE = """
             UPDATE push SET due_at = lease.next_due_at, failures = lease.failures
             FROM unnest(:topicId::int8[], :publicationId::int8[], :subscriptionId::int8[], :dueAt::int8[],
@@ -152,7 +169,11 @@ class PushRepository {
             RETURNING push.topic_id, push.publication_id, push.subscription_id, lease.due_at
             """;
 
-    private static final String LOCK = """
+    /**
+     * Locks publications after some of their pushes were deleted. If two servers delete the last two pushes of a
+     * message concurrently, the one that gets this lock second sees that none is left.
+     */
+    private static final String LOCK_PUBLICATIONS = """
             SELECT 1 FROM unnest(:topicId::int8[], :publicationId::int8[]) AS ended(topic_id, publication_id)
             JOIN publication ON publication.topic_id = ended.topic_id AND publication.id = ended.publication_id
             WHERE (:anyQueue OR publication.topic_id = :queueId OR publication.topic_id = ANY (:queueIds))
@@ -161,7 +182,7 @@ class PushRepository {
             """;
 
     /** Deletes the given publications if they have no pushes left. */
-    private static final String FORGET = """
+    private static final String DELETE_PUBLICATIONS = """
             DELETE FROM publication
             USING unnest(:topicId::int8[], :publicationId::int8[]) AS ended(topic_id, publication_id)
             WHERE (:anyQueue OR publication.topic_id = :queueId OR publication.topic_id = ANY (:queueIds))
@@ -172,6 +193,10 @@ class PushRepository {
                 AND push.topic_id = publication.topic_id AND push.publication_id = publication.id)
             """;
 
+    /**
+     * Deletes up to {@code :limit} of a subscription's pushes, skipping locked rows. DELETE has no LIMIT, so a subquery
+     * selects the rows by {@code ctid}, their physical position.
+     */
     private static final String DISCARD = """
             DELETE FROM push WHERE (:anyQueue OR topic_id = :queueId OR topic_id = ANY (:queueIds)) AND ctid = ANY (ARRAY(
               SELECT ctid FROM push WHERE topic_id = :topicId AND subscription_id = :subscriptionId
@@ -200,7 +225,7 @@ class PushRepository {
                 .toList();
         List<Publication> all =
                 adds.stream().flatMap(add -> add.publications().stream()).toList();
-        part.sql(jdbc, part.insert(PUBLICATIONS))
+        part.sql(jdbc, part.insert(INSERT_PUBLICATIONS))
                 .param("queueIds", longs(topicIds, Long::longValue))
                 .param("id", longs(all, Publication::id))
                 .param("publishedAt", longs(all, Publication::publishedAt))
@@ -216,7 +241,7 @@ class PushRepository {
         List<NewPush> pushes =
                 adds.stream().flatMap(add -> add.pushes().stream()).toList();
         List<Lease> leases = pushes.stream().map(NewPush::lease).toList();
-        withLeases(part.sql(jdbc, part.insert(PUSHES)), leases)
+        withLeases(part.sql(jdbc, part.insert(INSERT_PUSHES)), leases)
                 .param("queueIds", longs(leases, Lease::topicId))
                 .param("failures", ints(pushes, NewPush::failures))
                 .update();
@@ -224,20 +249,21 @@ class PushRepository {
 
     /** The IDs of all topics. */
     List<Long> topics() {
-        return jdbc.sql(TOPICS).query((row, n) -> row.getLong(1)).list();
+        return jdbc.sql(TOPICS).query((row, n) -> row.getLong("id")).list();
     }
 
     /** The next higher topic ID that has pushes, even if the topic was deleted. Queries every shard. */
     Optional<Long> nextTopicWithPushes(long afterTopicId) {
         return jdbc.sql(NEXT_TOPIC)
                 .param("after", afterTopicId)
-                .query((row, n) -> row.getLong(1))
+                .query((row, n) -> row.getLong("topic_id"))
                 .optional();
     }
 
     List<Backlog> backlogs(Shard<Long> topics) {
         return topics.sql(jdbc, BACKLOGS)
-                .query((row, n) -> new Backlog(row.getLong(1), row.getLong(2), row.getLong(3)))
+                .query((row, n) ->
+                        new Backlog(row.getLong("topic_id"), row.getLong("subscription_id"), row.getLong("due_at")))
                 .list();
     }
 
@@ -249,7 +275,8 @@ class PushRepository {
                         .param("subscriptionId", longs(shard.rows(), Search::subscriptionId))
                         .param("limit", ints(shard.rows(), Search::limit))
                         .param("now", longs(shard.rows(), Search::now))
-                        .query((row, n) -> new DuePush(leaseOf(row), row.getLong(4), row.getInt(5), row.getLong(6)))
+                        .query((row, n) -> new DuePush(
+                                leaseOf(row), row.getLong("due_at"), row.getInt("failures"), row.getLong("bytes")))
                         .list()
                         .stream())
                 .toList();
@@ -278,17 +305,17 @@ class PushRepository {
 
     private static Publication publication(ResultSet row) throws SQLException {
         Publication.Draft draft = new Publication.Draft(
-                row.getBytes(4),
-                PackedAttributes.unpack(row.getBytes(5)),
-                row.getString(6),
-                row.getString(7),
-                row.getBoolean(8));
-        return new Publication(row.getLong(1), row.getLong(2), row.getLong(3), draft);
+                row.getBytes("body"),
+                PackedAttributes.unpack(row.getBytes("attributes")),
+                row.getString("tag"),
+                row.getString("origin"),
+                row.getBoolean("confirmation"));
+        return new Publication(row.getLong("id"), row.getLong("published_at"), row.getLong("expires_at"), draft);
     }
 
     /** Deletes the pushes that still have the given leases, and returns those leases. */
     List<Lease> end(List<Lease> leases) {
-        return forgetPublications(byTopic(leases, Lease::topicId)
+        return deleteFinishedPublications(byTopic(leases, Lease::topicId)
                 .flatMap(shard -> leases(withLeases(shard.sql(jdbc, END), shard.rows())))
                 .toList());
     }
@@ -312,7 +339,7 @@ class PushRepository {
                 .param("limit", MAX_PER_STEP)
                 .query((row, n) -> leaseOf(row))
                 .list();
-        return forgetPublications(discarded).size();
+        return deleteFinishedPublications(discarded).size();
     }
 
     List<WaitingPushes> waiting(long topicId, List<Long> subscriptionIds) {
@@ -320,23 +347,24 @@ class PushRepository {
                 .param("subscriptionId", longs(subscriptionIds, Long::longValue))
                 .param("topicId", topicId)
                 .param("limit", WaitingPushes.MAX_COUNTED)
-                .query((row, n) -> new WaitingPushes(row.getLong(1), row.getInt(2), row.getInt(3), row.getLong(4)))
+                .query((row, n) -> new WaitingPushes(
+                        row.getLong("id"), row.getInt("pushes"), row.getInt("failures"), row.getLong("due_at")))
                 .list();
     }
 
     Map<Long, Long> count(List<Long> topicIds) {
         Map<Long, Long> counts = new HashMap<>();
         jdbc.sql(COUNT).param("topicId", longs(topicIds, Long::longValue)).query(row -> {
-            counts.put(row.getLong(1), row.getLong(2));
+            counts.put(row.getLong("topic_id"), row.getLong("messages"));
         });
         return counts;
     }
 
     /** Deletes the messages of the ended pushes, unless they have other pushes left. Returns its argument. */
-    private List<Lease> forgetPublications(List<Lease> ended) {
+    private List<Lease> deleteFinishedPublications(List<Lease> ended) {
         byTopic(publicationsOf(ended.stream()), PublicationKey::topicId).forEach(shard -> {
-            withPublications(LOCK, shard).query(row -> {});
-            withPublications(FORGET, shard).update();
+            withPublications(LOCK_PUBLICATIONS, shard).query(row -> {});
+            withPublications(DELETE_PUBLICATIONS, shard).update();
         });
         return ended;
     }
@@ -371,6 +399,10 @@ class PushRepository {
     }
 
     private static Lease leaseOf(ResultSet row) throws SQLException {
-        return new Lease(row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4));
+        return new Lease(
+                row.getLong("topic_id"),
+                row.getLong("publication_id"),
+                row.getLong("subscription_id"),
+                row.getLong("due_at"));
     }
 }

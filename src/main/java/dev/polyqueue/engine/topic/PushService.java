@@ -72,11 +72,11 @@ class PushService implements MeterBinder, AutoCloseable {
         if (!toQueues.isEmpty()) {
             return messages.send(toQueues, jointly(add, committed));
         }
-        CompletableFuture<Boolean> stored = add.pushes().isEmpty() && add.admission() == null
+        CompletableFuture<Boolean> stored = add.pushes().isEmpty() && add.sequencing() == null
                 ? CompletableFuture.completedFuture(true)
                 : memory.whileReserved(add.bytes(), () -> submit(add));
-        return stored.thenAccept(made -> {
-            if (made) {
+        return stored.thenAccept(applied -> {
+            if (applied) {
                 committed.run();
             }
         });

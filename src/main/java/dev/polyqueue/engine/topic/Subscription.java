@@ -127,7 +127,7 @@ public record Subscription(
         }
 
         /** An external endpoint, reached through a {@link dev.polyqueue.engine.topic.PushSender}. */
-        public static Endpoint outside(String address) {
+        public static Endpoint external(String address) {
             return new Endpoint(address, null);
         }
 

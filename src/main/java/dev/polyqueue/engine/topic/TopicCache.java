@@ -53,7 +53,7 @@ public class TopicCache {
     }
 
     /** Clears the cache. Must be called after every change. */
-    public void forgetAll() {
+    public void clear() {
         changes.incrementAndGet();
         byKey.clear();
         byId.clear();
@@ -68,7 +68,7 @@ public class TopicCache {
         long number = transactions.call(changeCounter::read);
         if (number != lastChangeNumber) {
             lastChangeNumber = number;
-            forgetAll();
+            clear();
         }
     }
 

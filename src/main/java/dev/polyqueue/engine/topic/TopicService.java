@@ -56,22 +56,22 @@ public class TopicService {
     }
 
     /** The topic, from the cache if possible. */
-    public Optional<Topic> known(TopicKey key) {
+    public Optional<Topic> findCached(TopicKey key) {
         return cache.find(key);
     }
 
     /** Creates the topic; empty if the key is taken (the caller then compares with {@link #find}). */
     @Transactional
     public Optional<Topic> create(TopicKey key, TopicDefinition definition) {
-        Transactions.afterCommit(cache::forgetAll); // another server may have deleted a topic with this key
+        Transactions.afterCommit(cache::clear); // another server may have deleted a topic with this key
         return find(key).isPresent()
                 ? Optional.empty()
                 : Optional.of(save(repository.save(new TopicEntity(key, definition, now(key)))));
     }
 
     /**
-     * Changes the definition of a topic; empty if it does not exist. The operator may be called more than once, and must not read
-     * topics; if it throws, nothing is stored.
+     * Changes the definition of a topic; empty if it does not exist. The operator may be called more than once, and
+     * must not read topics; if it throws, nothing is stored.
      */
     @Transactional
     public Optional<Topic> change(TopicKey key, UnaryOperator<TopicDefinition> change) {
@@ -144,7 +144,7 @@ public class TopicService {
                         topic,
                         now(key),
                         () -> {
-                            Transactions.afterCommit(cache::forgetAll);
+                            Transactions.afterCommit(cache::clear);
                             flush();
                         },
                         (subscription, draft) -> confirmations.store(topic.toTopic(), subscription, draft))));
@@ -203,7 +203,7 @@ public class TopicService {
 
     /** Locks a topic. Clears the cache after the commit, even if the transaction found no topic or changed nothing. */
     private Optional<TopicEntity> lock(TopicKey key) {
-        Transactions.afterCommit(cache::forgetAll);
+        Transactions.afterCommit(cache::clear);
         return repository.lock(key);
     }
 

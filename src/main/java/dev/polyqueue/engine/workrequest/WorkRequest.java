@@ -29,10 +29,10 @@ public record WorkRequest(
         long finishedAt) {
 
     /** How long a retry token is remembered. */
-    public static final Duration TOKEN_KEPT = Duration.ofHours(24);
+    public static final Duration TOKEN_RETENTION = Duration.ofHours(24);
 
     /** How long a request is remembered. */
-    public static final Duration KEPT = Duration.ofDays(7);
+    public static final Duration RETENTION = Duration.ofDays(7);
 
     public WorkRequest {
         attributes = Map.copyOf(attributes);
@@ -48,6 +48,6 @@ public record WorkRequest(
     public record Retry(String scope, String token, String fingerprint) {
 
         /** A fingerprint that matches no request. */
-        public static final String SPENT = "";
+        public static final String INVALIDATED = "";
     }
 }

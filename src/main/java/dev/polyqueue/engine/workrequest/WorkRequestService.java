@@ -52,8 +52,8 @@ public class WorkRequestService {
     }
 
     /** Invalidates a request's retry token, if it has one. Called when the resource that it created is deleted. */
-    public void spendToken(Dialect dialect, String id) {
-        repository.replaceFingerprint(dialect, id, Retry.SPENT);
+    public void invalidateToken(Dialect dialect, String id) {
+        repository.replaceFingerprint(dialect, id, Retry.INVALIDATED);
     }
 
     /** Frees a request's retry token, so that another request can use it. */
@@ -99,14 +99,14 @@ public class WorkRequestService {
      *
      * @return the number of cleared tokens plus the number of deleted requests
      */
-    public int forget(long tokensBefore, long requestsBefore) {
+    public int deleteOlderThan(long tokensBefore, long requestsBefore) {
         return repository.clearTokensAcceptedBefore(Instant.ofEpochMilli(tokensBefore))
                 + repository.deleteAcceptedBefore(Instant.ofEpochMilli(requestsBefore));
     }
 
     @Scheduled(fixedDelay = 60_000, initialDelay = 60_000)
-    void forgetOld() {
+    void deleteOld() {
         long now = clocks.times().earliest();
-        forget(now - WorkRequest.TOKEN_KEPT.toMillis(), now - WorkRequest.KEPT.toMillis());
+        deleteOlderThan(now - WorkRequest.TOKEN_RETENTION.toMillis(), now - WorkRequest.RETENTION.toMillis());
     }
 }

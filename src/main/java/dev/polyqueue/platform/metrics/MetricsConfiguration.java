@@ -59,7 +59,7 @@ class MetricsConfiguration {
     @Bean
     PushMetrics pushMetrics(Settings settings, ObjectProvider<TopicService> topics, PrometheusRegistry registry) {
         PushMetrics pushes =
-                new PushMetrics(settings.queues(), key -> topics.getObject().known(key));
+                new PushMetrics(settings.queues(), key -> topics.getObject().findCached(key));
         registry.register(pushes);
         return pushes;
     }

@@ -48,7 +48,7 @@ public final class SigningKey {
 
     /** Reads the key of the cluster from the database, or generates it if there is none. Blocks. */
     static SigningKey of(ClusterSecretService secrets) {
-        byte[] stored = secrets.getOrMake(SECRET, SigningKey::generate);
+        byte[] stored = secrets.getOrCreate(SECRET, SigningKey::generate);
         try {
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(new ByteArrayInputStream(stored), NO_PASSWORD);

@@ -26,7 +26,7 @@ class FifoTopicMaintenanceIT {
     private long idOf(String topic) {
         return sns.server
                 .bean(TopicService.class)
-                .known(TopicArn.parse(topic).orElseThrow().key())
+                .findCached(TopicArn.parse(topic).orElseThrow().key())
                 .orElseThrow()
                 .id();
     }

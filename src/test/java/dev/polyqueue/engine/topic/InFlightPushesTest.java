@@ -8,7 +8,7 @@ import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.topic.InFlightPushes.InFlightPush;
-import dev.polyqueue.engine.topic.InFlightPushes.Room;
+import dev.polyqueue.engine.topic.InFlightPushes.Permit;
 import dev.polyqueue.engine.topic.Subscription.Endpoint;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
@@ -31,11 +31,11 @@ class InFlightPushesTest {
 
     @Test
     void pushesInFlightAreLimitedPerEndpoint() {
-        List<Room> rooms = fill("http://a/", 1);
-        assertThat(rooms).hasSize(16);
+        List<Permit> permits = fill("http://a/", 1);
+        assertThat(permits).hasSize(16);
 
-        rooms.get(0).close();
-        rooms.get(0).close();
+        permits.get(0).close();
+        permits.get(0).close();
         assertThat(fill("http://a/", 1)).hasSize(1);
     }
 
@@ -73,14 +73,14 @@ class InFlightPushesTest {
 
     @Test
     void endpointsTakeAQuarterOfTheBudgetAndLeaveRoomForQueues() {
-        List<Room> rooms = IntStream.range(0, 20)
+        List<Permit> permits = IntStream.range(0, 20)
                 .mapToObj(i -> fill("http://host" + i, MIB))
                 .flatMap(List::stream)
                 .toList();
         assertThat(memory.used()).isBetween(2L * MIB, 8L * MIB);
 
         inFlight.reserve(new Endpoint("queue", "queue"), MIB).orElseThrow().close();
-        rooms.forEach(Room::close);
+        permits.forEach(Permit::close);
         assertThat(memory.used()).isZero();
     }
 
@@ -89,16 +89,16 @@ class InFlightPushesTest {
         MemoryBudget smallest = new MemoryBudget(MemoryBudget.MIN_BYTES);
         InFlightPushes pushes = new InFlightPushes(new PushLimits(1, 1), smallest);
         Reservation others = smallest.reserve(MemoryBudget.MIN_BYTES);
-        assertThat(pushes.reserve(Endpoint.outside("a"), smallest.maxForBackground()))
+        assertThat(pushes.reserve(Endpoint.external("a"), smallest.maxForBackground()))
                 .isEmpty();
 
         others.close();
-        assertThat(pushes.reserve(Endpoint.outside("a"), smallest.maxForBackground()))
+        assertThat(pushes.reserve(Endpoint.external("a"), smallest.maxForBackground()))
                 .isPresent();
     }
 
-    private List<Room> fill(String address, long bytes) {
-        return Stream.generate(() -> inFlight.reserve(Endpoint.outside(address), bytes))
+    private List<Permit> fill(String address, long bytes) {
+        return Stream.generate(() -> inFlight.reserve(Endpoint.external(address), bytes))
                 .takeWhile(Optional::isPresent)
                 .map(Optional::orElseThrow)
                 .toList();
@@ -125,7 +125,13 @@ class InFlightPushesTest {
 
     private InFlightPush push(long until) {
         Subscription subscription = new Subscription(
-                7, "s", Endpoint.outside("a"), "PLAIN", new Subscription.Definition(RetrySchedule.BACKOFF, null), 0, 0);
+                7,
+                "s",
+                Endpoint.external("a"),
+                "PLAIN",
+                new Subscription.Definition(RetrySchedule.BACKOFF, null),
+                0,
+                0);
         Topic topic = new Topic(
                 3,
                 new TopicKey(Dialect.MNS, "1", "r", "t"),

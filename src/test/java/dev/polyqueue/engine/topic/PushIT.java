@@ -320,8 +320,8 @@ class PushIT {
         PUSH_SENDER.answer("red", true);
         PUSH_SENDER.answer("all", true);
         Topic topic = engine.create();
-        engine.subscribe(topic, "red", Endpoint.outside("red"), RetrySchedule.BACKOFF, "red");
-        engine.subscribe(topic, "all", Endpoint.outside("all"), RetrySchedule.BACKOFF, null);
+        engine.subscribe(topic, "red", Endpoint.external("red"), RetrySchedule.BACKOFF, "red");
+        engine.subscribe(topic, "all", Endpoint.external("all"), RetrySchedule.BACKOFF, null);
 
         engine.publish(topic, "1", null);
         engine.publish(topic, "2", "blue");

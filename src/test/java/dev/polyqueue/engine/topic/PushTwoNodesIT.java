@@ -53,7 +53,7 @@ class PushTwoNodesIT {
         OF_A.answer("shared", push -> CompletableFuture.completedFuture(push.failures() > 0));
         OF_B.answer("shared", push -> CompletableFuture.completedFuture(push.failures() > 0));
         Topic topic = a.createFor("shared", RetrySchedule.EXPONENTIAL_DECAY);
-        await().until(() -> b.topics.known(topic.key()).isPresent());
+        await().until(() -> b.topics.findCached(topic.key()).isPresent());
         for (int i = 0; i < messages; i++) {
             (i % 2 == 0 ? a : b).publish(topic, "m" + i, null);
         }
@@ -77,7 +77,7 @@ class PushTwoNodesIT {
         OF_B.answer("pair", true);
         Topic topic = a.createFor("pair", RetrySchedule.BACKOFF);
         long first = topic.subscriptions().get(0).id();
-        long second = a.subscribe(topic, "t", Endpoint.outside("pair"), RetrySchedule.BACKOFF, null)
+        long second = a.subscribe(topic, "t", Endpoint.external("pair"), RetrySchedule.BACKOFF, null)
                 .subscription("t")
                 .orElseThrow()
                 .id();

@@ -49,7 +49,7 @@ class SubscriptionExpiryIT {
     void aRestoredSubscriptionHasAsMuchTimeLeftAsInTheSnapshot() {
         AccountService accounts = sns.server.bean(AccountService.class);
         sns.subscribe(topic, "email", "ann@example.com", Map.of());
-        accounts.keep(sns.account, "pending");
+        accounts.takeSnapshot(sns.account, "pending");
         sns.advanceClock(Duration.ofDays(3));
 
         accounts.restore(sns.account, "pending");

@@ -14,7 +14,7 @@ class ThrottleTest {
 
     private final Throttle throttle = new Throttle((topic, subscription) -> OptionalInt.of(2));
     private final Subscription subscription =
-            new Subscription(1, "s", Endpoint.outside("http://s/"), "", Definition.of(Map.of(), null), 0, 0);
+            new Subscription(1, "s", Endpoint.external("http://s/"), "", Definition.of(Map.of(), null), 0, 0);
 
     @Test
     void aSecondStartsWithItsFirstPush() {

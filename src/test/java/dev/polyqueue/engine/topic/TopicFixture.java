@@ -69,7 +69,7 @@ final class TopicFixture {
 
     /** A topic with one subscription to an endpoint outside. */
     Topic createFor(String address, RetrySchedule retry) {
-        return subscribe(create(), "s", Endpoint.outside(address), retry, null);
+        return subscribe(create(), "s", Endpoint.external(address), retry, null);
     }
 
     Queue queue(Topic topic, String name) {
@@ -93,7 +93,7 @@ final class TopicFixture {
         Attributes attributes = new Attributes(List.of(Attribute.text("k", "STRING", "v")), Map.of("trace", "7"));
         return get(server.bean(Publisher.class)
                 .publish(
-                        topics.known(topic.key()).orElseThrow(),
+                        topics.findCached(topic.key()).orElseThrow(),
                         new Publication.Draft(body.getBytes(StandardCharsets.UTF_8), attributes, tag, "http://here")));
     }
 

@@ -43,7 +43,7 @@ class TopicsIT {
         Topic topic = engine.create();
         Endpoint endpoint = new Endpoint("acs:queues/q", "q");
         Topic after = engine.subscribe(topic, "s2", endpoint, RetrySchedule.EXPONENTIAL_DECAY, "red");
-        engine.subscribe(topic, "s1", Endpoint.outside("x"), RetrySchedule.BACKOFF, null);
+        engine.subscribe(topic, "s1", Endpoint.external("x"), RetrySchedule.BACKOFF, null);
 
         assertThat(after.subscription("s2").orElseThrow())
                 .returns(endpoint, Subscription::endpoint)
@@ -76,7 +76,7 @@ class TopicsIT {
                 .isEqualTo(red);
         assertThat(topics.changeSubscription(topic.key(), "other", before -> red))
                 .isEmpty();
-        assertThat(topics.known(topic.key()).orElseThrow().definition()).isEqualTo(smaller);
+        assertThat(topics.findCached(topic.key()).orElseThrow().definition()).isEqualTo(smaller);
     }
 
     @Test
@@ -95,7 +95,7 @@ class TopicsIT {
 
         assertThat(topics.delete(topic.key())).isTrue();
         assertThat(topics.delete(topic.key())).isFalse();
-        assertThat(topics.known(topic.key())).isEmpty();
+        assertThat(topics.findCached(topic.key())).isEmpty();
 
         Topic again = topics.create(topic.key(), TopicFixture.DEFINITION).orElseThrow();
         assertThat(again.id()).isNotEqualTo(topic.id());
@@ -128,7 +128,7 @@ class TopicsIT {
         List<String> names =
                 IntStream.range(0, 8).mapToObj(number -> "s" + number).toList();
         Function<String, Optional<Topic>> subscribe = name ->
-                topics.subscribe(topic.key(), new Subscription.Draft(name, Endpoint.outside("x"), "PLAIN", ALWAYS));
+                topics.subscribe(topic.key(), new Subscription.Draft(name, Endpoint.external("x"), "PLAIN", ALWAYS));
 
         assertThat(atOnce(names, subscribe)).doesNotContain(Optional.empty());
         assertThat(topics.find(topic.key()).orElseThrow().subscriptions())
@@ -154,7 +154,7 @@ class TopicsIT {
         }
         topics.subscribe(
                 new TopicKey(Dialect.SQS, account, "r", "b1"),
-                new Subscription.Draft("s", Endpoint.outside("x"), "PLAIN", ALWAYS));
+                new Subscription.Draft("s", Endpoint.external("x"), "PLAIN", ALWAYS));
 
         List<Topic> first = topics.list(new TopicListing(Dialect.SQS, account, "r", "b", null, 2));
         assertThat(first).extracting(topic -> topic.key().name()).containsExactly("b%2", "b1");

@@ -119,7 +119,7 @@ class PushMetricsTest {
         Subscription subscription = new Subscription(
                 id,
                 "s",
-                Endpoint.outside("http://s/"),
+                Endpoint.external("http://s/"),
                 "XML",
                 new Subscription.Definition(RetrySchedule.BACKOFF, null),
                 0,

@@ -98,7 +98,7 @@ class PushLogTest {
         Subscription subscription = new Subscription(
                 id,
                 "s" + id,
-                Endpoint.outside("http://s" + id + "/"),
+                Endpoint.external("http://s" + id + "/"),
                 "XML",
                 new Subscription.Definition(RetrySchedule.BACKOFF, null),
                 0,

@@ -95,7 +95,7 @@ class SnapshotsController implements AccountState {
                 () -> owners.names().stream()
                         .map(account -> {
                             long lastEvent = history.lastNumber();
-                            Snapshot kept = accounts.keep(account, name);
+                            Snapshot kept = accounts.takeSnapshot(account, name);
                             lastEvents.put(new Key(account, name), lastEvent);
                             return kept;
                         })
@@ -143,7 +143,7 @@ class SnapshotsController implements AccountState {
     @ResponseStatus(HttpStatus.NO_CONTENT)
     CompletableFuture<Void> deleteSnapshot(TestAccounts owners, @PathVariable String name) {
         return CompletableFuture.runAsync(
-                () -> owners.names().forEach(account -> accounts.remove(account, name)), executor);
+                () -> owners.names().forEach(account -> accounts.removeSnapshot(account, name)), executor);
     }
 
     /** The snapshots themselves are removed with everything else that the accounts own, or by the store after an hour. */

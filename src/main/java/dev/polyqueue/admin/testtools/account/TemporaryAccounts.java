@@ -39,7 +39,7 @@ class TemporaryAccounts {
                 .filter(account -> testTools.wasUsedWithin(account, RECENT) || apis.wasUsedWithin(account, RECENT))
                 .toList();
         if (!used.isEmpty()) {
-            store.used(used);
+            store.markUsed(used);
         }
         for (String account : store.unusedFor(KEPT)) {
             lifecycle.delete(new TestAccounts(Set.of(account))).join();

@@ -58,7 +58,7 @@ class TestAccountConfiguration {
             ExecutorService accountExecutor) {
         return new UnusedAccounts(
                 System::nanoTime,
-                accounts::used,
+                accounts::markUsed,
                 List.of(unused -> unused.forEach(clocks::returnToRealTime), snapshots),
                 CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES, accountExecutor));
     }

@@ -3,7 +3,7 @@ package dev.polyqueue.admin.testtools.check;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.Durations;
-import dev.polyqueue.admin.testtools.Words;
+import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.history.EventSource;
 import dev.polyqueue.admin.testtools.history.EventType;
 import dev.polyqueue.admin.testtools.history.History;
@@ -216,9 +216,9 @@ class DeadLetterClock {
             List<MessageCopy> left = pending().toList();
             if (!left.isEmpty()) {
                 String why = inTime
-                        ? "none was" + Words.within(Durations.MAX_WAIT)
+                        ? "none was" + FailureTexts.within(Durations.MAX_WAIT)
                         : (receives() == 0 ? "nobody received one" : "nobody received one again")
-                                + Words.within(maxWait);
+                                + FailureTexts.within(maxWait);
                 return CheckFailed.timeout(expected + why + ":" + texts.states(left), accounts);
             }
             List<MessageCopy> gone = copies.stream()
@@ -226,7 +226,7 @@ class DeadLetterClock {
                             copy.last().number() >= goneBefore && copy.last().type() != EventType.DEAD_LETTERED)
                     .toList();
             if (gone.isEmpty()) {
-                return CheckFailed.timeout(expected + "none arrived" + Words.within(maxWait) + ".", accounts);
+                return CheckFailed.timeout(expected + "none arrived" + FailureTexts.within(maxWait) + ".", accounts);
             }
             boolean deleted = gone.stream().allMatch(copy -> copy.last().type() == EventType.DELETED);
             String why = deleted ? "the consumer deleted " + (gone.size() == 1 ? "it" : "them all") : "none is left";

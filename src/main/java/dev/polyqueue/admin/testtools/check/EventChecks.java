@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
-import dev.polyqueue.admin.testtools.Words;
+import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.history.EventCursor;
 import dev.polyqueue.admin.testtools.history.EventSource;
 import dev.polyqueue.admin.testtools.history.EventType;
@@ -20,7 +20,7 @@ import org.springframework.stereotype.Service;
 @ConditionalOnTestTools
 class EventChecks {
 
-    private static final String INCOMPLETE = Words.dropped("events");
+    private static final String INCOMPLETE = FailureTexts.dropped("events");
 
     private final History history;
     private final SourceFinder finder;

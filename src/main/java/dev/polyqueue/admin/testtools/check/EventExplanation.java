@@ -1,6 +1,6 @@
 package dev.polyqueue.admin.testtools.check;
 
-import dev.polyqueue.admin.testtools.Words;
+import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.history.EventSource;
 import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
@@ -62,8 +62,8 @@ final class EventExplanation {
         } else {
             shown = nearMisses(latestFirst);
             text.append(shown.isEmpty() ? "." : ". The closest:");
-            shown.forEach(event ->
-                    text.append("\n- " + texts.message(event) + " has " + Words.list(filter.differences(event)) + "."));
+            shown.forEach(event -> text.append(
+                    "\n- " + texts.message(event) + " has " + FailureTexts.list(filter.differences(event)) + "."));
         }
         String states = texts.states(telling(latestFirst, shown, found.size() < expected.count()));
         if (!states.isEmpty()) {

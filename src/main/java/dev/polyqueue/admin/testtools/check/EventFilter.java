@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.MessageBodies;
-import dev.polyqueue.admin.testtools.Words;
+import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.history.EventSource;
 import dev.polyqueue.admin.testtools.history.EventType;
 import dev.polyqueue.admin.testtools.history.MessageEvent;
@@ -44,7 +44,7 @@ final class EventFilter {
                 return "another body";
             }
             List<String> values = actual.apply(event);
-            return values.isEmpty() ? "no " + name : name + "=" + Words.excerpt(values.get(0));
+            return values.isEmpty() ? "no " + name : name + "=" + FailureTexts.excerpt(values.get(0));
         }
     }
 
@@ -84,7 +84,8 @@ final class EventFilter {
                 .filter(type -> type.label().equals(label))
                 .findFirst()
                 .orElseThrow(() -> new InvalidRequest(whose + " no events of type " + label + ". The types are "
-                        + Words.list(possible.stream().map(EventType::label).toList())));
+                        + FailureTexts.list(
+                                possible.stream().map(EventType::label).toList())));
     }
 
     private Criterion criterion(String name, String expected) {
@@ -184,8 +185,8 @@ final class EventFilter {
     /** Such as " in orders with body.id=42"; empty if it selects by type only. */
     String criteria() {
         List<String> expected = criteria.stream()
-                .map(criterion -> criterion.name + "=" + Words.excerpt(criterion.expected))
+                .map(criterion -> criterion.name + "=" + FailureTexts.excerpt(criterion.expected))
                 .toList();
-        return sources + (expected.isEmpty() ? "" : " with " + Words.list(expected));
+        return sources + (expected.isEmpty() ? "" : " with " + FailureTexts.list(expected));
     }
 }

@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.testtools.Durations;
-import dev.polyqueue.admin.testtools.Words;
+import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.platform.web.InvalidRequest;
 import java.time.Duration;
 import java.util.Set;
@@ -59,8 +59,9 @@ record ExpectedCount(int count, boolean isExact, Duration maxWait, Duration sett
      * @param criteria empty, or such as " in orders"
      */
     String notMet(String noun, String criteria, int found) {
-        return "Expected " + (isNone() ? "no " + noun : (isExact ? "exactly " : "at least ") + Words.count(count, noun))
-                + criteria + (found < count ? Words.within(maxWait) : "") + ", but found "
+        return "Expected "
+                + (isNone() ? "no " + noun : (isExact ? "exactly " : "at least ") + FailureTexts.count(count, noun))
+                + criteria + (found < count ? FailureTexts.within(maxWait) : "") + ", but found "
                 + (found == 0 ? "none" : found);
     }
 }

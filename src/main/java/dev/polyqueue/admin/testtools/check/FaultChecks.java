@@ -2,7 +2,7 @@ package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.Durations;
-import dev.polyqueue.admin.testtools.Words;
+import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.fault.Fault;
 import dev.polyqueue.admin.testtools.fault.Fault.Effect;
 import dev.polyqueue.admin.testtools.fault.Faults;
@@ -59,7 +59,7 @@ class FaultChecks {
 
     static InvalidRequest unknown(Set<String> accounts, String id) {
         return InvalidRequest.notFound(
-                "There is no fault " + id + " in " + Words.accounts(accounts) + ". A reset removes all faults");
+                "There is no fault " + id + " in " + FailureTexts.accounts(accounts) + ". A reset removes all faults");
     }
 
     /** Completes when a fault has hit so many requests and these are over. Fails with {@link CheckFailed} if they are not in time. */
@@ -68,7 +68,7 @@ class FaultChecks {
         Integer times = fault.request().times();
         if (times != null && hits > times) {
             throw new InvalidRequest("hits is " + hits + ", but " + fault + " hits only "
-                    + Words.count(times, "request") + ". Add it with times = " + hits);
+                    + FailureTexts.count(times, "request") + ". Add it with times = " + hits);
         }
         return waits.until(accounts, wait, () -> fault.answers() >= hits || fault.isOver() && fault.hits() < hits)
                 .thenCompose(over -> fault.answers() >= hits
@@ -81,12 +81,13 @@ class FaultChecks {
     private static String notHit(Fault fault, int wanted, Duration wait, String reason) {
         int hits = fault.hits();
         if (hits >= wanted) {
-            return "Expected the response to " + (wanted == 1 ? "the request" : Words.count(wanted, "request"))
-                    + " that " + fault + " has hit" + Words.within(wait)
+            return "Expected the response to " + (wanted == 1 ? "the request" : FailureTexts.count(wanted, "request"))
+                    + " that " + fault + " has hit" + FailureTexts.within(wait)
                     + ", but a delay or a long poll is not over yet.";
         }
-        return "Expected " + fault + " to hit " + (wanted == 1 ? "a request" : Words.count(wanted, "request"))
-                + (fault.isOver() ? "" : Words.within(wait)) + ", but it hit " + (hits == 0 ? "none" : hits) + ". "
+        return "Expected " + fault + " to hit " + (wanted == 1 ? "a request" : FailureTexts.count(wanted, "request"))
+                + (fault.isOver() ? "" : FailureTexts.within(wait)) + ", but it hit " + (hits == 0 ? "none" : hits)
+                + ". "
                 + reason;
     }
 
@@ -119,7 +120,7 @@ class FaultChecks {
                         .thenApply(reason -> "The test added " + fault + ", but it hit no request. " + reason))
                 .toList();
         String more = idle.size() > MAX_LISTED
-                ? "\n" + Words.count(idle.size() - MAX_LISTED, "more fault") + " hit none either."
+                ? "\n" + FailureTexts.count(idle.size() - MAX_LISTED, "more fault") + " hit none either."
                 : "";
         return CompletableFuture.allOf(texts.toArray(CompletableFuture[]::new)).thenRun(() -> {
             String text = texts.stream().map(CompletableFuture::join).collect(Collectors.joining("\n"));
@@ -214,6 +215,6 @@ class FaultChecks {
         if (counts.size() > MAX_LISTED) {
             kinds.add("others");
         }
-        return Words.list(kinds);
+        return FailureTexts.list(kinds);
     }
 }

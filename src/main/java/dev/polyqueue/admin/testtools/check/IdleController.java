@@ -2,9 +2,9 @@ package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.Durations;
+import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
-import dev.polyqueue.admin.testtools.Words;
 import dev.polyqueue.admin.testtools.history.EventSource;
 import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.History;
@@ -127,7 +127,7 @@ class IdleController {
                                 wrongAccount.refuse(owners, name + " is idle");
                                 return ResponseEntity.ok(counted);
                             }
-                            String text = "Expected no message to be left" + filter + Words.within(maxWait)
+                            String text = "Expected no message to be left" + filter + FailureTexts.within(maxWait)
                                     + explanation(owners, sources, counted);
                             return ResponseEntity.status(408)
                                     .body(new NotIdle("Timeout", reports.complete(text, owners, server), 408, counted));
@@ -152,6 +152,6 @@ class IdleController {
         String states = texts.states(MessageCopy.in(sources, history.sinceReset(accounts)).stream()
                 .filter(MessageCopy::isPending)
                 .toList());
-        return ", but found " + Words.list(counts) + (states.isEmpty() ? "." : ":" + states);
+        return ", but found " + FailureTexts.list(counts) + (states.isEmpty() ? "." : ":" + states);
     }
 }

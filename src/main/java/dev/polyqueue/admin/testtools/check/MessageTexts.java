@@ -2,7 +2,7 @@ package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.MessageBodies;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
-import dev.polyqueue.admin.testtools.Words;
+import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.history.EventType;
 import dev.polyqueue.admin.testtools.history.MessageCopy;
 import dev.polyqueue.admin.testtools.history.MessageEvent;
@@ -43,7 +43,9 @@ final class MessageTexts {
         return alike.values().stream()
                 .limit(MAX_LINES)
                 .map(same -> "\n- " + message(same.get(0).last()) + " " + state(same.get(0))
-                        + (same.size() == 1 ? "." : " (likewise " + Words.count(same.size() - 1, "other") + ")."))
+                        + (same.size() == 1
+                                ? "."
+                                : " (likewise " + FailureTexts.count(same.size() - 1, "other") + ")."))
                 .collect(Collectors.joining());
     }
 
@@ -76,7 +78,7 @@ final class MessageTexts {
         String text = body == null
                 ? null
                 : Objects.requireNonNullElse(MessageBodies.decoded(body), new String(body, StandardCharsets.UTF_8));
-        return (id == null ? "" : " " + id) + (text == null ? "" : " " + quoted(Words.excerpt(text)));
+        return (id == null ? "" : " " + id) + (text == null ? "" : " " + quoted(FailureTexts.excerpt(text)));
     }
 
     /** JSON needs no quotes to stand out from a sentence. */
@@ -88,9 +90,9 @@ final class MessageTexts {
     private String state(MessageCopy copy) {
         MessageEvent last = copy.last();
         String where = names.label(copy.source());
-        String received = "was received " + Words.count(copy.receives(), "time");
+        String received = "was received " + FailureTexts.count(copy.receives(), "time");
         String receivedAnd = copy.receives() == 0 ? "was " : received + " and ";
-        String remaining = " for another " + Words.duration(Duration.ofMillis(last.visibleAt() - now(copy)));
+        String remaining = " for another " + FailureTexts.duration(Duration.ofMillis(last.visibleAt() - now(copy)));
         String reason = reason(last);
         return switch (last.type()) {
             case SENT, DEDUPLICATED ->
@@ -117,9 +119,9 @@ final class MessageTexts {
             case CONFIRMATION_FAILED -> "could not be pushed by " + where + reason;
             case PUSHED -> "was pushed by " + where + reason;
             case PUSH_FAILED ->
-                "could not be pushed by " + where + " in " + Words.count(last.attempts(), "attempt") + reason;
+                "could not be pushed by " + where + " in " + FailureTexts.count(last.attempts(), "attempt") + reason;
             case PUSH_ABANDONED ->
-                "was given up by " + where + " after " + Words.count(last.attempts(), "attempt") + reason;
+                "was given up by " + where + " after " + FailureTexts.count(last.attempts(), "attempt") + reason;
         };
     }
 

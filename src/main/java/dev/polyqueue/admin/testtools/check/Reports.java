@@ -1,8 +1,8 @@
 package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.TestAccounts;
-import dev.polyqueue.admin.testtools.Words;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageCopy;
 import dev.polyqueue.admin.testtools.history.MessageEvent;
@@ -51,9 +51,11 @@ final class Reports {
         List<MessageEvent> events = history.sinceReset(accounts);
         if (events.isEmpty()) {
             return complete(
-                    "Nothing has happened to any message in " + Words.accounts(accounts) + ".", accounts, serverUrl);
+                    "Nothing has happened to any message in " + FailureTexts.accounts(accounts) + ".",
+                    accounts,
+                    serverUrl);
         }
-        StringBuilder text = new StringBuilder("Latest events in " + Words.accounts(accounts) + ":");
+        StringBuilder text = new StringBuilder("Latest events in " + FailureTexts.accounts(accounts) + ":");
         events.stream()
                 .skip(Math.max(0, events.size() - MAX_EVENTS))
                 .forEach(event -> text.append("\n- ").append(texts.event(event)));

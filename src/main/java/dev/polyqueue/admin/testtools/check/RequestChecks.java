@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
-import dev.polyqueue.admin.testtools.Words;
+import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.fault.Faults;
 import dev.polyqueue.admin.testtools.history.EventSource;
 import dev.polyqueue.admin.testtools.history.History;
@@ -26,7 +26,7 @@ class RequestChecks {
 
     private static final int MAX_LINES = 5;
 
-    private static final String INCOMPLETE = Words.dropped("requests");
+    private static final String INCOMPLETE = FailureTexts.dropped("requests");
 
     private final History history;
     private final RequestJournal journal;

@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.testtools.check;
 
+import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.KnownNames;
-import dev.polyqueue.admin.testtools.Words;
 import dev.polyqueue.admin.testtools.journal.RequestJournal;
 import dev.polyqueue.admin.testtools.journal.RequestView;
 import dev.polyqueue.admin.testtools.journal.RequestView.Outcome;
@@ -45,7 +45,7 @@ final class RequestFilter {
         for (String name : parameters.keySet()) {
             if (!PARAMETERS.contains(name) && !others.contains(name)) {
                 throw new InvalidRequest("There is no parameter " + name + ". Requests are selected by "
-                        + Words.list(PARAMETERS.stream().sorted().toList()));
+                        + FailureTexts.list(PARAMETERS.stream().sorted().toList()));
             }
         }
         this.apis = apis;

@@ -1,8 +1,8 @@
 package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.TestAccounts;
-import dev.polyqueue.admin.testtools.Words;
 import dev.polyqueue.admin.testtools.history.EventSource;
 import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
@@ -169,7 +169,8 @@ final class SourceFinder {
 
     private CheckFailed unknown(Set<String> accounts, SourceFilter filter, int status) {
         if (!filter.isAboutQueues() && !filter.isAboutTopics()) {
-            String text = "There is no queue in " + Words.accounts(accounts) + " and region " + filter.region() + ".";
+            String text =
+                    "There is no queue in " + FailureTexts.accounts(accounts) + " and region " + filter.region() + ".";
             return new CheckFailed(status, "UnknownQueue", text, accounts);
         }
         List<EventSource> all = existing(accounts, filter);
@@ -178,7 +179,8 @@ final class SourceFinder {
         boolean isTopic = filter.isAboutTopics();
         if (name != null && wholes.isEmpty()) {
             String kind = isTopic ? "topic" : "queue";
-            String where = Words.accounts(accounts) + (filter.region() == null ? "" : " and region " + filter.region());
+            String where =
+                    FailureTexts.accounts(accounts) + (filter.region() == null ? "" : " and region " + filter.region());
             List<String> known = selected(all, new SourceFilter(null, null, null, null, filter.region())).stream()
                     .map(names::name)
                     .toList();
@@ -194,14 +196,14 @@ final class SourceFinder {
         String text = missing(
                 isTopic ? "subscription" : "consumer group",
                 String.valueOf(isTopic ? filter.subscription() : filter.consumerGroup()),
-                name == null ? Words.accounts(accounts) : (isTopic ? "topic " : "queue ") + name,
+                name == null ? FailureTexts.accounts(accounts) : (isTopic ? "topic " : "queue ") + name,
                 known);
         return new CheckFailed(status, isTopic ? "UnknownSubscription" : "UnknownConsumerGroup", text, accounts);
     }
 
     private static String missing(String kind, String name, String where, List<String> known) {
         return "There is no " + kind + " " + name + " in " + where
-                + (known.isEmpty() ? ", which has no " + kind + "s." : ". " + Words.suggestion(name, known));
+                + (known.isEmpty() ? ", which has no " + kind + "s." : ". " + FailureTexts.suggestion(name, known));
     }
 
     /** Names another account that has it, if possible the one that applications end up in by mistake. */
@@ -219,6 +221,6 @@ final class SourceFinder {
         }
         String first = others.get(0);
         return " That name exists in " + (defaultAccounts.contains(first) ? "the default account " : "account ") + first
-                + (others.size() == 1 ? "." : " and in " + Words.count(others.size() - 1, "other") + ".");
+                + (others.size() == 1 ? "." : " and in " + FailureTexts.count(others.size() - 1, "other") + ".");
     }
 }

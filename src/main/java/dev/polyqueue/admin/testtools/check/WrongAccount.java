@@ -1,8 +1,8 @@
 package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.TestAccounts;
-import dev.polyqueue.admin.testtools.Words;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.journal.RequestJournal;
 import dev.polyqueue.admin.testtools.journal.RequestView;
@@ -70,7 +70,7 @@ final class WrongAccount {
         if (journal.hasReceived(accounts)) {
             return Optional.empty();
         }
-        String own = Words.accounts(accounts);
+        String own = FailureTexts.accounts(accounts);
         Optional<String> other = defaultAccountInUse(accounts);
         boolean isUsed = journal.isUsed(accounts);
         if (other.isEmpty()) {
@@ -105,10 +105,10 @@ final class WrongAccount {
                 .distinct()
                 .sorted()
                 .toList();
-        return Optional.of("Every receive in " + Words.accounts(accounts) + " was refused."
+        return Optional.of("Every receive in " + FailureTexts.accounts(accounts) + " was refused."
                 + (regions.isEmpty()
                         ? ""
-                        : " Its SQS queues are in " + Words.list(regions)
+                        : " Its SQS queues are in " + FailureTexts.list(regions)
                                 + ", and clients of other regions do not find them."));
     }
 
@@ -118,7 +118,7 @@ final class WrongAccount {
                 || !journal.hasRefusedReceive(defaultAccounts, startOfTest(accounts))) {
             return Optional.empty();
         }
-        return Optional.of("No client has ever received in " + Words.accounts(accounts)
+        return Optional.of("No client has ever received in " + FailureTexts.accounts(accounts)
                 + ", but one tries to in the default account, which may be the application. " + REMEDY);
     }
 

@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.testtools.history;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
-import dev.polyqueue.admin.testtools.Words;
+import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
 import dev.polyqueue.api.ApiNames;
@@ -164,7 +164,8 @@ public final class SourceNames {
         return skipped.stream()
                 .limit(MAX_REASONS)
                 .map(subscription -> name(in, subscription) + ": " + whySkipped(in, subscription, draft))
-                .collect(Collectors.joining("; ", "", others > 0 ? "; and " + Words.count(others, "other") : ""));
+                .collect(
+                        Collectors.joining("; ", "", others > 0 ? "; and " + FailureTexts.count(others, "other") : ""));
     }
 
     private String whySkipped(InTopic source, Subscription subscription, Publication.Draft draft) {

@@ -1,8 +1,8 @@
 package dev.polyqueue.admin.testtools.journal;
 
 import dev.polyqueue.admin.testtools.AccountState;
+import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.Redaction;
-import dev.polyqueue.admin.testtools.Words;
 import dev.polyqueue.admin.testtools.fault.Fault;
 import dev.polyqueue.admin.testtools.fault.Faults;
 import dev.polyqueue.admin.testtools.history.History;
@@ -289,7 +289,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
         String heading = lines.isEmpty() ? "Latest requests:" : "Latest requests, those that went wrong first:";
         lines.addAll(lines(byUnusual.getOrDefault(false, List.of()), MAX_LINES - lines.size()));
         if (!polled.isEmpty()) {
-            lines.add("A client is waiting for messages from " + Words.list(polled));
+            lines.add("A client is waiting for messages from " + FailureTexts.list(polled));
         }
         return heading + "\n- " + String.join("\n- ", lines);
     }

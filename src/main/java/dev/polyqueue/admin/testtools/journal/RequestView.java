@@ -2,7 +2,7 @@ package dev.polyqueue.admin.testtools.journal;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonValue;
-import dev.polyqueue.admin.testtools.Words;
+import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.engine.queue.Dialect;
 import java.time.Instant;
 import java.util.Locale;
@@ -120,7 +120,7 @@ public record RequestView(
         if (failedEntries != null) {
             return entries(entries) + " succeeded";
         }
-        return "returned " + (entries == 0 ? "no message" : Words.count(entries, "message"));
+        return "returned " + (entries == 0 ? "no message" : FailureTexts.count(entries, "message"));
     }
 
     private static String entries(int number) {

@@ -65,7 +65,7 @@ public class SnsTopicFinder {
 
     /** Looks up a topic, in the cache if possible. Accepts any characters in the key, and checks no permission. */
     public Optional<Topic> known(TopicKey key) {
-        return canExist(key) ? topics.known(key) : Optional.empty();
+        return canExist(key) ? topics.findCached(key) : Optional.empty();
     }
 
     /** Like {@link #known}, but reads the database. */

@@ -43,7 +43,7 @@ enum PushType {
                 address.contains(":")
                         ? SubscribeRequest.parseEndpoint(address)
                         : new Subscription.Endpoint(address, Names.checkQueue(address));
-            default -> Subscription.Endpoint.outside(address);
+            default -> Subscription.Endpoint.external(address);
         };
     }
 

@@ -91,7 +91,7 @@ public record SubscribeRequest(
         }
         if (HttpAddress.of(address).filter(url -> !url.hasUserInfo()).isPresent()
                 || NEVER_SENT.matcher(address).matches()) {
-            return Subscription.Endpoint.outside(address);
+            return Subscription.Endpoint.external(address);
         }
         throw MnsErrors.invalidEndpoint(address);
     }

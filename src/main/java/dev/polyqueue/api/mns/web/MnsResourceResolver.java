@@ -69,7 +69,7 @@ class MnsResourceResolver extends MnsArgumentResolver {
 
     /** From the cache if possible. */
     private Topic topic(MnsCall call) {
-        return topics.known(topicKey(call)).orElseThrow(MnsErrors::noTopic);
+        return topics.findCached(topicKey(call)).orElseThrow(MnsErrors::noTopic);
     }
 
     private Subscription subscription(MnsCall call) {

@@ -129,7 +129,7 @@ public class OciWorkRequestService {
     /** Invalidates the retry token of a work request, because the resource that it created is being removed. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void invalidateRetryToken(String workRequestId) {
-        store.spendToken(Dialect.OCI, workRequestId);
+        store.invalidateToken(Dialect.OCI, workRequestId);
     }
 
     WorkRequestProgress get(String account, String workRequestId) {
@@ -204,7 +204,7 @@ public class OciWorkRequestService {
     /** Finds the work request that was created with a retry token, if the token is still valid. */
     private Optional<WorkRequest> findByToken(String account, Retry retry) {
         Optional<WorkRequest> found = store.findByToken(Dialect.OCI, retry.scope(), retry.token());
-        long oldestValid = clocks.now(account) - WorkRequest.TOKEN_KEPT.toMillis();
+        long oldestValid = clocks.now(account) - WorkRequest.TOKEN_RETENTION.toMillis();
         if (found.isPresent() && found.get().acceptedAt() < oldestValid) {
             store.removeToken(Dialect.OCI, found.get().id());
             return Optional.empty();

@@ -185,7 +185,7 @@ public record SubscriptionRules(TopicAttributes topic, boolean oneRegion) {
                 if (!PHONE_NUMBER.matcher(address).matches()) {
                     throw SnsError.SMS_ENDPOINT.exception(address);
                 }
-                yield Endpoint.outside(address);
+                yield Endpoint.external(address);
             }
             case EMAIL, EMAIL_JSON ->
                 external(address, MAIL_ADDRESS.matcher(address).matches());
@@ -197,7 +197,7 @@ public record SubscriptionRules(TopicAttributes topic, boolean oneRegion) {
         if (!valid) {
             throw SnsError.ENDPOINT.exception();
         }
-        return Endpoint.outside(address);
+        return Endpoint.external(address);
     }
 
     private Endpoint queueEndpoint(String address) {

@@ -10,14 +10,14 @@ import java.util.function.LongConsumer;
  * none does because some are duplicates. The storing transaction sets the outcome, and sets it again if it is retried,
  * so the outcome is final only after the commit.
  */
-final class Admission {
+final class FifoSequencing {
 
     /**
      * One of the messages.
      *
      * @param sequenceWriters one for each queue's copy of the message; they write the sequence number into that copy
      */
-    record Candidate(DeduplicationId deduplicationId, long publicationId, List<LongConsumer> copies) {}
+    record Candidate(DeduplicationId deduplicationId, long publicationId, List<LongConsumer> sequenceWriters) {}
 
     final long topicId;
     /** The time of the topic's account, in epoch milliseconds. */
@@ -25,24 +25,24 @@ final class Admission {
     /** The messages, which have distinct deduplication IDs. */
     final List<Candidate> candidates;
 
-    private Map<DeduplicationId, Published> answers = Map.of();
-    private boolean admitted;
+    private Map<DeduplicationId, Published> results = Map.of();
+    private boolean accepted;
 
-    Admission(long topicId, long now, List<Candidate> candidates) {
+    FifoSequencing(long topicId, long now, List<Candidate> candidates) {
         this.topicId = topicId;
         this.now = now;
         this.candidates = candidates;
     }
 
     /** Accepts the messages and numbers them consecutively. */
-    void admit(long firstSequence) {
-        answers = new HashMap<>();
+    void accept(long firstSequence) {
+        results = new HashMap<>();
         for (Candidate candidate : candidates) {
-            long sequence = firstSequence + answers.size();
-            candidate.copies().forEach(copy -> copy.accept(sequence));
-            answers.put(candidate.deduplicationId(), new Published(candidate.publicationId(), sequence));
+            long sequence = firstSequence + results.size();
+            candidate.sequenceWriters().forEach(writer -> writer.accept(sequence));
+            results.put(candidate.deduplicationId(), new Published(candidate.publicationId(), sequence));
         }
-        admitted = true;
+        accepted = true;
     }
 
     /**
@@ -51,16 +51,16 @@ final class Admission {
      * @param originals for each duplicate, the result of the original publish; not empty
      */
     void refuse(Map<DeduplicationId, Published> originals) {
-        answers = originals;
-        admitted = false;
+        results = originals;
+        accepted = false;
     }
 
-    boolean isAdmitted() {
-        return admitted;
+    boolean isAccepted() {
+        return accepted;
     }
 
     /** The results for all messages if they were accepted, otherwise only for the duplicates. */
-    Map<DeduplicationId, Published> answers() {
-        return answers;
+    Map<DeduplicationId, Published> results() {
+        return results;
     }
 }

@@ -11,13 +11,13 @@ import java.util.Set;
 import org.apache.commons.text.similarity.LevenshteinDistance;
 
 /** Parts of the texts of failed checks. */
-public final class Words {
+public final class FailureTexts {
 
     private static final int MAX_EXCERPT = 100;
     private static final int MAX_TYPOS = 2;
     private static final int MAX_NAMES = 20;
 
-    private Words() {}
+    private FailureTexts() {}
 
     /** Such as "1 event" or "2 events". */
     public static String count(long number, String noun) {
