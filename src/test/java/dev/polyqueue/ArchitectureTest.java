@@ -27,11 +27,49 @@ import java.sql.Connection;
 import java.time.Clock;
 import java.time.InstantSource;
 import java.util.Date;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.springframework.data.repository.Repository;
 
 /** Rules for the dependencies between packages. */
 @AnalyzeClasses(packages = "dev.polyqueue", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
+
+    /** From the bottom up. A package belongs to the first layer that matches it. */
+    private static final List<String> LAYERS = List.of(
+            "cache",
+            "launcher",
+            "engine",
+            "platform",
+            "api.dispatch",
+            "api.openapi",
+            "provisioning",
+            "security",
+            "api",
+            "admin");
+
+    @ArchTest
+    static final ArchRule NO_DEPENDENCY_POINTS_UPWARDS = classes()
+            .should(new ArchCondition<JavaClass>("depend only on their own layer and those below it: " + LAYERS) {
+                @Override
+                public void check(JavaClass type, ConditionEvents events) {
+                    type.getDirectDependenciesFromSelf().stream()
+                            .filter(use -> layerOf(use.getTargetClass()) > layerOf(type))
+                            .forEach(use -> events.add(SimpleConditionEvent.violated(use, use.getDescription())));
+                }
+            });
+
+    /** Libraries are below all layers, and the root package, which starts the application, is above them. */
+    private static int layerOf(JavaClass type) {
+        String name = type.getBaseComponentType().getName();
+        if (!name.startsWith("dev.polyqueue.")) {
+            return -1;
+        }
+        return IntStream.range(0, LAYERS.size())
+                .filter(layer -> name.startsWith("dev.polyqueue." + LAYERS.get(layer) + "."))
+                .findFirst()
+                .orElse(LAYERS.size());
+    }
 
     @ArchTest
     static final ArchRule ENGINE_KNOWS_NO_HTTP = noClasses()
@@ -62,8 +100,8 @@ class ArchitectureTest {
                     resideInAPackage("dev.polyqueue..").and(resideOutsideOfPackage("dev.polyqueue.engine..")));
 
     @ArchTest
-    static final ArchRule DIALECTS_DO_NOT_KNOW_EACH_OTHER =
-            slices().matching("dev.polyqueue.api.(*)..").should().notDependOnEachOther();
+    static final ArchRule APIS_DO_NOT_KNOW_EACH_OTHER =
+            slices().matching("dev.polyqueue.api.([aws|oci|mns])..").should().notDependOnEachOther();
 
     @ArchTest
     static final ArchRule OCI_USES_THE_ENGINE_AND_THE_WEB_ONLY = usesTheEngineAndTheWebOnly("dev.polyqueue.api.oci..");
@@ -83,11 +121,12 @@ class ArchitectureTest {
                                 "dev.polyqueue.security",
                                 "dev.polyqueue.security.keys..",
                                 "dev.polyqueue.provisioning..",
-                                "dev.polyqueue.platform.openapi",
+                                "dev.polyqueue.api.openapi",
                                 "dev.polyqueue.platform.push",
                                 "dev.polyqueue.platform.yaml..",
                                 "dev.polyqueue.api",
-                                "dev.polyqueue.platform.web..",
+                                "dev.polyqueue.api.dispatch",
+                                "dev.polyqueue.platform.http",
                                 "dev.polyqueue.platform.settings..")));
     }
 
@@ -102,7 +141,7 @@ class ArchitectureTest {
                             "dev.polyqueue.engine..",
                             "dev.polyqueue.platform.yaml..",
                             "dev.polyqueue.platform.settings..",
-                            "dev.polyqueue.platform.web..")));
+                            "dev.polyqueue.platform.http")));
 
     @ArchTest
     static final ArchRule KEYS_DO_NOT_DEPEND_ON_DIALECTS = noClasses()
@@ -112,7 +151,6 @@ class ArchitectureTest {
             .dependOnClassesThat(resideInAPackage("dev.polyqueue..")
                     .and(resideOutsideOfPackages(
                             "dev.polyqueue.security.keys..",
-                            "dev.polyqueue.api",
                             "dev.polyqueue.engine..",
                             "dev.polyqueue.platform..")));
 

@@ -21,10 +21,10 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
-import dev.polyqueue.platform.web.ApiCall;
-import dev.polyqueue.platform.web.ApiController;
-import dev.polyqueue.platform.web.ApiRequest;
-import dev.polyqueue.platform.web.ApiResponse;
+import dev.polyqueue.api.dispatch.ApiCall;
+import dev.polyqueue.api.dispatch.ApiController;
+import dev.polyqueue.platform.http.ApiRequest;
+import dev.polyqueue.platform.http.ApiResponse;
 import dev.polyqueue.security.ApiAuthenticator;
 import java.io.InputStream;
 import java.util.Map;
@@ -79,7 +79,7 @@ class ControllerRulesTest {
     static final ArchRule ONLY_THE_HANDLER_MAPPING_SELECTS_AN_OPERATION_BY_ITS_NAME = noClasses()
             .that()
             .resideOutsideOfPackages(
-                    "dev.polyqueue.platform.web..", "dev.polyqueue.security..", "dev.polyqueue.admin.testtools..")
+                    "dev.polyqueue.api.dispatch..", "dev.polyqueue.security..", "dev.polyqueue.admin.testtools..")
             .and(not(belongTo(assignableTo(ApiCall.class)
                     .or(assignableTo(ApiAuthenticator.class))
                     .or(annotatedWith(RestControllerAdvice.class)))))

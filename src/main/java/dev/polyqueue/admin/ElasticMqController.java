@@ -7,7 +7,7 @@ import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Comparator;
 import java.util.List;
@@ -83,7 +83,7 @@ class ElasticMqController {
         Queue queue = ofDefaultAccount()
                 .filter(each -> each.key().name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> InvalidRequest.notFound("There is no queue " + name));
+                .orElseThrow(() -> InvalidRequestException.notFound("There is no queue " + name));
         return new QueueAttributes(name, sqs.allAttributes(queue).join());
     }
 

@@ -1,8 +1,8 @@
 package dev.polyqueue.admin;
 
-import dev.polyqueue.engine.account.AccountClockService;
+import dev.polyqueue.engine.testtools.AccountClockService;
+import dev.polyqueue.platform.http.BeforeWebServer;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
-import dev.polyqueue.platform.web.BeforeWebServer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 

@@ -1,8 +1,8 @@
 package dev.polyqueue.admin;
 
+import dev.polyqueue.platform.http.Problem;
 import dev.polyqueue.platform.settings.ConsoleSettings;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
-import dev.polyqueue.platform.web.Problem;
 import dev.polyqueue.security.AdminRoutes;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;

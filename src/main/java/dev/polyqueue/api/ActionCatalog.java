@@ -1,7 +1,7 @@
 package dev.polyqueue.api;
 
+import dev.polyqueue.api.dispatch.ApiError;
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.platform.web.ApiError;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

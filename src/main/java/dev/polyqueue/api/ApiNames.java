@@ -2,6 +2,7 @@ package dev.polyqueue.api;
 
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.security.keys.QueueNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -11,7 +12,7 @@ import org.springframework.stereotype.Component;
 
 /** Looks up each API's adapter and action catalog, and through them its names for queues, messages and actions. */
 @Component
-public final class ApiNames {
+public final class ApiNames implements QueueNames {
 
     private final Map<Dialect, QueueAdminAdapter> byDialect;
     private final Map<Dialect, ActionCatalog> catalogs;
@@ -26,6 +27,7 @@ public final class ApiNames {
         return List.copyOf(byDialect.values());
     }
 
+    @Override
     public String queueName(Queue queue) {
         return of(queue).queueName(queue);
     }

@@ -9,8 +9,8 @@ import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
-import dev.polyqueue.platform.web.ApiRequest;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.http.ApiRequest;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -48,12 +48,12 @@ public abstract class QueueAdminAdapter implements ActionCatalog {
         return defaultOwner.region();
     }
 
-    /** Runs an action for the console, and turns an API error into an {@link InvalidRequest} with the same message. */
+    /** Runs an action for the console, and turns an API error into an {@link InvalidRequestException} with the same message. */
     protected final <T> T translateErrors(Supplier<T> action) {
         try {
             return action.get();
         } catch (RuntimeException failure) {
-            throw refusal.isInstance(failure) ? new InvalidRequest(String.valueOf(failure.getMessage())) : failure;
+            throw refusal.isInstance(failure) ? new InvalidRequestException(String.valueOf(failure.getMessage())) : failure;
         }
     }
 
@@ -79,7 +79,7 @@ public abstract class QueueAdminAdapter implements ActionCatalog {
      * Creates a queue by the rules of the API.
      *
      * @param attributes as in a queue file, including the queue name
-     * @throws InvalidRequest with the API's error message if it refuses them
+     * @throws InvalidRequestException with the API's error message if it refuses them
      */
     public abstract QueueKey create(Account owner, Map<String, ?> attributes);
 
@@ -87,7 +87,7 @@ public abstract class QueueAdminAdapter implements ActionCatalog {
      * Changes a queue atomically, by the rules of the API.
      *
      * @param attributes the attributes to change, as in a queue file. Tags replace all existing tags
-     * @throws InvalidRequest with the API's error message if it refuses them
+     * @throws InvalidRequestException with the API's error message if it refuses them
      */
     public abstract void change(Queue queue, Map<String, ?> attributes);
 
@@ -114,7 +114,7 @@ public abstract class QueueAdminAdapter implements ActionCatalog {
      * Validates a message by the rules of this API, as if a client had sent it.
      *
      * @param message must have only the queue's {@link #messageFields}
-     * @throws InvalidRequest with the API's error code and message
+     * @throws InvalidRequestException with the API's error code and message
      */
     public abstract NewMessage newMessage(Queue queue, OutgoingMessage message);
 
@@ -133,7 +133,7 @@ public abstract class QueueAdminAdapter implements ActionCatalog {
 
     /**
      * Manages consumer groups; implemented by the adapters of APIs that have them. Attributes are as in a queue file,
-     * and a refusal is an {@link InvalidRequest} with the API's error message.
+     * and a refusal is an {@link InvalidRequestException} with the API's error message.
      */
     public interface ConsumerGroupActions {
 

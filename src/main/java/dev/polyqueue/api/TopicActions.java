@@ -5,13 +5,13 @@ import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.List;
 import java.util.Map;
 
 /**
  * Lets the console manage topics by the rules of one API. Each API that has topics registers one as a bean. Attributes
- * are as in a queue file, and a refusal is an {@link InvalidRequest} with the API's error message.
+ * are as in a queue file, and a refusal is an {@link InvalidRequestException} with the API's error message.
  */
 public interface TopicActions {
 

@@ -1,7 +1,7 @@
 package dev.polyqueue.platform;
 
 import dev.polyqueue.launcher.ControlServer;
-import dev.polyqueue.platform.settings.BadSetting;
+import dev.polyqueue.platform.settings.InvalidSettingException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -31,7 +31,7 @@ public final class EphemeralServer implements ApplicationContextInitializer<Conf
     private static final String DATABASE_URL = "polyqueue.database.url";
     private static final String LOOPBACK = "127.0.0.1";
 
-    /** @throws BadSetting if a data directory or a database is given as well, or no temporary one can be created */
+    /** @throws InvalidSettingException if a data directory or a database is given as well, or no temporary one can be created */
     @Override
     public void initialize(ConfigurableApplicationContext context) {
         ConfigurableEnvironment environment = context.getEnvironment();
@@ -40,11 +40,11 @@ public final class EphemeralServer implements ApplicationContextInitializer<Conf
             return;
         }
         if (binder.bind(DATA_DIR, String.class).isBound()) {
-            throw new BadSetting(DATA_DIR + " cannot be set with polyqueue.ephemeral, which keeps no data");
+            throw new InvalidSettingException(DATA_DIR + " cannot be set with polyqueue.ephemeral, which keeps no data");
         }
         if (!binder.bind(DATABASE_URL, String.class).orElse("").isBlank()) {
             // Most likely it is that of the application under test, from which the server has inherited its environment
-            throw new BadSetting(DATABASE_URL + " and spring.datasource.url cannot be set with polyqueue.ephemeral, "
+            throw new InvalidSettingException(DATABASE_URL + " and spring.datasource.url cannot be set with polyqueue.ephemeral, "
                     + "which would leave its tables in that database");
         }
         String ofLauncher = System.getProperty(ControlServer.DIRECTORY_PROPERTY);
@@ -82,7 +82,7 @@ public final class EphemeralServer implements ApplicationContextInitializer<Conf
             }
             return directory;
         } catch (IOException e) {
-            throw new BadSetting(
+            throw new InvalidSettingException(
                     "polyqueue.ephemeral needs a temporary directory, but cannot create " + e.getMessage(), e);
         }
     }

@@ -1,7 +1,7 @@
 package dev.polyqueue.platform;
 
 import dev.polyqueue.engine.EngineException;
-import dev.polyqueue.engine.database.Outage;
+import dev.polyqueue.engine.transaction.Outage;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;

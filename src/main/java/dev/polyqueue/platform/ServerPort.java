@@ -1,6 +1,6 @@
 package dev.polyqueue.platform;
 
-import dev.polyqueue.platform.settings.BadSetting;
+import dev.polyqueue.platform.settings.InvalidSettingException;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -35,12 +35,12 @@ record ServerPort(int number, @Nullable String address, String variable) {
     /**
      * Reads the port from the settings.
      *
-     * @throws BadSetting if the port is invalid; Spring accepts some invalid ports and then serves no requests
+     * @throws InvalidSettingException if the port is invalid; Spring accepts some invalid ports and then serves no requests
      */
     static ServerPort of(Environment environment) {
         String port = environment.getProperty("server.port", "");
         if (!port.matches("\\d{1,5}") || Integer.parseInt(port) > MAX_PORT) {
-            throw new BadSetting("polyqueue.port (POLYQUEUE_PORT) must be a number from 0 to " + MAX_PORT
+            throw new InvalidSettingException("polyqueue.port (POLYQUEUE_PORT) must be a number from 0 to " + MAX_PORT
                     + ", but is \"" + port + "\".");
         }
         return new ServerPort(Integer.parseInt(port), environment.getProperty("server.address"));
@@ -49,21 +49,21 @@ record ServerPort(int number, @Nullable String address, String variable) {
     /**
      * Checks that the port is free by binding it for a moment. It does not listen, so no client can connect meanwhile.
      *
-     * @throws BadSetting if the port cannot be bound
+     * @throws InvalidSettingException if the port cannot be bound
      */
     void checkFree() {
         InetSocketAddress socketAddress =
                 address == null ? new InetSocketAddress(number) : new InetSocketAddress(address, number);
         if (socketAddress.isUnresolved()) {
-            throw new BadSetting("server.address must be an address of this machine, but is \"" + address + "\"");
+            throw new InvalidSettingException("server.address must be an address of this machine, but is \"" + address + "\"");
         }
         try (Socket socket = new Socket()) {
             socket.setReuseAddress(true); // as the server does: old connections may be in TIME_WAIT
             socket.bind(socketAddress);
         } catch (BindException e) {
-            throw new BadSetting(describe(e));
+            throw new InvalidSettingException(describe(e));
         } catch (IOException e) {
-            throw new BadSetting("Cannot listen on port " + number + ": " + e.getMessage() + ".");
+            throw new InvalidSettingException("Cannot listen on port " + number + ": " + e.getMessage() + ".");
         }
     }
 

@@ -20,7 +20,7 @@ public final class StartChecks implements ApplicationContextInitializer<Configur
         this.settings = settings;
     }
 
-    /** @throws dev.polyqueue.platform.settings.BadSetting if a setting is unknown or invalid, or a port is taken */
+    /** @throws dev.polyqueue.platform.settings.InvalidSettingException if a setting is unknown or invalid, or a port is taken */
     @Override
     public void initialize(ConfigurableApplicationContext context) {
         ConfigurableEnvironment environment = context.getEnvironment();

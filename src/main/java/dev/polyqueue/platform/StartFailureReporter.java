@@ -1,9 +1,9 @@
 package dev.polyqueue.platform;
 
-import dev.polyqueue.engine.database.Outage;
-import dev.polyqueue.platform.database.DatabaseFailure;
-import dev.polyqueue.platform.postgres.PostgresFailure;
-import dev.polyqueue.platform.settings.BadSetting;
+import dev.polyqueue.engine.transaction.Outage;
+import dev.polyqueue.platform.database.DatabaseSetupException;
+import dev.polyqueue.platform.postgres.EmbeddedPostgresException;
+import dev.polyqueue.platform.settings.InvalidSettingException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringBootExceptionReporter;
@@ -42,14 +42,14 @@ final class StartFailureReporter implements SpringBootExceptionReporter {
     }
 
     private @Nullable String message(Throwable cause) {
-        if (cause instanceof DatabaseFailure || cause instanceof PostgresFailure) {
+        if (cause instanceof DatabaseSetupException || cause instanceof EmbeddedPostgresException) {
             return cause.getMessage();
         }
-        if (cause instanceof BadSetting bad) {
+        if (cause instanceof InvalidSettingException bad) {
             return bad.sentence();
         }
         if (cause instanceof BindException unreadable) {
-            return BadSetting.describe(unreadable);
+            return InvalidSettingException.describe(unreadable);
         }
         if (String.valueOf(cause.getMessage()).startsWith("Unable to load config data") && cause.getCause() != null) {
             return cause.getMessage() + ": " + cause.getCause().getMessage();

@@ -3,7 +3,7 @@ package dev.polyqueue.provisioning;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.TopicService;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
@@ -24,7 +24,7 @@ import org.springframework.core.env.Environment;
 
 /**
  * Reads and applies queue files while the server runs: those that it was started with, and those that tests send. Mistakes
- * are thrown as one {@link InvalidRequest}, with a line for each.
+ * are thrown as one {@link InvalidRequestException}, with a line for each.
  */
 public final class DeclaredQueues {
 
@@ -63,7 +63,7 @@ public final class DeclaredQueues {
      *
      * @param directory the run's working directory
      * @param setting the run's value of {@code polyqueue.queues}
-     * @throws dev.polyqueue.platform.settings.BadSetting with all mistakes, one per line
+     * @throws dev.polyqueue.platform.settings.InvalidSettingException with all mistakes, one per line
      */
     public void applyLeaseFiles(Path directory, String setting) {
         List<QueueFile> given = QueueFile.allIn(directory, setting);
@@ -150,7 +150,7 @@ public final class DeclaredQueues {
 
     private static void throwIfAny(Problems problems) {
         if (problems.count() > 0) {
-            throw new InvalidRequest("The declared queues cannot be created:\n" + String.join("\n", problems.lines()));
+            throw new InvalidRequestException("The declared queues cannot be created:\n" + String.join("\n", problems.lines()));
         }
     }
 }

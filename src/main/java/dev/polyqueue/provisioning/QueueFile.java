@@ -26,7 +26,7 @@ public record QueueFile(String name, Path path, boolean optional) {
     private static final String OPTIONAL = "optional:";
     private static final String ELASTICMQ = ".conf";
 
-    /** @throws dev.polyqueue.platform.settings.BadSetting if the setting is not a valid path */
+    /** @throws dev.polyqueue.platform.settings.InvalidSettingException if the setting is not a valid path */
     static QueueFile of(String setting) {
         String text = setting.strip();
         boolean optional = text.startsWith(OPTIONAL);
@@ -73,7 +73,7 @@ public record QueueFile(String name, Path path, boolean optional) {
         return name.endsWith(ELASTICMQ);
     }
 
-    /** @throws dev.polyqueue.platform.settings.BadSetting if the file is missing or a directory */
+    /** @throws dev.polyqueue.platform.settings.InvalidSettingException if the file is missing or a directory */
     public void checkExists() {
         if (!Files.isRegularFile(path)) {
             throw Files.exists(path)
@@ -87,7 +87,7 @@ public record QueueFile(String name, Path path, boolean optional) {
     /**
      * Reads the file as YAML. Returns null if it has no readable content.
      *
-     * @throws dev.polyqueue.platform.settings.BadSetting if the file is missing or cannot be opened
+     * @throws dev.polyqueue.platform.settings.InvalidSettingException if the file is missing or cannot be opened
      */
     @Nullable
     Value read(Problems problems) {

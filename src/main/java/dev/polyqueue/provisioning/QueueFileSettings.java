@@ -1,6 +1,6 @@
 package dev.polyqueue.provisioning;
 
-import dev.polyqueue.platform.settings.BadSetting;
+import dev.polyqueue.platform.settings.InvalidSettingException;
 import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -17,7 +17,7 @@ record QueueFileSettings(@DefaultValue List<String> queues) {
 
     static final String PREFIX = "polyqueue";
 
-    /** @throws BadSetting if an entry cannot be a file path */
+    /** @throws InvalidSettingException if an entry cannot be a file path */
     QueueFileSettings {
         queues = queues.stream().filter(file -> !file.isBlank()).toList();
         queues.forEach(QueueFile::of);
@@ -27,7 +27,7 @@ record QueueFileSettings(@DefaultValue List<String> queues) {
         return Binder.get(environment).bindOrCreate(PREFIX, QueueFileSettings.class);
     }
 
-    static BadSetting bad(String reason) {
-        return new BadSetting("polyqueue.queues " + reason);
+    static InvalidSettingException bad(String reason) {
+        return new InvalidSettingException("polyqueue.queues " + reason);
     }
 }

@@ -1,6 +1,6 @@
 package dev.polyqueue.provisioning;
 
-import dev.polyqueue.platform.web.BeforeWebServer;
+import dev.polyqueue.platform.http.BeforeWebServer;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.DialectSection.Declarations;
@@ -39,7 +39,7 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
         this.converted = converted;
     }
 
-    /** @throws dev.polyqueue.platform.settings.BadSetting with all mistakes, one per line */
+    /** @throws dev.polyqueue.platform.settings.InvalidSettingException with all mistakes, one per line */
     @Override
     public void initialize(GenericApplicationContext context) {
         ConfigurableEnvironment environment = context.getEnvironment();
@@ -65,7 +65,7 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
         }
     }
 
-    /** @throws dev.polyqueue.platform.settings.BadSetting if the declarations conflict with what exists on the server */
+    /** @throws dev.polyqueue.platform.settings.InvalidSettingException if the declarations conflict with what exists on the server */
     static void apply(List<Declarations> declared, String files, EngineServices engine) {
         Problems problems = new Problems();
         declared.forEach(each -> each.check(engine, problems));

@@ -1,6 +1,6 @@
 package dev.polyqueue.security;
 
-import dev.polyqueue.platform.web.AccessControl;
+import dev.polyqueue.platform.http.AccessControl;
 import dev.polyqueue.security.keys.KeysSettings;
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;

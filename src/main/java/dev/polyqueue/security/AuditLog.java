@@ -1,6 +1,6 @@
 package dev.polyqueue.security;
 
-import dev.polyqueue.platform.web.ApiRequest;
+import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.security.keys.Users;
 import dev.polyqueue.security.login.OidcLoginFailedEvent;
 import jakarta.servlet.AsyncEvent;

@@ -1,6 +1,6 @@
 package dev.polyqueue.security;
 
-import dev.polyqueue.platform.web.ApiCall;
+import dev.polyqueue.api.dispatch.ApiCall;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.http.HttpServletRequest;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;

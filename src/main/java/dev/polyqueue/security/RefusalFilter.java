@@ -1,7 +1,7 @@
 package dev.polyqueue.security;
 
-import dev.polyqueue.platform.web.ApiRequest;
-import dev.polyqueue.platform.web.Problem;
+import dev.polyqueue.platform.http.ApiRequest;
+import dev.polyqueue.platform.http.Problem;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;

@@ -1,9 +1,9 @@
 package dev.polyqueue.security;
 
-import dev.polyqueue.platform.settings.BadSetting;
+import dev.polyqueue.api.dispatch.ApiCall;
+import dev.polyqueue.platform.http.Problem;
 import dev.polyqueue.platform.settings.ConsoleSettings;
-import dev.polyqueue.platform.web.ApiCall;
-import dev.polyqueue.platform.web.Problem;
+import dev.polyqueue.platform.settings.InvalidSettingException;
 import dev.polyqueue.security.keys.Role;
 import dev.polyqueue.security.login.Logins;
 import jakarta.servlet.http.HttpServletRequest;
@@ -48,7 +48,7 @@ class SecurityConfiguration {
     /** A request whose body is late reaches the filters in an asynchronous dispatch, and would otherwise pass unchecked. */
     SecurityConfiguration(SecurityFilterProperties filter) {
         if (!filter.getDispatcherTypes().containsAll(List.of(DispatcherType.REQUEST, DispatcherType.ASYNC))) {
-            throw new BadSetting("spring.security.filter.dispatcher-types must contain REQUEST and ASYNC");
+            throw new InvalidSettingException("spring.security.filter.dispatcher-types must contain REQUEST and ASYNC");
         }
     }
 

@@ -154,7 +154,7 @@ class JUnitExtensionIT {
 
     @Test
     void failuresAreExplainedOnce() {
-        assertThat(failure("Failing.faultWithoutHit")).contains("CheckFailure", "PurgeQueue");
+        assertThat(failure("Failing.faultWithoutHit")).contains("CheckFailedError", "PurgeQueue");
         assertThat(failure("Failing.exception"))
                 .contains("a bug", "SendMessage")
                 .containsOnlyOnce("/console/");

@@ -166,7 +166,7 @@ class KeptServerIT {
         JdbcClient database = databaseOf(lease(Map.of()));
 
         String allAccounts = (String) ReflectionTestUtils.getField(
-                Class.forName("dev.polyqueue.engine.account.AccountRepository"), "ALL_ACCOUNTS");
+                Class.forName("dev.polyqueue.engine.testtools.AccountRepository"), "ALL_ACCOUNTS");
         assertThat(database.sql("""
                         SELECT table_name FROM information_schema.columns
                         WHERE column_name = 'account' AND table_schema NOT IN ('pg_catalog', 'information_schema')

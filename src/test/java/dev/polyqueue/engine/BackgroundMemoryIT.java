@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.engine.EngineException.Overloaded;
+import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.bulk.BulkAction;
 import dev.polyqueue.engine.bulk.BulkTaskService;
 import dev.polyqueue.engine.message.Attributes;
@@ -115,7 +115,7 @@ class BackgroundMemoryIT {
 
         try (Reservation ignored = memory.reserve(memory.limit())) {
             assertThatThrownBy(() -> bulk.apply(dead, dead.primary(), BulkAction.REDRIVE, seen))
-                    .isInstanceOf(Overloaded.class);
+                    .isInstanceOf(OverloadedException.class);
         }
 
         assertThat(bulk.apply(dead, dead.primary(), BulkAction.REDRIVE, seen).done())

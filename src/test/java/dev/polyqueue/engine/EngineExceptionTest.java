@@ -2,7 +2,7 @@ package dev.polyqueue.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.engine.EngineException.QueueMissing;
+import dev.polyqueue.engine.QueueNotFoundException;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 
@@ -10,7 +10,7 @@ class EngineExceptionTest {
 
     @Test
     void theCauseIsFoundBehindSeveralStagesOfAFuture() {
-        QueueMissing missing = new QueueMissing();
+        QueueNotFoundException missing = new QueueNotFoundException();
         assertThat(EngineException.causeOf(new CompletionException(new CompletionException(missing))))
                 .isSameAs(missing);
         assertThat(EngineException.causeOf(missing)).isSameAs(missing);

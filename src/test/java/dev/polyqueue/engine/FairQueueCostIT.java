@@ -2,7 +2,6 @@ package dev.polyqueue.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.engine.database.TransactionExecutor;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.ClaimBudget;
 import dev.polyqueue.engine.message.ClaimRequest;
@@ -12,6 +11,7 @@ import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.standard.StandardMessages;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.transaction.TransactionExecutor;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.sql.Connection;

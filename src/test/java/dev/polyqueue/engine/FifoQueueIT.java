@@ -6,7 +6,7 @@ import static dev.polyqueue.engine.EngineFixture.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.polyqueue.engine.EngineException.AttemptNotRepeatable;
+import dev.polyqueue.engine.AttemptNotRepeatableException;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageCounts;
@@ -206,7 +206,7 @@ class FifoQueueIT {
 
         assertThat(engine.delete(queue, first.get(0).receipt(), ReceiptRule.IN_FLIGHT))
                 .isEqualTo(Outcome.DONE);
-        assertThatThrownBy(() -> attempt(queue, "try-1")).hasRootCauseInstanceOf(AttemptNotRepeatable.class);
+        assertThatThrownBy(() -> attempt(queue, "try-1")).hasRootCauseInstanceOf(AttemptNotRepeatableException.class);
         engine.clock.advance(Duration.ofSeconds(31));
         assertThat(bodies(attempt(queue, "try-1"))).containsExactly("b", "c");
     }

@@ -3,13 +3,13 @@ package dev.polyqueue.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.engine.account.AccountService;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.testtools.AccountService;
 import dev.polyqueue.resilience.Breakpoint;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;

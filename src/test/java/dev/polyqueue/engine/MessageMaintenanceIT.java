@@ -3,7 +3,6 @@ package dev.polyqueue.engine;
 import static dev.polyqueue.engine.EngineFixture.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.engine.account.AccountService;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Receive;
@@ -11,6 +10,7 @@ import dev.polyqueue.engine.message.maintenance.MessageMaintenanceService;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.testtools.AccountService;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.UsesExclusiveServer;

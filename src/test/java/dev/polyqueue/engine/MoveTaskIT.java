@@ -6,7 +6,7 @@ import static dev.polyqueue.engine.EngineFixture.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.engine.EngineException.StoreUnavailable;
+import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageCounts;
@@ -312,7 +312,7 @@ class MoveTaskIT {
 
     private static MoveTask ended(MoveTaskService tasks, MoveTask task) {
         return await().atMost(Duration.ofMinutes(1))
-                .ignoreException(StoreUnavailable.class) // when the machine is very busy
+                .ignoreException(StoreUnavailableException.class) // when the machine is very busy
                 .until(
                         () -> tasks.find(task.id()).orElseThrow(),
                         found -> found.status() != Status.RUNNING && found.status() != Status.CANCELLING);

@@ -5,8 +5,8 @@ import static dev.polyqueue.engine.EngineFixture.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.polyqueue.engine.EngineException.QueueChanged;
-import dev.polyqueue.engine.EngineException.QueueMissing;
+import dev.polyqueue.engine.QueueChangedException;
+import dev.polyqueue.engine.QueueNotFoundException;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Receive;
@@ -36,7 +36,7 @@ class StaleNodeIT {
         for (Queue old : List.of(engine.standard(), engine.fifo())) {
             engine.queues.purge(old.key());
 
-            assertThatThrownBy(() -> get(send(old, "lost"))).hasRootCauseInstanceOf(QueueChanged.class);
+            assertThatThrownBy(() -> get(send(old, "lost"))).hasRootCauseInstanceOf(QueueChangedException.class);
 
             Queue now = engine.queues.find(old.key()).orElseThrow();
             get(send(now, "kept"));
@@ -48,7 +48,7 @@ class StaleNodeIT {
     void aSendWithAnOutdatedQueueReachesTheRecreatedQueue() {
         Queue old = engine.standard();
         engine.queues.delete(old.key());
-        assertThatThrownBy(() -> get(send(old, "lost"))).hasRootCauseInstanceOf(QueueChanged.class);
+        assertThatThrownBy(() -> get(send(old, "lost"))).hasRootCauseInstanceOf(QueueChangedException.class);
         Queue now = engine.queues
                 .create(new QueueDraft(old.key(), old.kind(), old.definition()))
                 .orElseThrow();
@@ -63,7 +63,7 @@ class StaleNodeIT {
         Queue old = engine.fifo();
         engine.queues.delete(old.key());
         assertThatThrownBy(() -> get(engine.messages.onCurrentQueue(staleAtFirst(old, "lost"))))
-                .hasRootCauseInstanceOf(QueueMissing.class);
+                .hasRootCauseInstanceOf(QueueNotFoundException.class);
     }
 
     @Test
@@ -115,7 +115,7 @@ class StaleNodeIT {
             assertThat(get(send.apply("kept"))).hasSize(3);
             engine.queues.purge(passed.key());
 
-            assertThatThrownBy(() -> get(send.apply("lost"))).hasRootCauseInstanceOf(QueueChanged.class);
+            assertThatThrownBy(() -> get(send.apply("lost"))).hasRootCauseInstanceOf(QueueChangedException.class);
 
             assertThat(bodies(engine.receive(one, 10))).containsExactlyInAnyOrder("kept", "kept too");
             assertThat(bodies(engine.receive(other, 10))).containsExactly("kept");
@@ -145,7 +145,7 @@ class StaleNodeIT {
         QueueKey key = old.key();
         boolean[] first = {true};
         return () -> {
-            Queue queue = first[0] ? old : engine.queues.find(key).orElseThrow(QueueMissing::new);
+            Queue queue = first[0] ? old : engine.queues.find(key).orElseThrow(QueueNotFoundException::new);
             first[0] = false;
             return send(queue, body);
         };

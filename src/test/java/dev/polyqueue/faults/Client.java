@@ -1,6 +1,6 @@
 package dev.polyqueue.faults;
 
-import dev.polyqueue.faults.Http.ErrorResponse;
+import dev.polyqueue.faults.Http.ErrorResponseException;
 import dev.polyqueue.faults.Operation.Delete;
 import dev.polyqueue.faults.Operation.Delivery;
 import dev.polyqueue.faults.Operation.Send;
@@ -128,7 +128,7 @@ final class Client {
         String error = null;
         try {
             results = call.make(http.get());
-        } catch (ErrorResponse e) {
+        } catch (ErrorResponseException e) {
             error = e.getMessage();
         } catch (IOException e) {
             error = e.getClass().getSimpleName();

@@ -48,18 +48,18 @@ record Http(CloseableHttpClient client, String serverUrl, Duration timeout) {
         }
 
         /** Returns the body of a success. */
-        String success() throws ErrorResponse {
+        String success() throws ErrorResponseException {
             if (status / 100 != 2) {
-                throw new ErrorResponse(status + " " + errorCode());
+                throw new ErrorResponseException(status + " " + errorCode());
             }
             return body;
         }
     }
 
     /** An error that does not tell whether the request took effect. */
-    static final class ErrorResponse extends IOException {
+    static final class ErrorResponseException extends IOException {
 
-        ErrorResponse(String statusAndCode) {
+        ErrorResponseException(String statusAndCode) {
             super(statusAndCode);
         }
     }

@@ -2,7 +2,7 @@ package dev.polyqueue.platform;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.polyqueue.platform.settings.BadSetting;
+import dev.polyqueue.platform.settings.InvalidSettingException;
 import dev.polyqueue.platform.settings.SettingAliases;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,7 +21,7 @@ class EphemeralServerTest {
             new SettingAliases().initialize(context);
 
             assertThatThrownBy(() -> new EphemeralServer().initialize(context))
-                    .isInstanceOf(BadSetting.class)
+                    .isInstanceOf(InvalidSettingException.class)
                     .hasMessageContainingAll(setting, "cannot be set with polyqueue.ephemeral");
         }
     }

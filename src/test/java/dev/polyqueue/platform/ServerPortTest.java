@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.polyqueue.platform.settings.BadSetting;
+import dev.polyqueue.platform.settings.InvalidSettingException;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ServerSocket;
@@ -21,7 +21,7 @@ class ServerPortTest {
     @ValueSource(strings = {"abc", "70000", "-5", "", "9324 ", "123456"})
     void thePortMustBeANumberFrom0To65535(String port) {
         assertThatThrownBy(() -> ServerPort.of(environment(port)))
-                .isInstanceOf(BadSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessage(
                         "polyqueue.port (POLYQUEUE_PORT) must be a number from 0 to 65535, but is \"" + port + "\".");
     }
@@ -31,7 +31,7 @@ class ServerPortTest {
         try (ServerSocket taken = new ServerSocket(0)) {
             ServerPort port = new ServerPort(taken.getLocalPort(), null);
             assertThatThrownBy(port::checkFree)
-                    .isInstanceOf(BadSetting.class)
+                    .isInstanceOf(InvalidSettingException.class)
                     .hasMessage(
                             "Port " + taken.getLocalPort()
                                     + " is already in use. Stop the program that uses it, or set POLYQUEUE_PORT to another port.");
@@ -58,7 +58,7 @@ class ServerPortTest {
     @Test
     void theServerAddressMustBelongToThisMachine() {
         assertThatThrownBy(() -> new ServerPort(0, "192.0.2.1").checkFree())
-                .isInstanceOf(BadSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessageContaining("192.0.2.1")
                 .hasMessageContaining("server.address");
     }
@@ -66,7 +66,7 @@ class ServerPortTest {
     @Test
     void anUnknownHostIsRefusedAsServerAddress() {
         assertThatThrownBy(() -> new ServerPort(0, "no such host").checkFree())
-                .isInstanceOf(BadSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessage("server.address must be an address of this machine, but is \"no such host\"");
     }
 

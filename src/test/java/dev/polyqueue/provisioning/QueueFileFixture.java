@@ -5,7 +5,7 @@ import dev.polyqueue.api.aws.sqs.elasticmq.ElasticMqConfiguration;
 import dev.polyqueue.api.aws.sqs.provisioning.SqsSection;
 import dev.polyqueue.api.mns.provisioning.MnsSection;
 import dev.polyqueue.api.oci.provisioning.OciSection;
-import dev.polyqueue.platform.settings.BadSetting;
+import dev.polyqueue.platform.settings.InvalidSettingException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -42,7 +42,7 @@ final class QueueFileFixture {
         try {
             read(setting).close();
             return List.of();
-        } catch (BadSetting refused) {
+        } catch (InvalidSettingException refused) {
             return String.valueOf(refused.getMessage())
                     .lines()
                     .skip(1)

@@ -3,7 +3,7 @@ package dev.polyqueue.provisioning;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.polyqueue.platform.settings.BadSetting;
+import dev.polyqueue.platform.settings.InvalidSettingException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -138,11 +138,11 @@ class YamlMistakesTest {
     void queueFilesMustExistUnlessTheyAreOptional() {
         Path missing = folder.resolve("missing.yaml");
         assertThatThrownBy(() -> QueueFileFixture.read(missing.toString()))
-                .isInstanceOf(BadSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessageStartingWith("polyqueue.queues contains " + missing + ", but there is no such file. ")
                 .hasMessageEndingWith("If the file is optional, put optional: before its name");
         assertThatThrownBy(() -> QueueFileFixture.read("optional:" + folder))
-                .isInstanceOf(BadSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessage("polyqueue.queues must contain files, but " + folder + " is a directory");
         assertThatThrownBy(() -> QueueFileFixture.read("optional:"))
                 .hasStackTraceContaining("must be the path of a file");

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.engine.database.Distribution;
-import dev.polyqueue.engine.database.Transactions;
+import dev.polyqueue.engine.transaction.Distribution;
+import dev.polyqueue.engine.transaction.Transactions;
 import dev.polyqueue.testing.CitusCluster;
 import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.Slow;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.api.mns.conformance.Receiver;
-import dev.polyqueue.platform.web.JsonBody;
+import dev.polyqueue.platform.http.JsonBody;
 import dev.polyqueue.testing.DataDirectory;
 import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.Slow;

@@ -2,9 +2,9 @@ package dev.polyqueue.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.api.dispatch.ApiCall;
+import dev.polyqueue.api.dispatch.ApiHandlerMapping;
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.platform.web.ApiCall;
-import dev.polyqueue.platform.web.ApiHandlerMapping;
 import dev.polyqueue.security.RawRequest.Response;
 import dev.polyqueue.testing.PathSpellings;
 import dev.polyqueue.testing.Slow;

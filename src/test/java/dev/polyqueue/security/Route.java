@@ -2,8 +2,8 @@ package dev.polyqueue.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.api.dispatch.ApiHandlerMapping;
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.platform.web.ApiHandlerMapping;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.nio.file.Files;

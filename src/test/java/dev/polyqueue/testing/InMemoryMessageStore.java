@@ -1,6 +1,6 @@
 package dev.polyqueue.testing;
 
-import dev.polyqueue.engine.EngineException.StoreUnavailable;
+import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.message.Attempt;
 import dev.polyqueue.engine.message.Browse;
 import dev.polyqueue.engine.message.Browse.Browsed;
@@ -102,7 +102,7 @@ public final class InMemoryMessageStore implements MessageStore {
                     stored.receiveCount--;
                 }
             }
-            claim.failed(new StoreUnavailable(new IllegalStateException("the claim failed")));
+            claim.failed(new StoreUnavailableException(new IllegalStateException("the claim failed")));
         }
 
         private List<Delivery> take(int limit) {
@@ -176,7 +176,7 @@ public final class InMemoryMessageStore implements MessageStore {
     }
 
     private static void refuse(Claim claim) {
-        claim.failed(new StoreUnavailable(new IllegalStateException("the server is stopping")));
+        claim.failed(new StoreUnavailableException(new IllegalStateException("the server is stopping")));
     }
 
     /** How many claims wait for the test to run them. */

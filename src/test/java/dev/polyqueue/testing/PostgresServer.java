@@ -1,7 +1,7 @@
 package dev.polyqueue.testing;
 
 import dev.polyqueue.platform.postgres.EmbeddedPostgres;
-import dev.polyqueue.platform.postgres.PostgresFailure;
+import dev.polyqueue.platform.postgres.EmbeddedPostgresException;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 import org.springframework.boot.SpringApplication;
@@ -54,7 +54,7 @@ record PostgresServer(UnaryOperator<String> urls, String user, String password) 
     private static EmbeddedPostgres startIn(Path directory) {
         try {
             return EmbeddedPostgres.start(directory);
-        } catch (PostgresFailure inUse) { // tests may run in an IDE and a build at once
+        } catch (EmbeddedPostgresException inUse) { // tests may run in an IDE and a build at once
             return EmbeddedPostgres.start(directory.resolveSibling(
                     directory.getFileName() + "-" + ProcessHandle.current().pid()));
         }

@@ -9,8 +9,8 @@ import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
-import dev.polyqueue.platform.web.InvalidRequest;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.Arrays;
@@ -74,7 +74,7 @@ class BulkController {
             @RequestBody ActionRequest request) {
         BulkAction action = action(request.action);
         if (request.messages == null || request.messages.isEmpty() || request.messages.size() > MAX_MESSAGES) {
-            throw new InvalidRequest("messages must contain the keys of 1 to " + MAX_MESSAGES + " messages");
+            throw new InvalidRequestException("messages must contain the keys of 1 to " + MAX_MESSAGES + " messages");
         }
         List<MessagePosition> positions = request.messages.stream()
                 .map(key -> MessageView.position("The key of a message", key))
@@ -88,7 +88,7 @@ class BulkController {
         return Arrays.stream(BulkAction.values())
                 .filter(action -> action.name().equalsIgnoreCase(name))
                 .findFirst()
-                .orElseThrow(() -> new InvalidRequest("action must be delete, release or redrive, not " + name));
+                .orElseThrow(() -> new InvalidRequestException("action must be delete, release or redrive, not " + name));
     }
 
     /**
@@ -137,7 +137,7 @@ class BulkController {
 
     private static void checkRate(@Nullable Integer perSecond) {
         if (perSecond != null && (perSecond < 1 || perSecond > MAX_PER_SECOND)) {
-            throw new InvalidRequest("perSecond must be from 1 to " + MAX_PER_SECOND + ", not " + perSecond);
+            throw new InvalidRequestException("perSecond must be from 1 to " + MAX_PER_SECOND + ", not " + perSecond);
         }
     }
 
@@ -156,7 +156,7 @@ class BulkController {
         Queue queue = catalog.findToChange(reference);
         BulkTask task = find(queue, id);
         if (!tasks.start(id, perSecond)) {
-            throw InvalidRequest.conflict("The task cannot be started, because it is "
+            throw InvalidRequestException.conflict("The task cannot be started, because it is "
                     + task.status().name().toLowerCase(Locale.ROOT));
         }
         return view(find(queue, id));
@@ -176,7 +176,7 @@ class BulkController {
     private BulkTask find(Queue queue, String id) {
         return tasks.find(id)
                 .filter(task -> task.queue().equals(queue.key()))
-                .orElseThrow(() -> InvalidRequest.notFound("The queue has no task " + id));
+                .orElseThrow(() -> InvalidRequestException.notFound("The queue has no task " + id));
     }
 
     private TaskView view(BulkTask task) {

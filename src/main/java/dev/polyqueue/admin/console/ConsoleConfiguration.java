@@ -1,9 +1,9 @@
 package dev.polyqueue.admin.console;
 
+import dev.polyqueue.api.openapi.ApiDocument;
 import dev.polyqueue.platform.metrics.DepthCache;
 import dev.polyqueue.platform.metrics.DepthCache.Snapshot;
 import dev.polyqueue.platform.metrics.MessageEventCounts;
-import dev.polyqueue.platform.openapi.ApiDocument;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.platform.settings.ConsoleSettings;
 import java.time.Duration;

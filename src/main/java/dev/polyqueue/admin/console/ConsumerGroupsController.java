@@ -11,8 +11,8 @@ import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.engine.message.search.SearchCriteria;
 import dev.polyqueue.engine.message.search.SearchOrder;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
-import dev.polyqueue.platform.web.InvalidRequest;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;
@@ -67,7 +67,7 @@ class ConsumerGroupsController {
         if (apis.of(queue) instanceof ConsumerGroupActions actions) {
             return actions;
         }
-        throw new InvalidRequest("Queues of " + queue.key().dialect() + " have no consumer groups, only those of OCI");
+        throw new InvalidRequestException("Queues of " + queue.key().dialect() + " have no consumer groups, only those of OCI");
     }
 
     /**

@@ -7,7 +7,7 @@ import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.engine.message.search.SearchCriteria;
 import dev.polyqueue.engine.message.search.SearchOrder;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
@@ -99,7 +99,7 @@ record MessageFilter(
             } else if (name.equals(WITHOUT_SOURCE)) {
                 exact = exact.and(message -> !value.equals("true") || message.deadLetterSource() == null);
             } else if (!OPTIONS.contains(name)) {
-                throw new InvalidRequest("There is no parameter " + name
+                throw new InvalidRequestException("There is no parameter " + name
                         + ". Messages are selected by search, state, sentAfter, sentBefore, messageGroup, source, bodyContains,"
                         + " body.<field>, attribute.<name>, withoutAttribute and withoutSource");
             }
@@ -158,7 +158,7 @@ record MessageFilter(
     static List<String> fields(String paths) {
         List<String> fields = paths.isEmpty() ? List.of() : List.of(paths.split(","));
         if (fields.size() > MAX_FIELDS) {
-            throw new InvalidRequest("field must have at most " + MAX_FIELDS + " paths, not " + fields.size());
+            throw new InvalidRequestException("field must have at most " + MAX_FIELDS + " paths, not " + fields.size());
         }
         return fields;
     }
@@ -169,7 +169,7 @@ record MessageFilter(
             case "visible" -> MessageState.VISIBLE;
             case "inFlight" -> MessageState.IN_FLIGHT;
             case "delayed" -> MessageState.DELAYED;
-            default -> throw new InvalidRequest("state must be visible, inFlight or delayed, not " + name);
+            default -> throw new InvalidRequestException("state must be visible, inFlight or delayed, not " + name);
         };
     }
 
@@ -177,7 +177,7 @@ record MessageFilter(
         return switch (order == null ? "" : order) {
             case "", "newest" -> SearchOrder.LAST_SENT_FIRST;
             case "oldest" -> SearchOrder.FIRST_SENT_FIRST;
-            default -> throw new InvalidRequest("order must be newest or oldest, not " + order);
+            default -> throw new InvalidRequestException("order must be newest or oldest, not " + order);
         };
     }
 
@@ -188,7 +188,7 @@ record MessageFilter(
         try {
             return OffsetDateTime.parse(text).toInstant().toEpochMilli();
         } catch (DateTimeParseException notATime) {
-            throw new InvalidRequest(name + " must be a time such as " + Instant.EPOCH + ", not " + text);
+            throw new InvalidRequestException(name + " must be a time such as " + Instant.EPOCH + ", not " + text);
         }
     }
 }

@@ -12,8 +12,8 @@ import dev.polyqueue.engine.message.search.MessageSearchService;
 import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
-import dev.polyqueue.platform.web.InvalidRequest;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Instant;
 import java.util.HashSet;
@@ -114,11 +114,11 @@ class MessageGroupsController {
             @RequestParam(defaultValue = "0") long after,
             @RequestParam(defaultValue = "50") int limit) {
         if (limit < 1 || limit > MAX_PAGE) {
-            throw new InvalidRequest("limit must be from 1 to " + MAX_PAGE + ", not " + limit);
+            throw new InvalidRequestException("limit must be from 1 to " + MAX_PAGE + ", not " + limit);
         }
         Queue queue = catalog.find(reference);
         if (!queue.isFifo()) {
-            throw new InvalidRequest(apis.queueName(queue) + " has no message groups, because it is not a FIFO queue");
+            throw new InvalidRequestException(apis.queueName(queue) + " has no message groups, because it is not a FIFO queue");
         }
         return search.groups(queue, queue.primary(), text.strip(), blocked, order(order), after, limit)
                 .thenApplyAsync(found -> page(queue, found, limit));
@@ -128,7 +128,7 @@ class MessageGroupsController {
         return switch (name) {
             case "", "oldest" -> MessageGroupOrder.OLDEST_FIRST;
             case "received" -> MessageGroupOrder.MOST_RECEIVED_FIRST;
-            default -> throw new InvalidRequest("order must be oldest or received, not " + name);
+            default -> throw new InvalidRequestException("order must be oldest or received, not " + name);
         };
     }
 

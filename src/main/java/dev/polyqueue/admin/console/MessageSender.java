@@ -1,12 +1,13 @@
 package dev.polyqueue.admin.console;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.polyqueue.admin.InvalidRequestAdvice;
 import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.api.OutgoingMessage;
 import dev.polyqueue.api.OutgoingMessage.Attribute;
 import dev.polyqueue.api.OutgoingMessage.Field;
 import dev.polyqueue.api.QueueAdminAdapter;
-import dev.polyqueue.engine.EngineException.QueueMissing;
+import dev.polyqueue.engine.QueueNotFoundException;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.SendRequest;
@@ -15,10 +16,9 @@ import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.platform.http.JsonBody;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
-import dev.polyqueue.platform.web.InvalidRequest;
-import dev.polyqueue.platform.web.InvalidRequestAdvice;
-import dev.polyqueue.platform.web.JsonBody;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -71,12 +71,12 @@ final class MessageSender {
             boolean stored,
             @Nullable String problem) {}
 
-    /** @throws InvalidRequest if the fields are not those of a message */
+    /** @throws InvalidRequestException if the fields are not those of a message */
     static OutgoingMessage read(Map<String, Object> fields) {
         return read(() -> JSON.convertValue(fields, OutgoingMessage.class));
     }
 
-    /** @throws InvalidRequest if the text is not a message in JSON */
+    /** @throws InvalidRequestException if the text is not a message in JSON */
     static OutgoingMessage read(String json) {
         return read(() -> JSON.readValue(json, OutgoingMessage.class));
     }
@@ -85,23 +85,23 @@ final class MessageSender {
         try {
             return reader.get();
         } catch (UnrecognizedPropertyException unknown) {
-            throw new InvalidRequest("There is no field " + unknown.getPropertyName() + ". The fields are "
+            throw new InvalidRequestException("There is no field " + unknown.getPropertyName() + ". The fields are "
                     + unknown.getKnownPropertyIds());
         } catch (StreamReadException | StreamConstraintsException notJson) {
-            throw new InvalidRequest("The line is not valid JSON: " + JsonBody.syntaxError(notJson));
+            throw new InvalidRequestException("The line is not valid JSON: " + JsonBody.syntaxError(notJson));
         } catch (JacksonException invalid) {
-            throw new InvalidRequest(InvalidRequestAdvice.explanation(invalid));
+            throw new InvalidRequestException(InvalidRequestAdvice.explanation(invalid));
         }
     }
 
     /**
      * Sends messages in the given order, all or none.
      *
-     * @throws InvalidRequest if one is not valid. The text is that of the queue's API
+     * @throws InvalidRequestException if one is not valid. The text is that of the queue's API
      */
     CompletableFuture<List<Sent>> send(QueueKey key, List<OutgoingMessage> outgoing) {
         return messages.onCurrentQueue(() -> {
-            Queue queue = queues.find(key).orElseThrow(QueueMissing::new);
+            Queue queue = queues.find(key).orElseThrow(QueueNotFoundException::new);
             outgoing.forEach(message -> check(queue, message));
             List<SendRequest> requests = apis.of(queue).requests(queue, outgoing);
             return messages.send(requests).thenApply(sent -> {
@@ -115,13 +115,13 @@ final class MessageSender {
         });
     }
 
-    /** @throws InvalidRequest if the API does not accept the message */
+    /** @throws InvalidRequestException if the API does not accept the message */
     void check(Queue queue, OutgoingMessage message) {
         QueueAdminAdapter api = apis.of(queue);
         Set<Field> unknown = message.fields();
         unknown.removeAll(api.messageFields(queue));
         if (!unknown.isEmpty()) {
-            throw new InvalidRequest(
+            throw new InvalidRequestException(
                     "Messages of this queue have no " + name(unknown.iterator().next())
                             + ". Besides body and attributes, they can have "
                             + String.join(
@@ -133,7 +133,7 @@ final class MessageSender {
         Set<@Nullable String> names = new HashSet<>();
         for (Attribute attribute : message.attributes()) {
             if (!names.add(attribute.name())) {
-                throw new InvalidRequest("There are two attributes " + attribute.name() + ". Remove one");
+                throw new InvalidRequestException("There are two attributes " + attribute.name() + ". Remove one");
             }
         }
         api.newMessage(queue, message);

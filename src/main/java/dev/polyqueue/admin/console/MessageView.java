@@ -8,7 +8,7 @@ import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageState;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
@@ -293,7 +293,7 @@ record MessageView(
                                 .encodeToString(position.messageGroup().getBytes(StandardCharsets.UTF_8));
     }
 
-    /** @throws InvalidRequest if it has another form */
+    /** @throws InvalidRequestException if it has another form */
     static MessagePosition position(String parameter, String key) {
         Matcher parts = KEY.matcher(key);
         if (parts.matches()) {
@@ -309,6 +309,6 @@ record MessageView(
                 // refused below
             }
         }
-        throw new InvalidRequest(parameter + " must come from an earlier response, but is " + key);
+        throw new InvalidRequestException(parameter + " must come from an earlier response, but is " + key);
     }
 }

@@ -8,8 +8,8 @@ import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageSearchService;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
-import dev.polyqueue.platform.web.InvalidRequest;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;
@@ -77,7 +77,7 @@ class MessagesController {
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(defaultValue = "50") int limit) {
         if (limit < 1 || limit > MessageSearch.MAX_PAGE) {
-            throw new InvalidRequest("limit must be from 1 to " + MessageSearch.MAX_PAGE + ", not " + limit);
+            throw new InvalidRequestException("limit must be from 1 to " + MessageSearch.MAX_PAGE + ", not " + limit);
         }
         MessagePosition start = after == null ? null : MessageView.position("after", after);
         Queue queue = catalog.find(reference);
@@ -109,7 +109,7 @@ class MessagesController {
                         return MessageView.complete(id, found.get(), clocks.now(queue.account()), body, events);
                     }
                     if (events == null || events.isEmpty()) {
-                        throw InvalidRequest.notFound(
+                        throw InvalidRequestException.notFound(
                                 "Message " + id + " is not in the queue. It was deleted, moved or has expired");
                     }
                     return MessageView.gone(id, position, events);

@@ -5,8 +5,8 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
-import dev.polyqueue.platform.web.InvalidRequest;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -95,7 +95,7 @@ final class QueueCatalog {
     /**
      * Finds a queue in its current state.
      *
-     * @throws InvalidRequest if there is none, or several
+     * @throws InvalidRequestException if there is none, or several
      */
     Queue find(QueueReference reference) {
         return Optional.ofNullable(reference.key()).flatMap(queues::find).orElseGet(() -> findByName(reference));
@@ -104,11 +104,11 @@ final class QueueCatalog {
     /**
      * Finds a queue that is to be emptied or deleted.
      *
-     * @throws InvalidRequest if the account is missing, because the only queue with that name may be someone else's
+     * @throws InvalidRequestException if the account is missing, because the only queue with that name may be someone else's
      */
     Queue findToChange(QueueReference reference) {
         if (reference.account() == null) {
-            throw new InvalidRequest("Name the account of the queue too, such as account="
+            throw new InvalidRequestException("Name the account of the queue too, such as account="
                     + find(reference).account());
         }
         return find(reference);
@@ -121,7 +121,7 @@ final class QueueCatalog {
             fitting = fitting(reference);
         }
         if (fitting.size() > 1) {
-            throw new InvalidRequest("There are several queues " + reference.queue() + ". Add api, account or region: "
+            throw new InvalidRequestException("There are several queues " + reference.queue() + ". Add api, account or region: "
                     + fitting.stream()
                             .limit(5)
                             .map(entry -> entry.queue().key())
@@ -132,7 +132,7 @@ final class QueueCatalog {
         return fitting.stream()
                 .findFirst()
                 .flatMap(entry -> queues.find(entry.queue().key()))
-                .orElseThrow(() -> InvalidRequest.notFound("There is no queue " + reference.queue()));
+                .orElseThrow(() -> InvalidRequestException.notFound("There is no queue " + reference.queue()));
     }
 
     private List<Entry> fitting(QueueReference reference) {

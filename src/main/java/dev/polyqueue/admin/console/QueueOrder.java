@@ -3,7 +3,7 @@ package dev.polyqueue.admin.console;
 import dev.polyqueue.admin.console.QueueCatalog.Entry;
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -33,12 +33,12 @@ enum QueueOrder {
         this.label = label;
     }
 
-    /** @throws InvalidRequest if there is none with that name */
+    /** @throws InvalidRequestException if there is none with that name */
     static QueueOrder of(String label) {
         return Arrays.stream(values())
                 .filter(order -> order.label.equals(label))
                 .findFirst()
-                .orElseThrow(() -> new InvalidRequest(
+                .orElseThrow(() -> new InvalidRequestException(
                         "sort must be name, worst, visible, inFlight, delayed or oldest, not " + label));
     }
 
@@ -84,7 +84,7 @@ enum QueueOrder {
 
         private static final Pattern CURSOR = Pattern.compile("((?:[0-9]+\\.){0,9})([0-9]+):(.*)", Pattern.DOTALL);
 
-        /** @throws InvalidRequest unless it is the result of {@link #cursor} */
+        /** @throws InvalidRequestException unless it is the result of {@link #cursor} */
         static Position parse(String cursor) {
             Matcher parts = CURSOR.matcher(cursor);
             try {
@@ -98,7 +98,7 @@ enum QueueOrder {
             } catch (NumberFormatException tooLarge) {
                 // refused below
             }
-            throw new InvalidRequest("after must be the value of next in an earlier response");
+            throw new InvalidRequestException("after must be the value of next in an earlier response");
         }
 
         String cursor() {

@@ -2,7 +2,7 @@ package dev.polyqueue.admin.console;
 
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.annotations.ParameterObject;
 
@@ -21,14 +21,14 @@ record QueueReference(
         @Nullable String account,
         @Nullable String region) {
 
-    /** @throws InvalidRequest if there is no such API */
+    /** @throws InvalidRequestException if there is no such API */
     static @Nullable Dialect dialect(@Nullable String api) {
         return api == null
                 ? null
                 : Dialect.owners().stream()
                         .filter(dialect -> dialect.name().equalsIgnoreCase(api))
                         .findFirst()
-                        .orElseThrow(() -> new InvalidRequest("api must be SQS, OCI or MNS, not " + api));
+                        .orElseThrow(() -> new InvalidRequestException("api must be SQS, OCI or MNS, not " + api));
     }
 
     /** The key that is meant if everything is given, else null. */

@@ -21,8 +21,8 @@ import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.redrive.MoveTask;
 import dev.polyqueue.engine.redrive.MoveTaskService;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
-import dev.polyqueue.platform.web.InvalidRequest;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,7 +118,7 @@ class QueuesController {
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(defaultValue = "100") int limit) {
         if (limit < 1 || limit > MAX_PAGE) {
-            throw new InvalidRequest("limit must be from 1 to " + MAX_PAGE + ", not " + limit);
+            throw new InvalidRequestException("limit must be from 1 to " + MAX_PAGE + ", not " + limit);
         }
         Dialect dialect = QueueReference.dialect(api);
         AccountFilter accounts = AccountFilter.of(account, apis);
@@ -283,13 +283,13 @@ class QueuesController {
         }
     }
 
-    /** @throws InvalidRequest if there is no such group */
+    /** @throws InvalidRequestException if there is no such group */
     static ConsumerGroup consumerGroup(Queue queue, @Nullable String name) {
         return name == null
                 ? queue.primary()
                 : queue.consumerGroup(name)
                         .orElseThrow(() ->
-                                InvalidRequest.notFound("The queue has no consumer group " + name + ". It has "
+                                InvalidRequestException.notFound("The queue has no consumer group " + name + ". It has "
                                         + String.join(
                                                 ", ",
                                                 queue.allConsumerGroups().stream()
@@ -307,12 +307,12 @@ class QueuesController {
         Queue queue = catalog.findToChange(reference);
         Entry entry = catalog.findEntry(reference);
         if (entry.sources().isEmpty()) {
-            throw new InvalidRequest(entry.name() + " is not the dead-letter queue of any queue");
+            throw new InvalidRequestException(entry.name() + " is not the dead-letter queue of any queue");
         }
         long toMove = messages.counts(queue, queue.primary()).join().visible();
         return tasks.start(queue, null, null, toMove)
                 .map(RedriveView::of)
-                .orElseThrow(() -> InvalidRequest.conflict("A redrive of " + entry.name() + " is already running"));
+                .orElseThrow(() -> InvalidRequestException.conflict("A redrive of " + entry.name() + " is already running"));
     }
 
     /** Stops the redrive if one is running. Messages that were moved stay moved. */

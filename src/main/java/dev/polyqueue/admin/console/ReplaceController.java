@@ -12,8 +12,8 @@ import dev.polyqueue.engine.message.search.MessageSearchService;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
-import dev.polyqueue.platform.web.InvalidRequest;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;
@@ -84,7 +84,7 @@ class ReplaceController {
         FoundMessage original = search.find(queue, chosen, position, false)
                 .join()
                 .filter(found -> found.position().equals(position))
-                .orElseThrow(() -> InvalidRequest.conflict(
+                .orElseThrow(() -> InvalidRequestException.conflict(
                         "Somebody has received, moved or deleted the message meanwhile, so nothing was sent"));
         QueueKey destination = toSource ? source(queue, chosen, original) : queue.key();
         Sent sent = sender.send(destination, List.of(MessageSender.read(fields)))
@@ -97,7 +97,7 @@ class ReplaceController {
     private static QueueKey source(Queue queue, ConsumerGroup consumerGroup, FoundMessage message) {
         String source = message.message().deadLetterSource();
         if (source == null && !consumerGroup.isDeadLetterGroup()) {
-            throw new InvalidRequest("The message was never dead-lettered, so it has no queue to return to");
+            throw new InvalidRequestException("The message was never dead-lettered, so it has no queue to return to");
         }
         return source == null ? queue.key() : queue.key().sibling(source);
     }

@@ -10,8 +10,8 @@ import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
-import dev.polyqueue.platform.web.InvalidRequest;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Instant;
@@ -112,14 +112,14 @@ class SearchController {
             @RequestParam(defaultValue = "0") String after,
             @RequestParam(defaultValue = "50") int limit) {
         if (limit < 1 || limit > MessageSearch.MAX_PAGE) {
-            throw new InvalidRequest("limit must be from 1 to " + MessageSearch.MAX_PAGE + ", not " + limit);
+            throw new InvalidRequestException("limit must be from 1 to " + MessageSearch.MAX_PAGE + ", not " + limit);
         }
         Matcher cursor = CURSOR.matcher(after);
         if (!cursor.matches()) {
-            throw new InvalidRequest("after must be the value of next in an earlier response");
+            throw new InvalidRequestException("after must be the value of next in an earlier response");
         }
         if (Stream.of("api", "region", "group").anyMatch(parameters::containsKey)) {
-            throw new InvalidRequest("This searches all queues of an account, so it has no api, region or group");
+            throw new InvalidRequestException("This searches all queues of an account, so it has no api, region or group");
         }
         int firstId = Integer.parseInt(cursor.group(1));
         MessagePosition position = cursor.group(2) == null ? null : MessageView.position("after", cursor.group(2));

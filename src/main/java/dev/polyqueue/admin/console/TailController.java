@@ -7,8 +7,8 @@ import dev.polyqueue.admin.testtools.history.MessageHistory.NumberedEvent;
 import dev.polyqueue.admin.testtools.journal.RequestJournal;
 import dev.polyqueue.admin.testtools.journal.RequestView;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
-import dev.polyqueue.platform.web.InvalidRequest;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.ArrayList;
@@ -88,10 +88,10 @@ class TailController {
             @RequestParam(defaultValue = "newest") String order,
             @RequestParam(defaultValue = "200") int limit) {
         if (limit < 1 || limit > MAX_PAGE) {
-            throw new InvalidRequest("limit must be from 1 to " + MAX_PAGE + ", not " + limit);
+            throw new InvalidRequestException("limit must be from 1 to " + MAX_PAGE + ", not " + limit);
         }
         if (!order.equals("newest") && !order.equals("oldest")) {
-            throw new InvalidRequest("order must be newest or oldest, not " + order);
+            throw new InvalidRequestException("order must be newest or oldest, not " + order);
         }
         TailFilter filter = TailFilter.of(parameters);
         Set<String> accounts = AccountFilter.of(account, apis).names();
@@ -184,7 +184,7 @@ class TailController {
     PastMessage showPastMessage(@RequestParam String id, @RequestParam String account) {
         List<EventView> events = history().of(account, id, MAX_PAGE);
         if (events.isEmpty()) {
-            throw InvalidRequest.notFound("The server no longer remembers message " + id);
+            throw InvalidRequestException.notFound("The server no longer remembers message " + id);
         }
         EventView content = events.stream()
                 .filter(event -> event.body() != null)
@@ -200,7 +200,7 @@ class TailController {
 
     private MessageHistory history() {
         return history.getIfAvailable(() -> {
-            throw InvalidRequest.notFound("The test tools are off. To turn them on, set POLYQUEUE_TEST_TOOLS=true");
+            throw InvalidRequestException.notFound("The test tools are off. To turn them on, set POLYQUEUE_TEST_TOOLS=true");
         });
     }
 }

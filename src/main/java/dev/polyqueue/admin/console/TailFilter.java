@@ -4,7 +4,7 @@ import dev.polyqueue.admin.MessageBodies;
 import dev.polyqueue.admin.testtools.history.EventView;
 import dev.polyqueue.admin.testtools.journal.RequestView;
 import dev.polyqueue.admin.testtools.journal.RequestView.Outcome;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -40,7 +40,7 @@ record TailFilter(
     private static final Predicate<EventView> NO_EVENT = event -> false;
     private static final Predicate<RequestView> NO_REQUEST = request -> false;
 
-    /** @throws InvalidRequest if a parameter is unknown */
+    /** @throws InvalidRequestException if a parameter is unknown */
     static TailFilter of(Map<String, String> parameters) {
         TailFilter filter = new TailFilter(
                 event -> true, request -> true, null, MessageFilter.fields(parameters.getOrDefault("field", "")));
@@ -75,7 +75,7 @@ record TailFilter(
             case "consumerGroup" -> onlyEvents(event -> value.equals(event.consumerGroup()));
             case "messageGroup" -> onlyEvents(event -> value.equals(event.messageGroup()));
             default ->
-                throw new InvalidRequest(
+                throw new InvalidRequestException(
                         "There is no parameter " + name + ". Entries are selected by show, search, queue,"
                                 + " api, region, consumerGroup, messageGroup, body.<field> and attribute.<name>");
         };
@@ -92,7 +92,7 @@ record TailFilter(
                         event -> PROBLEMS.contains(event.type()),
                         request -> request.outcome() != Outcome.SUCCEEDED || request.fault() != null);
             default ->
-                throw new InvalidRequest("show must be all, events, departures, requests or problems, not " + kind);
+                throw new InvalidRequestException("show must be all, events, departures, requests or problems, not " + kind);
         };
     }
 

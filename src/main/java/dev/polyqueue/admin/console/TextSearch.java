@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.console;
 
 import dev.polyqueue.admin.MessageBodies;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,7 +20,7 @@ final class TextSearch {
 
     private TextSearch(String text, int flags) {
         if (text.length() > MAX_CHARS) {
-            throw new InvalidRequest("A text to search for must not have more than " + MAX_CHARS + " characters");
+            throw new InvalidRequestException("A text to search for must not have more than " + MAX_CHARS + " characters");
         }
         this.pattern = Pattern.compile(text, Pattern.LITERAL | flags);
     }

@@ -6,8 +6,8 @@ import dev.polyqueue.engine.topic.PushSender;
 import dev.polyqueue.engine.topic.PushSender.Failure;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
-import dev.polyqueue.platform.web.InvalidRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,14 +31,14 @@ class TopicApis {
 
     /**
      * @param api null for SNS
-     * @throws InvalidRequest if it has no topics
+     * @throws InvalidRequestException if it has no topics
      */
     TopicActions named(@Nullable String api) {
         String name = Objects.requireNonNullElse(api, Dialect.SNS.name());
         return actions.values().stream()
                 .filter(each -> each.dialect().name().equalsIgnoreCase(name))
                 .findFirst()
-                .orElseThrow(() -> new InvalidRequest("api must be SNS or MNS, not " + api));
+                .orElseThrow(() -> new InvalidRequestException("api must be SNS or MNS, not " + api));
     }
 
     TopicActions of(Topic topic) {

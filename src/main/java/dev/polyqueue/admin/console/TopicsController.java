@@ -16,8 +16,8 @@ import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.engine.topic.WaitingPushes;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
-import dev.polyqueue.platform.web.InvalidRequest;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Instant;
 import java.util.List;
@@ -249,7 +249,7 @@ class TopicsController {
     private Topic find(TopicReference reference) {
         Account owner = owner(topicApis.named(reference.api), reference.account, reference.region);
         return topics.find(new TopicKey(owner.dialect(), owner.id(), owner.region(), reference.topic))
-                .orElseThrow(() -> InvalidRequest.notFound("There is no topic " + reference.topic));
+                .orElseThrow(() -> InvalidRequestException.notFound("There is no topic " + reference.topic));
     }
 
     /**
@@ -336,7 +336,7 @@ class TopicsController {
         return topicApis.of(topic).subscriptions(topic).stream()
                 .filter(each -> each.name().equals(subscription))
                 .findFirst()
-                .orElseThrow(() -> InvalidRequest.notFound("The topic has no subscription " + subscription));
+                .orElseThrow(() -> InvalidRequestException.notFound("The topic has no subscription " + subscription));
     }
 
     /** Ends a subscription. Also removes the messages that it has not got yet. */

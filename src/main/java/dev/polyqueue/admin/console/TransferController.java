@@ -6,7 +6,7 @@ import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.api.OutgoingMessage;
 import dev.polyqueue.api.OutgoingMessage.Field;
 import dev.polyqueue.engine.EngineException;
-import dev.polyqueue.engine.EngineException.Overloaded;
+import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.engine.message.search.FoundMessage;
@@ -17,9 +17,9 @@ import dev.polyqueue.engine.message.search.SearchPage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.platform.http.StreamedResponse;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
-import dev.polyqueue.platform.web.InvalidRequest;
-import dev.polyqueue.platform.web.StreamedResponse;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletRequest;
@@ -112,7 +112,7 @@ class TransferController {
         Export.Source source = messages == null
                 ? after -> search.next(queue, chosen, filter.criteria(), after, MAX_PER_STEP)
                 : selected(queue, chosen, messages);
-        Reservation memory = budget.tryReserveForRequest(EXPORT_BYTES).orElseThrow(Overloaded::new);
+        Reservation memory = budget.tryReserveForRequest(EXPORT_BYTES).orElseThrow(OverloadedException::new);
         response.setContentType(LINES);
         response.setHeader(
                 HttpHeaders.CONTENT_DISPOSITION,
@@ -172,7 +172,7 @@ class TransferController {
     @PostMapping("/import")
     Imported importMessages(QueueReference reference, HttpServletRequest request, @RequestBody byte[] file) {
         if (!String.valueOf(request.getContentType()).startsWith(LINES)) {
-            throw new InvalidRequest("Send the lines with the header Content-Type: " + LINES);
+            throw new InvalidRequestException("Send the lines with the header Content-Type: " + LINES);
         }
         Queue queue = catalog.findToChange(reference);
         Set<Field> known = apis.of(queue).messageFields(queue);
@@ -181,7 +181,7 @@ class TransferController {
         List<Line> valid = new ArrayList<>();
         String[] lines = new String(file, StandardCharsets.UTF_8).split("\r?\n", MAX_LINES + 1);
         if (lines.length > MAX_LINES && !lines[MAX_LINES].isBlank()) {
-            throw new InvalidRequest("A request can have at most " + MAX_LINES + " lines. Send the file in parts");
+            throw new InvalidRequestException("A request can have at most " + MAX_LINES + " lines. Send the file in parts");
         }
         for (int i = 0; i < lines.length; i++) {
             if (!lines[i].isBlank()) {
@@ -193,13 +193,13 @@ class TransferController {
                     OutgoingMessage possible = message.only(known);
                     sender.check(queue, possible);
                     valid.add(new Line(i + 1, possible));
-                } catch (InvalidRequest invalid) {
+                } catch (InvalidRequestException invalid) {
                     refused.add(new Refusal(i + 1, String.valueOf(invalid.getMessage())));
                 }
             }
         }
         if (valid.isEmpty() && refused.isEmpty()) {
-            throw new InvalidRequest("There is no message in the file");
+            throw new InvalidRequestException("There is no message in the file");
         }
         int sent = 0;
         for (int begin = 0; begin < valid.size(); begin += MAX_PER_STEP) {

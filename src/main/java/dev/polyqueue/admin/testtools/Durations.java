@@ -1,6 +1,6 @@
 package dev.polyqueue.admin.testtools;
 
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -17,7 +17,7 @@ public final class Durations {
 
     public static Duration parse(String name, String text) {
         if (text.length() > MAX_LENGTH) { // the time to read a number grows with the square of its length
-            throw new InvalidRequest(name + " must not have more than " + MAX_LENGTH + " characters");
+            throw new InvalidRequestException(name + " must not have more than " + MAX_LENGTH + " characters");
         }
         try {
             return text.matches("[0-9]*\\.[0-9]+s?")
@@ -27,7 +27,7 @@ public final class Durations {
                             .longValueExact())
                     : DurationStyle.detect(text).parse(text, ChronoUnit.SECONDS);
         } catch (IllegalArgumentException | ArithmeticException invalid) {
-            throw new InvalidRequest(name + " must be a duration such as 5s, 200ms, 14d or PT15M, not " + text);
+            throw new InvalidRequestException(name + " must be a duration such as 5s, 200ms, 14d or PT15M, not " + text);
         }
     }
 
@@ -40,7 +40,7 @@ public final class Durations {
     public static Duration wait(String name, String text) {
         Duration wait = parse(name, text);
         if (wait.isNegative() || wait.compareTo(MAX_WAIT) > 0) {
-            throw new InvalidRequest(name + " must be from 0s to " + MAX_WAIT.toMinutes() + "m, not " + text);
+            throw new InvalidRequestException(name + " must be from 0s to " + MAX_WAIT.toMinutes() + "m, not " + text);
         }
         return wait;
     }

@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.testtools;
 
 import dev.polyqueue.api.ActionCatalog;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -18,7 +18,7 @@ public final class KnownNames {
     /**
      * The APIs that have a name among some of theirs.
      *
-     * @throws InvalidRequest with a text and a suggestion if none has
+     * @throws InvalidRequestException with a text and a suggestion if none has
      */
     public static List<ActionCatalog> apisWith(
             String name, String otherwise, Function<ActionCatalog, Set<String>> names, List<ActionCatalog> apis) {
@@ -27,7 +27,7 @@ public final class KnownNames {
         if (having.isEmpty()) {
             Set<String> known = new TreeSet<>();
             apis.forEach(api -> known.addAll(names.apply(api)));
-            throw new InvalidRequest(otherwise + ". "
+            throw new InvalidRequestException(otherwise + ". "
                     + FailureTexts.didYouMean(name, known, MAX_TYPOS)
                             .orElseGet(() -> "Choose from " + String.join(", ", known)));
         }

@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.testtools;
 
-import dev.polyqueue.platform.web.ApiError;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.api.dispatch.ApiError;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,10 +32,10 @@ public final class Redaction {
 
     private Redaction() {}
 
-    /** @throws InvalidRequest if a field of a request is longer than any name */
+    /** @throws InvalidRequestException if a field of a request is longer than any name */
     public static void checkName(String field, @Nullable String name) {
         if (name != null && name.length() > MAX_NAME_LENGTH) {
-            throw new InvalidRequest(field + " must not have more than " + MAX_NAME_LENGTH + " characters");
+            throw new InvalidRequestException(field + " must not have more than " + MAX_NAME_LENGTH + " characters");
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.testtools;
 
-import dev.polyqueue.platform.web.InvalidRequest;
-import dev.polyqueue.platform.web.InvalidRequestAdvice;
+import dev.polyqueue.admin.InvalidRequestAdvice;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.Map;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
@@ -17,15 +17,15 @@ public final class StrictJson {
 
     private StrictJson() {}
 
-    /** @throws InvalidRequest if a field is unknown or has the wrong type */
+    /** @throws InvalidRequestException if a field is unknown or has the wrong type */
     public static <T> T read(Map<String, Object> fields, Class<T> type) {
         try {
             return JSON.convertValue(fields, type);
         } catch (UnrecognizedPropertyException unknown) {
-            throw new InvalidRequest("There is no field " + unknown.getPropertyName() + ". The fields are "
+            throw new InvalidRequestException("There is no field " + unknown.getPropertyName() + ". The fields are "
                     + unknown.getKnownPropertyIds());
         } catch (JacksonException invalid) {
-            throw new InvalidRequest(InvalidRequestAdvice.explanation(invalid));
+            throw new InvalidRequestException(InvalidRequestAdvice.explanation(invalid));
         }
     }
 }

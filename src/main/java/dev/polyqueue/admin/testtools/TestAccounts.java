@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.testtools;
 
 import dev.polyqueue.api.QueueAdminAdapter;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.lang.reflect.Parameter;
 import java.util.List;
@@ -98,14 +98,14 @@ public record TestAccounts(Set<String> names) {
                     .toList();
             request.getParameterMap().forEach((name, values) -> {
                 if (!readsOthers && !known.contains(name)) {
-                    throw new InvalidRequest("There is no parameter " + name + ", only " + FailureTexts.list(known)
+                    throw new InvalidRequestException("There is no parameter " + name + ", only " + FailureTexts.list(known)
                             + (request.getMethod().equals("GET") ? "" : ". Everything else is in the body"));
                 }
                 if (values.length > 1) {
-                    throw new InvalidRequest("Give " + name + " only once");
+                    throw new InvalidRequestException("Give " + name + " only once");
                 }
                 if (known.contains(name) && values[0].isBlank()) {
-                    throw new InvalidRequest(name + " must not be empty");
+                    throw new InvalidRequestException(name + " must not be empty");
                 }
             });
         }
@@ -117,7 +117,7 @@ public record TestAccounts(Set<String> names) {
             }
             if (account != null) {
                 if (!NUMBER.matcher(account).matches() && !defaults.contains(account)) {
-                    throw new InvalidRequest(
+                    throw new InvalidRequestException(
                             "account must be a number, like the 12 digits of an access key, or default, not " + account
                                     + ". The accounts of callers without one are " + String.join(", ", defaults));
                 }

@@ -1,7 +1,6 @@
 package dev.polyqueue.admin.testtools;
 
-import dev.polyqueue.platform.openapi.ApiDocument;
-import dev.polyqueue.platform.web.PoolThreadFactory;
+import dev.polyqueue.api.openapi.ApiDocument;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.springdoc.core.models.GroupedOpenApi;

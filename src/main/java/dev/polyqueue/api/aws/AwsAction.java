@@ -1,6 +1,6 @@
 package dev.polyqueue.api.aws;
 
-import dev.polyqueue.platform.web.ApiController;
+import dev.polyqueue.api.dispatch.ApiController;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;

@@ -1,7 +1,7 @@
 package dev.polyqueue.api.aws;
 
+import dev.polyqueue.api.dispatch.ApiHandlerMapping;
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.platform.web.ApiHandlerMapping;
 import jakarta.servlet.http.HttpServletRequest;
 import java.lang.reflect.Method;
 import java.util.Collections;

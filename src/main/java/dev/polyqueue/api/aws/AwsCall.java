@@ -9,11 +9,11 @@ import dev.polyqueue.api.aws.protocol.QueryParameters;
 import dev.polyqueue.api.aws.web.Cors;
 import dev.polyqueue.api.aws.web.ProtocolSignals;
 import dev.polyqueue.api.aws.web.RequestBodies;
-import dev.polyqueue.engine.EngineException.Overloaded;
+import dev.polyqueue.api.dispatch.ApiCall;
+import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.platform.web.ApiCall;
-import dev.polyqueue.platform.web.ApiRequest;
-import dev.polyqueue.platform.web.ApiResponse;
+import dev.polyqueue.platform.http.ApiRequest;
+import dev.polyqueue.platform.http.ApiResponse;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
@@ -59,7 +59,7 @@ public abstract class AwsCall extends ApiCall {
             QueryParameters parsed =
                     QueryParameters.of(request().query(), hasForm ? RequestBodies.decoded(request()) : NO_FORM);
             if (!request().tryReserve(parsed.treeBytes())) {
-                throw new Overloaded();
+                throw new OverloadedException();
             }
             query = parsed;
         }

@@ -1,10 +1,10 @@
 package dev.polyqueue.api.aws;
 
 import dev.polyqueue.api.aws.auth.Signer;
+import dev.polyqueue.api.dispatch.ApiCall;
+import dev.polyqueue.api.dispatch.CallEntries;
 import dev.polyqueue.engine.message.Caller;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.platform.web.ApiCall;
-import dev.polyqueue.platform.web.CallEntries;
 import dev.polyqueue.security.keys.Rights;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package dev.polyqueue.api.aws;
 
-import dev.polyqueue.platform.web.ApiRequest;
+import dev.polyqueue.platform.http.ApiRequest;
 import java.util.List;
 
 /** The settings shared by all AWS services: accounts, regions and the public URL. */

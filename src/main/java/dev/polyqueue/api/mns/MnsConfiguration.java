@@ -1,8 +1,6 @@
 package dev.polyqueue.api.mns;
 
 import dev.polyqueue.api.mns.xml.RequestReader;
-import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.platform.web.RequestObserver;
 import jakarta.validation.Validator;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -16,10 +14,5 @@ class MnsConfiguration {
     @Bean
     RequestReader mnsRequestReader(Validator validator, MnsSettings settings) {
         return new RequestReader(validator, settings.strictRetention());
-    }
-
-    @Bean
-    RequestObserver mnsObserver() {
-        return new RequestObserver(Dialect.MNS);
     }
 }

@@ -51,7 +51,7 @@ public final class MnsKeys implements KeyFormat<String> {
             "Unsubscribe",
             "UntagResources");
 
-    /** @throws dev.polyqueue.platform.settings.BadSetting if an entry is incomplete or a duplicate */
+    /** @throws dev.polyqueue.platform.settings.InvalidSettingException if an entry is incomplete or a duplicate */
     static Map<String, Key<String>> of(List<KeySetting> settings) {
         return KeySetting.read(MnsSettings.PREFIX + ".keys", settings, secret -> secret);
     }

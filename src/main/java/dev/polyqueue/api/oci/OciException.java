@@ -1,7 +1,7 @@
 package dev.polyqueue.api.oci;
 
-import dev.polyqueue.platform.web.ApiError;
-import dev.polyqueue.platform.web.ErrorMessages;
+import dev.polyqueue.api.dispatch.ApiError;
+import dev.polyqueue.platform.http.ErrorMessages;
 
 /** An OCI Queue error, created by {@link OciErrors}. */
 public final class OciException extends RuntimeException implements ApiError {

@@ -3,7 +3,7 @@ package dev.polyqueue.api.oci;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import dev.polyqueue.platform.web.JsonBody;
+import dev.polyqueue.platform.http.JsonBody;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;

@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.account;
 
-import dev.polyqueue.engine.database.JsonMapConverter;
+import dev.polyqueue.engine.sql.JsonMapConverter;
 import jakarta.persistence.Column;
 import jakarta.persistence.Convert;
 import jakarta.persistence.EmbeddedId;

@@ -1,4 +1,4 @@
-/** Operations on a whole account: deleting, purging, taking and restoring snapshots, and moving its clock. */
+/** Accounts, which own queues and topics, and their attributes. */
 @NullMarked
 package dev.polyqueue.engine.account;
 

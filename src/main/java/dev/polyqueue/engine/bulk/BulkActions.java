@@ -1,6 +1,5 @@
 package dev.polyqueue.engine.bulk;
 
-import dev.polyqueue.engine.database.CommitOrder;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.MessageObserver.Moved;
 import dev.polyqueue.engine.message.Receipt;
@@ -14,6 +13,7 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.redrive.Destinations;
 import dev.polyqueue.engine.redrive.MessageTransfer;
 import dev.polyqueue.engine.redrive.MoveCandidate;
+import dev.polyqueue.engine.transaction.CommitOrder;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -49,7 +49,7 @@ class BulkActions {
     /**
      * Changes the first of the messages, as far as they are still where they were.
      *
-     * @throws dev.polyqueue.engine.EngineException.QueueChanged if one of the queues is outdated
+     * @throws dev.polyqueue.engine.QueueChangedException if one of the queues is outdated
      */
     BulkStep apply(Selection selection, List<MessagePosition> messages, Destinations destinations, long now) {
         Queue queue = selection.queue();

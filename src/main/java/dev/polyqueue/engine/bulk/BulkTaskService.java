@@ -1,12 +1,10 @@
 package dev.polyqueue.engine.bulk;
 
-import dev.polyqueue.engine.EngineException.Overloaded;
-import dev.polyqueue.engine.EngineException.QueueChanged;
-import dev.polyqueue.engine.EngineException.QueueMissing;
-import dev.polyqueue.engine.EngineException.StoreUnavailable;
+import dev.polyqueue.engine.OverloadedException;
+import dev.polyqueue.engine.QueueChangedException;
+import dev.polyqueue.engine.QueueNotFoundException;
+import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.bulk.BulkTask.Status;
-import dev.polyqueue.engine.database.Pacing;
-import dev.polyqueue.engine.database.Transactions;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.queue.ConsumerGroup;
@@ -15,6 +13,8 @@ import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.redrive.Destinations;
 import dev.polyqueue.engine.redrive.MoveRate;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.Pacing;
+import dev.polyqueue.engine.transaction.Transactions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -80,7 +80,7 @@ public class BulkTaskService {
             if (step.isPresent()) {
                 result = result.plus(step.get().result());
             } else if (++tries == MAX_TRIES) {
-                throw new StoreUnavailable(new IllegalStateException("other servers keep changing the queues"));
+                throw new StoreUnavailableException(new IllegalStateException("other servers keep changing the queues"));
             }
         }
         return result;
@@ -94,7 +94,7 @@ public class BulkTaskService {
         Optional<BulkStep> step;
         try {
             step = transactions.call(() -> change.apply(destinations, now));
-        } catch (QueueChanged byAnotherServer) {
+        } catch (QueueChangedException byAnotherServer) {
             queues.invalidate(queue);
             destinations.found().forEach(queues::invalidate);
             return Optional.empty();
@@ -116,7 +116,7 @@ public class BulkTaskService {
      * Creates a task whose messages are selected next.
      *
      * @param perSecond maximum number of messages per second, or null for no limit
-     * @throws QueueMissing if the queue was deleted meanwhile
+     * @throws QueueNotFoundException if the queue was deleted meanwhile
      */
     @Transactional
     public BulkTask create(Queue queue, ConsumerGroup consumerGroup, BulkAction action, @Nullable Integer perSecond) {
@@ -125,7 +125,7 @@ public class BulkTaskService {
                     .saveAndFlush(new BulkTaskEntity(new Selection(queue, consumerGroup, action), perSecond, now()))
                     .toBulkTask();
         } catch (DataIntegrityViolationException deleted) {
-            throw new QueueMissing();
+            throw new QueueNotFoundException();
         }
     }
 
@@ -226,7 +226,7 @@ public class BulkTaskService {
                                     next(task, selection, (int) Math.min(MAX_PER_STEP, allowed), destinations, now))
                     .map(step -> (int) step.result().total())
                     .orElse(0);
-        } catch (Overloaded noMemory) {
+        } catch (OverloadedException noMemory) {
             return 0; // a later step tries again
         }
     }

@@ -1,10 +1,9 @@
 package dev.polyqueue.engine.bulk;
 
-import static dev.polyqueue.engine.database.SqlArrays.ints;
-import static dev.polyqueue.engine.database.SqlArrays.longs;
-import static dev.polyqueue.engine.database.SqlArrays.texts;
+import static dev.polyqueue.engine.sql.SqlArrays.ints;
+import static dev.polyqueue.engine.sql.SqlArrays.longs;
+import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
-import dev.polyqueue.engine.database.Part;
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
 import dev.polyqueue.engine.message.search.MessagePosition;
@@ -12,6 +11,7 @@ import dev.polyqueue.engine.message.standard.DeliveryKey;
 import dev.polyqueue.engine.message.standard.DeliveryRepository;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
+import dev.polyqueue.engine.transaction.Part;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.message;
 
-import dev.polyqueue.engine.EngineException.QueueMissing;
+import dev.polyqueue.engine.QueueNotFoundException;
 import dev.polyqueue.engine.message.Receiver.State;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
@@ -415,7 +415,7 @@ final class ConsumerGroupReceivers implements Claim {
 
     /** Fails all waiting receivers because the queue or the consumer group no longer exists. */
     void close() {
-        retire(receiver -> receiver.future().completeExceptionally(new QueueMissing()));
+        retire(receiver -> receiver.future().completeExceptionally(new QueueNotFoundException()));
     }
 
     /**

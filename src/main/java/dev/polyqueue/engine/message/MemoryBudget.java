@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.message;
 
-import dev.polyqueue.engine.EngineException.Overloaded;
+import dev.polyqueue.engine.OverloadedException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -49,11 +49,11 @@ public final class MemoryBudget {
         return limit / 4;
     }
 
-    /** Runs a call that stores messages while their memory is reserved. Fails with {@link Overloaded} if there is not enough. */
+    /** Runs a call that stores messages while their memory is reserved. Fails with {@link OverloadedException} if there is not enough. */
     public <T> CompletableFuture<T> whileReserved(long bytes, Supplier<CompletableFuture<T>> call) {
         return tryReserve(bytes)
                 .map(reserved -> call.get().whenComplete((result, failure) -> reserved.close()))
-                .orElseGet(() -> CompletableFuture.failedFuture(new Overloaded()));
+                .orElseGet(() -> CompletableFuture.failedFuture(new OverloadedException()));
     }
 
     /** Reserves memory for messages that wait to be stored. Empty if there is not enough: the request must then be throttled. */

@@ -1,8 +1,8 @@
 package dev.polyqueue.engine.message;
 
+import dev.polyqueue.engine.AttemptNotRepeatableException;
 import dev.polyqueue.engine.EngineException;
-import dev.polyqueue.engine.EngineException.AttemptNotRepeatable;
-import dev.polyqueue.engine.EngineException.QueueChanged;
+import dev.polyqueue.engine.QueueChangedException;
 import dev.polyqueue.engine.message.Browse.Browsed;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
@@ -73,14 +73,14 @@ public class MessageService {
     private <T> CompletableFuture<T> onCurrentQueue(Supplier<CompletableFuture<T>> call, int triesLeft) {
         return call.get()
                 .exceptionallyCompose(failure ->
-                        EngineException.causeOf(failure) instanceof QueueChanged && triesLeft > 1
+                        EngineException.causeOf(failure) instanceof QueueChangedException && triesLeft > 1
                                 ? READY.thenComposeAsync(ready -> onCurrentQueue(call, triesLeft - 1), retries)
                                 : CompletableFuture.failedFuture(failure));
     }
 
     /**
      * Stores messages in the given order, all or none; they are durable when the future completes. Fails with
-     * {@link QueueChanged} if the given queue is outdated, see {@link #onCurrentQueue}. The transaction is
+     * {@link QueueChangedException} if the given queue is outdated, see {@link #onCurrentQueue}. The transaction is
      * {@code MessageBatchService.execute}, which concurrent calls share.
      */
     public CompletableFuture<List<SentMessage>> send(Queue queue, List<NewMessage> messages) {
@@ -121,7 +121,7 @@ public class MessageService {
                         .map(ConsumerGroup::id)
                         .distinct()
                         .forEach(receivers::announce);
-            } else if (EngineException.causeOf(failure) instanceof QueueChanged) {
+            } else if (EngineException.causeOf(failure) instanceof QueueChangedException) {
                 targets.forEach(queues::invalidate);
             }
         });
@@ -165,7 +165,7 @@ public class MessageService {
                         return CompletableFuture.completedFuture(repeated.deliveries());
                     }
                     if (attempt instanceof Attempt.NotRepeatable) {
-                        return CompletableFuture.failedFuture(new AttemptNotRepeatable());
+                        return CompletableFuture.failedFuture(new AttemptNotRepeatableException());
                     }
                     return receivers.add(receive).thenCompose(deliveries -> remember(receive, attemptId, deliveries));
                 });

@@ -17,7 +17,7 @@ public interface MessageStore {
 
     /**
      * Stores the messages in the given order, all or none; they are durable when the future completes. Fails with
-     * {@link dev.polyqueue.engine.EngineException.QueueChanged} if one of the given queues is outdated.
+     * {@link dev.polyqueue.engine.QueueChangedException} if one of the given queues is outdated.
      *
      * @param queues at least one: those of the messages, and any others that must be up to date
      * @param joint what else the transaction writes, or null. If that is refused, the result is empty and not reported

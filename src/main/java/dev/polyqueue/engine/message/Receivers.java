@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.message;
 
-import dev.polyqueue.engine.EngineException.Overloaded;
+import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
@@ -76,7 +76,7 @@ public final class Receivers implements QueueListener {
 
     /**
      * Serves a request. The future completes when there are messages, or with an empty list when the wait is over. If the server has
-     * no room for another long poll, it fails with {@link Overloaded} instead of waiting, so that clients back off.
+     * no room for another long poll, it fails with {@link OverloadedException} instead of waiting, so that clients back off.
      */
     public CompletableFuture<List<Delivery>> add(Receive receive) {
         long realNow = clocks.service().now(); // read first, so that its deadline is never the later one
@@ -89,7 +89,7 @@ public final class Receivers implements QueueListener {
 
     private static List<Delivery> throttleIfEmpty(List<Delivery> deliveries) {
         if (deliveries.isEmpty()) {
-            throw new Overloaded();
+            throw new OverloadedException();
         }
         return deliveries;
     }

@@ -16,7 +16,7 @@ public interface WriteListener<T> {
      */
     default void written(T result) {}
 
-    /** Called after the commit, in causal order, see {@link dev.polyqueue.engine.database.CommitOrder}. */
+    /** Called after the commit, in causal order, see {@link dev.polyqueue.engine.transaction.CommitOrder}. */
     void committed(T result);
 
     static <T> WriteListener<T> of(Consumer<T> written, Consumer<T> committed) {

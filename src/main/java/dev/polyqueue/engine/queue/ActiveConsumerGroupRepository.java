@@ -1,11 +1,11 @@
 package dev.polyqueue.engine.queue;
 
-import static dev.polyqueue.engine.database.SqlArrays.ints;
-import static dev.polyqueue.engine.database.SqlArrays.longs;
+import static dev.polyqueue.engine.sql.SqlArrays.ints;
+import static dev.polyqueue.engine.sql.SqlArrays.longs;
 
-import dev.polyqueue.engine.EngineException.QueueChanged;
-import dev.polyqueue.engine.database.BoundStatement;
-import dev.polyqueue.engine.database.Distribution;
+import dev.polyqueue.engine.QueueChangedException;
+import dev.polyqueue.engine.sql.BoundStatement;
+import dev.polyqueue.engine.transaction.Distribution;
 import java.util.Collection;
 import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -79,7 +79,7 @@ public class ActiveConsumerGroupRepository {
     }
 
     /**
-     * Statements that throw {@link QueueChanged} if one of the queues is outdated; the transaction must then roll back.
+     * Statements that throw {@link QueueChangedException} if one of the queues is outdated; the transaction must then roll back.
      */
     public List<BoundStatement> versionChecks(Collection<Queue> queues) {
         return distribution.split(queues, Queue::id).stream()
@@ -88,7 +88,7 @@ public class ActiveConsumerGroupRepository {
                         .param("queueVersion", longs(part.rows(), Queue::version))
                         .onRow(row -> {
                             if (row.getInt("current_queues") < part.rows().size()) {
-                                throw new QueueChanged();
+                                throw new QueueChangedException();
                             }
                         }))
                 .toList();

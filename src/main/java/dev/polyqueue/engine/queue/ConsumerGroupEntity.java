@@ -1,7 +1,7 @@
 package dev.polyqueue.engine.queue;
 
-import dev.polyqueue.engine.database.JsonMapConverter;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
+import dev.polyqueue.engine.sql.JsonMapConverter;
 import jakarta.persistence.Column;
 import jakarta.persistence.Convert;
 import jakarta.persistence.Entity;

@@ -1,7 +1,7 @@
 package dev.polyqueue.engine.queue;
 
-import dev.polyqueue.engine.database.AnyNode;
-import dev.polyqueue.engine.database.Transactions;
+import dev.polyqueue.engine.transaction.AnyNode;
+import dev.polyqueue.engine.transaction.Transactions;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,6 +1,5 @@
 package dev.polyqueue.engine.queue;
 
-import dev.polyqueue.engine.database.JsonMapConverter;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
@@ -9,6 +8,7 @@ import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import dev.polyqueue.engine.queue.QueueSettings.DeduplicationScope;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import dev.polyqueue.engine.sql.JsonMapConverter;
 import jakarta.persistence.CascadeType;
 import jakarta.persistence.Column;
 import jakarta.persistence.Convert;

@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.queue;
 
-import dev.polyqueue.engine.database.ChangeCounter;
+import dev.polyqueue.engine.transaction.ChangeCounter;
 import jakarta.persistence.EntityManager;
 import java.util.List;
 import java.util.Optional;

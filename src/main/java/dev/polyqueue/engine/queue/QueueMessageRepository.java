@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.queue;
 
-import static dev.polyqueue.engine.database.SqlArrays.ints;
+import static dev.polyqueue.engine.sql.SqlArrays.ints;
 
 import java.time.Duration;
 import java.util.List;

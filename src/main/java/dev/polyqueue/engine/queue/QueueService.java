@@ -1,11 +1,11 @@
 package dev.polyqueue.engine.queue;
 
-import dev.polyqueue.engine.database.ChangeCounter;
-import dev.polyqueue.engine.database.DatabaseTimeouts;
-import dev.polyqueue.engine.database.Transactions;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueDraft;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.transaction.ChangeCounter;
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
+import dev.polyqueue.engine.transaction.Transactions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.polyqueue.engine.redrive;
 
-import static dev.polyqueue.engine.database.SqlArrays.texts;
+import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
-import dev.polyqueue.engine.database.Part;
 import dev.polyqueue.engine.message.MessageObserver.Moved;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.redrive.MoveTask.Failure;
+import dev.polyqueue.engine.transaction.Part;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -1,13 +1,11 @@
 package dev.polyqueue.engine.redrive;
 
-import static dev.polyqueue.engine.database.SqlArrays.ints;
-import static dev.polyqueue.engine.database.SqlArrays.longs;
-import static dev.polyqueue.engine.database.SqlArrays.texts;
+import static dev.polyqueue.engine.sql.SqlArrays.ints;
+import static dev.polyqueue.engine.sql.SqlArrays.longs;
+import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
-import dev.polyqueue.engine.EngineException.Overloaded;
-import dev.polyqueue.engine.EngineException.QueueChanged;
-import dev.polyqueue.engine.database.DiskSpace;
-import dev.polyqueue.engine.database.Part;
+import dev.polyqueue.engine.OverloadedException;
+import dev.polyqueue.engine.QueueChangedException;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MemoryBudget.Reservation;
@@ -26,6 +24,8 @@ import dev.polyqueue.engine.message.standard.DeliveryRow;
 import dev.polyqueue.engine.message.standard.NewDelivery;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.UniqueIds;
+import dev.polyqueue.engine.transaction.DiskSpace;
+import dev.polyqueue.engine.transaction.Part;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -163,8 +163,8 @@ public class MessageTransfer {
      * Moves messages that all have a destination. The message groups of a FIFO queue must be locked. Leaves out messages of a standard
      * queue that others are receiving.
      *
-     * @throws QueueChanged if one of the queues is outdated
-     * @throws Overloaded if the memory budget has no room for the messages now
+     * @throws QueueChangedException if one of the queues is outdated
+     * @throws OverloadedException if the memory budget has no room for the messages now
      */
     public List<Moved> move(Queue source, List<MoveCandidate> messages, Destinations destinations, long now) {
         List<Moved> moved;
@@ -172,7 +172,7 @@ public class MessageTransfer {
         if (bytes > 0) {
             disk.require(bytes); // the space of the originals is free only after a vacuum
         }
-        try (Reservation ignored = memory.tryReserve(bytes).orElseThrow(Overloaded::new)) {
+        try (Reservation ignored = memory.tryReserve(bytes).orElseThrow(OverloadedException::new)) {
             if (messages.isEmpty()) {
                 moved = List.of();
             } else if (source.key().dialect().deadLettersOnTimeout()) {
@@ -194,7 +194,7 @@ public class MessageTransfer {
                     .query((row, n) -> row.getInt(1))
                     .list();
             if (current.isEmpty()) {
-                throw new QueueChanged();
+                throw new QueueChangedException();
             }
         }
         return moved;

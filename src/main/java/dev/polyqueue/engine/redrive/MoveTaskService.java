@@ -1,10 +1,7 @@
 package dev.polyqueue.engine.redrive;
 
-import dev.polyqueue.engine.EngineException.Overloaded;
-import dev.polyqueue.engine.EngineException.QueueChanged;
-import dev.polyqueue.engine.database.CommitOrder;
-import dev.polyqueue.engine.database.Pacing;
-import dev.polyqueue.engine.database.Transactions;
+import dev.polyqueue.engine.OverloadedException;
+import dev.polyqueue.engine.QueueChangedException;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.queue.Queue;
@@ -12,6 +9,9 @@ import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.redrive.MoveTask.Failure;
 import dev.polyqueue.engine.redrive.MoveTask.Status;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.Pacing;
+import dev.polyqueue.engine.transaction.CommitOrder;
+import dev.polyqueue.engine.transaction.Transactions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -151,11 +151,11 @@ public class MoveTaskService {
             return transactions.call(() -> lock(task)
                     .map(locked -> move(locked, source, destinations, limit, now))
                     .orElse(0));
-        } catch (QueueChanged byAnotherServer) {
+        } catch (QueueChangedException byAnotherServer) {
             queues.invalidate(source);
             destinations.found().forEach(queues::invalidate);
             return 0;
-        } catch (Overloaded noMemory) {
+        } catch (OverloadedException noMemory) {
             return 0; // a later step tries again
         }
     }

@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.secret;
 
-import dev.polyqueue.engine.database.Transactions;
+import dev.polyqueue.engine.transaction.Transactions;
 import jakarta.persistence.EntityManager;
 import java.util.function.Supplier;
 import org.springframework.stereotype.Service;

@@ -1,10 +1,10 @@
 package dev.polyqueue.engine.topic;
 
-import dev.polyqueue.engine.database.Distribution;
-import dev.polyqueue.engine.database.Shard;
-import dev.polyqueue.engine.database.Shards;
-import dev.polyqueue.engine.database.Shards.Results;
-import dev.polyqueue.engine.database.Transactions;
+import dev.polyqueue.engine.transaction.Distribution;
+import dev.polyqueue.engine.transaction.Shard;
+import dev.polyqueue.engine.transaction.Shards;
+import dev.polyqueue.engine.transaction.Shards.Results;
+import dev.polyqueue.engine.transaction.Transactions;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.polyqueue.engine.topic;
 
-import dev.polyqueue.engine.database.Transactions;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.UniqueIds;
 import dev.polyqueue.engine.topic.PushChange.Add;
 import dev.polyqueue.engine.topic.PushChange.NewPush;
+import dev.polyqueue.engine.transaction.Transactions;
 import java.util.List;
 import org.springframework.stereotype.Component;
 

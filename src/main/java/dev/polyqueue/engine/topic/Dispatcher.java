@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.topic;
 
-import dev.polyqueue.engine.EngineException.StoreUnavailable;
+import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.time.Alarms;
 import dev.polyqueue.engine.time.Clocks;
@@ -146,7 +146,7 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     private static boolean isOutage(RuntimeException failure) {
-        return failure instanceof StoreUnavailable || failure.getCause() instanceof StoreUnavailable;
+        return failure instanceof StoreUnavailableException || failure.getCause() instanceof StoreUnavailableException;
     }
 
     private void dispatch() {

@@ -1,9 +1,9 @@
 package dev.polyqueue.engine.topic;
 
-import static dev.polyqueue.engine.database.SqlArrays.longs;
-import static dev.polyqueue.engine.database.SqlArrays.texts;
+import static dev.polyqueue.engine.sql.SqlArrays.longs;
+import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
-import dev.polyqueue.engine.database.Shard;
+import dev.polyqueue.engine.transaction.Shard;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.polyqueue.engine.topic;
 
-import dev.polyqueue.engine.database.Pacing;
-import dev.polyqueue.engine.database.Shards;
-import dev.polyqueue.engine.database.Transactions;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.Pacing;
 import dev.polyqueue.engine.time.UniqueIds;
 import dev.polyqueue.engine.topic.FifoTopicRepository.Original;
 import dev.polyqueue.engine.topic.FifoTopicRepository.Sequence;
+import dev.polyqueue.engine.transaction.Shards;
+import dev.polyqueue.engine.transaction.Transactions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.topic;
 
-import dev.polyqueue.engine.EngineException.Overloaded;
+import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.engine.message.MessageService;
@@ -293,7 +293,7 @@ public final class Publisher {
             if (message.body() != push.publication().draft().body()) {
                 long bytes = written.bytes() + message.bytes();
                 written.close();
-                written = memory.tryReserve(bytes).orElseThrow(Overloaded::new);
+                written = memory.tryReserve(bytes).orElseThrow(OverloadedException::new);
             }
             if (topic.isFifo()) {
                 candidates

@@ -1,12 +1,12 @@
 package dev.polyqueue.engine.topic;
 
-import dev.polyqueue.engine.database.Batch;
-import dev.polyqueue.engine.database.DiskSpace;
-import dev.polyqueue.engine.database.LockTimeout;
 import dev.polyqueue.engine.message.JointWrite;
 import dev.polyqueue.engine.topic.PushChange.Add;
 import dev.polyqueue.engine.topic.PushChange.End;
 import dev.polyqueue.engine.topic.PushChange.Postpone;
+import dev.polyqueue.engine.transaction.Batch;
+import dev.polyqueue.engine.transaction.DiskSpace;
+import dev.polyqueue.engine.transaction.LockTimeout;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;

@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.topic;
 
-import dev.polyqueue.engine.database.Job;
+import dev.polyqueue.engine.transaction.Job;
 
 /** A push change that is written on its own, without messages for queues. The result is whether it was applied. */
 final class PushJob extends Job<Boolean> {

@@ -1,19 +1,19 @@
 package dev.polyqueue.engine.topic;
 
-import static dev.polyqueue.engine.database.SqlArrays.booleans;
-import static dev.polyqueue.engine.database.SqlArrays.bytes;
-import static dev.polyqueue.engine.database.SqlArrays.ints;
-import static dev.polyqueue.engine.database.SqlArrays.longs;
-import static dev.polyqueue.engine.database.SqlArrays.texts;
+import static dev.polyqueue.engine.sql.SqlArrays.booleans;
+import static dev.polyqueue.engine.sql.SqlArrays.bytes;
+import static dev.polyqueue.engine.sql.SqlArrays.ints;
+import static dev.polyqueue.engine.sql.SqlArrays.longs;
+import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
-import dev.polyqueue.engine.database.Distribution;
-import dev.polyqueue.engine.database.Part;
-import dev.polyqueue.engine.database.Shard;
 import dev.polyqueue.engine.message.PackedAttributes;
 import dev.polyqueue.engine.topic.DuePush.Search;
 import dev.polyqueue.engine.topic.PushChange.Add;
 import dev.polyqueue.engine.topic.PushChange.NewPush;
 import dev.polyqueue.engine.topic.PushChange.Postpone;
+import dev.polyqueue.engine.transaction.Distribution;
+import dev.polyqueue.engine.transaction.Part;
+import dev.polyqueue.engine.transaction.Shard;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;

@@ -1,9 +1,5 @@
 package dev.polyqueue.engine.topic;
 
-import dev.polyqueue.engine.database.BatchExecutor;
-import dev.polyqueue.engine.database.DatabaseTimeouts;
-import dev.polyqueue.engine.database.Distribution;
-import dev.polyqueue.engine.database.TransactionExecutor;
 import dev.polyqueue.engine.message.JointWrite;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageService;
@@ -11,6 +7,10 @@ import dev.polyqueue.engine.message.SendRequest;
 import dev.polyqueue.engine.topic.PushChange.Add;
 import dev.polyqueue.engine.topic.PushChange.End;
 import dev.polyqueue.engine.topic.PushChange.Postpone;
+import dev.polyqueue.engine.transaction.BatchExecutor;
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
+import dev.polyqueue.engine.transaction.Distribution;
+import dev.polyqueue.engine.transaction.TransactionExecutor;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.List;

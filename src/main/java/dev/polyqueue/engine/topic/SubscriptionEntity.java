@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.topic;
 
-import dev.polyqueue.engine.database.JsonMapConverter;
+import dev.polyqueue.engine.sql.JsonMapConverter;
 import dev.polyqueue.engine.topic.Subscription.Endpoint;
 import dev.polyqueue.engine.topic.Subscription.Location;
 import jakarta.persistence.Column;

@@ -1,8 +1,8 @@
 package dev.polyqueue.engine.topic;
 
-import dev.polyqueue.engine.database.Transactions;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.TopicRepository.Expiry;
+import dev.polyqueue.engine.transaction.Transactions;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.springframework.scheduling.annotation.Scheduled;

@@ -1,8 +1,8 @@
 package dev.polyqueue.engine.topic;
 
-import dev.polyqueue.engine.database.ChangeCounter;
-import dev.polyqueue.engine.database.Transactions;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.engine.transaction.ChangeCounter;
+import dev.polyqueue.engine.transaction.Transactions;
 import jakarta.persistence.EntityManager;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.polyqueue.engine.topic;
 
-import dev.polyqueue.engine.database.JsonMapConverter;
 import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.sql.JsonMapConverter;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import jakarta.persistence.CascadeType;

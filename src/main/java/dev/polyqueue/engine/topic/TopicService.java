@@ -1,11 +1,11 @@
 package dev.polyqueue.engine.topic;
 
-import dev.polyqueue.engine.database.ChangeCounter;
-import dev.polyqueue.engine.database.Transactions;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.engine.transaction.ChangeCounter;
+import dev.polyqueue.engine.transaction.Transactions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.polyqueue.engine.workrequest;
 
-import dev.polyqueue.engine.database.JsonMapConverter;
 import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.sql.JsonMapConverter;
 import dev.polyqueue.engine.workrequest.WorkRequest.Retry;
 import jakarta.persistence.Column;
 import jakarta.persistence.Convert;

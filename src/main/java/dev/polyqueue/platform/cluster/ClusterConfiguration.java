@@ -1,10 +1,10 @@
 package dev.polyqueue.platform.cluster;
 
-import dev.polyqueue.engine.database.Transactions;
 import dev.polyqueue.engine.message.ReceiptHandles;
 import dev.polyqueue.engine.queue.Wakeups;
 import dev.polyqueue.engine.time.SteadyClock;
 import dev.polyqueue.engine.time.UniqueIds;
+import dev.polyqueue.engine.transaction.Transactions;
 import dev.polyqueue.platform.database.DatabaseStart;
 import dev.polyqueue.platform.database.DatabaseStatistics;
 import dev.polyqueue.platform.settings.PolyqueueSettings;

@@ -1,7 +1,7 @@
 package dev.polyqueue.platform.database;
 
-import dev.polyqueue.engine.database.DiskSpace;
-import dev.polyqueue.engine.database.Outage;
+import dev.polyqueue.engine.transaction.DiskSpace;
+import dev.polyqueue.engine.transaction.Outage;
 import dev.polyqueue.platform.postgres.Disk;
 import java.sql.Connection;
 import java.sql.ResultSet;

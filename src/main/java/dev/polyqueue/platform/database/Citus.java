@@ -1,6 +1,6 @@
 package dev.polyqueue.platform.database;
 
-import dev.polyqueue.engine.database.Outage;
+import dev.polyqueue.engine.transaction.Outage;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -42,21 +42,21 @@ final class Citus {
      *
      * @param connection to the database
      * @param nodes hosts with optional ports
-     * @throws DatabaseFailure if not
+     * @throws DatabaseSetupException if not
      */
     static void check(Database database, Connection connection, List<String> nodes) {
         if (!nodes.isEmpty() && !isInstalled(connection)) {
-            throw new DatabaseFailure("POLYQUEUE_DATABASE_NODES is set, but the database " + database.display()
+            throw new DatabaseSetupException("POLYQUEUE_DATABASE_NODES is set, but the database " + database.display()
                     + " does not have the extension citus. Create it there, or remove the setting.");
         }
         List<Member> members = members(connection);
         if (!members.isEmpty() && !members.get(0).coordinator()) {
-            throw new DatabaseFailure("The Citus cluster of " + database.display() + " does not know its coordinator. "
+            throw new DatabaseSetupException("The Citus cluster of " + database.display() + " does not know its coordinator. "
                     + "Run SELECT citus_set_coordinator_host('host', port) on the coordinator, and let "
                     + "POLYQUEUE_DATABASE_URL lead there.");
         }
         if (!members.isEmpty() && !members.get(0).self()) {
-            throw new DatabaseFailure("The database " + database.display() + " is a Citus worker. Let "
+            throw new DatabaseSetupException("The database " + database.display() + " is a Citus worker. Let "
                     + "POLYQUEUE_DATABASE_URL lead to the coordinator, which it knows as "
                     + members.get(0).address() + ". Workers belong in POLYQUEUE_DATABASE_NODES.");
         }
@@ -73,13 +73,13 @@ final class Citus {
                             .filter(member -> member.self() || member.coordinator())
                             .allMatch(member -> addresses.contains(member.address()));
             if (!belongs) {
-                throw new DatabaseFailure(named + " is not in the Citus cluster of " + database.display()
+                throw new DatabaseSetupException(named + " is not in the Citus cluster of " + database.display()
                         + ". Add it with SELECT citus_add_node('host', port) there, or remove it from the setting.");
             }
         } catch (SQLException e) {
             Outage outage = Outage.of(e);
             if (outage == null || !outage.isTemporary()) {
-                throw new DatabaseFailure(named + " refuses the connection: " + Outage.reason(e)
+                throw new DatabaseSetupException(named + " refuses the connection: " + Outage.reason(e)
                         + ". Each node needs the database, the user and the password of POLYQUEUE_DATABASE_URL.");
             }
             log.warn("{} cannot be reached, and is used when it can: {}", named, Outage.reason(e));

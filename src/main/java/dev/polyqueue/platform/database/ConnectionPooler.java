@@ -1,6 +1,6 @@
 package dev.polyqueue.platform.database;
 
-import dev.polyqueue.engine.database.Outage;
+import dev.polyqueue.engine.transaction.Outage;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -24,7 +24,7 @@ final class ConnectionPooler {
     /**
      * Whether transactions share sessions.
      *
-     * @throws DatabaseFailure if they do and the URL allows prepared statements that the pooler would mix up, which could execute a
+     * @throws DatabaseSetupException if they do and the URL allows prepared statements that the pooler would mix up, which could execute a
      *     statement of another client
      */
     static boolean sharesSessions(Database database) {
@@ -36,11 +36,11 @@ final class ConnectionPooler {
                 return false;
             }
             if (prepares && !tracksPreparedStatements(one)) {
-                throw new DatabaseFailure(Outage.PREPARED_STATEMENTS_LOST.explanation());
+                throw new DatabaseSetupException(Outage.PREPARED_STATEMENTS_LOST.explanation());
             }
             return true;
         } catch (SQLException e) {
-            throw new DatabaseFailure("Cannot query the database " + database.display() + ": " + e.getMessage(), e);
+            throw new DatabaseSetupException("Cannot query the database " + database.display() + ": " + e.getMessage(), e);
         }
     }
 

@@ -54,13 +54,13 @@ record Database(
     /**
      * The same database and login on other hosts. Each connection goes to one that responds, chosen at random.
      *
-     * @throws DatabaseFailure if one is not a host with an optional port
+     * @throws DatabaseSetupException if one is not a host with an optional port
      */
     Database at(List<String> hosts) {
         for (String host : hosts) {
             if (!HOST.matcher(host).matches() || Driver.parseURL(JDBC + "//" + host + "/", null) == null) {
                 // Not quoted, because it may be a login, or any part of one that has a comma
-                throw new DatabaseFailure("POLYQUEUE_DATABASE_NODES must be hosts with optional ports, such as "
+                throw new DatabaseSetupException("POLYQUEUE_DATABASE_NODES must be hosts with optional ports, such as "
                         + "worker-1:5432,worker-2:5432, but its entry " + (hosts.indexOf(host) + 1) + " is not.");
             }
         }
@@ -71,7 +71,7 @@ record Database(
     /**
      * Parses a JDBC URL or a connection URI such as {@code postgres://user:password@host:5432/name}.
      *
-     * @throws DatabaseFailure if the URL is neither, or lacks a host or a database name
+     * @throws DatabaseSetupException if the URL is neither, or lacks a host or a database name
      */
     static Database parse(String url, @Nullable String user, @Nullable String password) {
         String trimmed = url.strip();
@@ -80,7 +80,7 @@ record Database(
         }
         Matcher uri = URI.matcher(trimmed);
         if (!uri.matches()) {
-            throw new DatabaseFailure("POLYQUEUE_DATABASE_URL must be " + VALID_FORMS + ", but is " + hidden(trimmed)
+            throw new DatabaseSetupException("POLYQUEUE_DATABASE_URL must be " + VALID_FORMS + ", but is " + hidden(trimmed)
                     + ". Polyqueue supports no database but PostgreSQL.");
         }
         String[] credentials =
@@ -99,7 +99,7 @@ record Database(
                         .allMatch(host -> HOST.matcher(host).matches())
                 && Driver.parseURL(jdbcUrl, null) != null;
         if (!valid) {
-            throw new DatabaseFailure("POLYQUEUE_DATABASE_URL must be " + VALID_FORMS + ", but is " + hidden(given)
+            throw new DatabaseSetupException("POLYQUEUE_DATABASE_URL must be " + VALID_FORMS + ", but is " + hidden(given)
                     + ". Special characters must be escaped, for example @ as %40.");
         }
         return new Database(jdbcUrl, user, password);
@@ -122,7 +122,7 @@ record Database(
         }
         Connection connection = new Driver().connect(jdbcUrl, all);
         if (connection == null) {
-            throw new DatabaseFailure("POLYQUEUE_DATABASE_URL is not a valid PostgreSQL URL: " + display());
+            throw new DatabaseSetupException("POLYQUEUE_DATABASE_URL is not a valid PostgreSQL URL: " + display());
         }
         return connection;
     }
@@ -160,7 +160,7 @@ record Database(
         try {
             return URLDecoder.decode(parts[index].replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
-            throw new DatabaseFailure(
+            throw new DatabaseSetupException(
                     "The user or password in POLYQUEUE_DATABASE_URL is not properly escaped. Write % as %25.");
         }
     }

@@ -1,15 +1,15 @@
 package dev.polyqueue.platform.database;
 
-import dev.polyqueue.engine.database.AnyNode;
-import dev.polyqueue.engine.database.Batch;
-import dev.polyqueue.engine.database.DatabaseTimeouts;
-import dev.polyqueue.engine.database.DiskSpace;
-import dev.polyqueue.engine.database.Distribution;
-import dev.polyqueue.engine.database.Outage;
-import dev.polyqueue.engine.database.TransactionExecutor;
-import dev.polyqueue.engine.database.TransactionRetry;
-import dev.polyqueue.engine.database.Transactions;
 import dev.polyqueue.engine.message.batch.MessageWriter;
+import dev.polyqueue.engine.transaction.AnyNode;
+import dev.polyqueue.engine.transaction.Batch;
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
+import dev.polyqueue.engine.transaction.DiskSpace;
+import dev.polyqueue.engine.transaction.Distribution;
+import dev.polyqueue.engine.transaction.Outage;
+import dev.polyqueue.engine.transaction.TransactionExecutor;
+import dev.polyqueue.engine.transaction.TransactionRetry;
+import dev.polyqueue.engine.transaction.Transactions;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.lang.reflect.Method;

@@ -1,8 +1,8 @@
 package dev.polyqueue.platform.database;
 
-import dev.polyqueue.engine.database.DatabaseTimeouts;
-import dev.polyqueue.engine.database.DiskSpace;
-import dev.polyqueue.engine.database.Distribution;
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
+import dev.polyqueue.engine.transaction.DiskSpace;
+import dev.polyqueue.engine.transaction.Distribution;
 import dev.polyqueue.platform.database.CitusRepository.Answer;
 import java.util.List;
 import java.util.Locale;

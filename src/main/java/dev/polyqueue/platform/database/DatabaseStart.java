@@ -85,7 +85,7 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
             hasCitus = Citus.isInstalled(connection);
             Citus.check(database, connection, nodes);
         } catch (SQLException | DataAccessException e) {
-            throw new DatabaseFailure("Cannot query the database " + database.display() + ": " + e.getMessage(), e);
+            throw new DatabaseSetupException("Cannot query the database " + database.display() + ": " + e.getMessage(), e);
         }
     }
 

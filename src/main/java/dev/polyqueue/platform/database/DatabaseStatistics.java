@@ -1,6 +1,6 @@
 package dev.polyqueue.platform.database;
 
-import dev.polyqueue.engine.database.Distribution;
+import dev.polyqueue.engine.transaction.Distribution;
 import dev.polyqueue.platform.database.CitusRepository.Answer;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package dev.polyqueue.platform.database;
 
-import dev.polyqueue.engine.database.Outage;
+import dev.polyqueue.engine.transaction.Outage;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package dev.polyqueue.platform.database;
 
-import dev.polyqueue.engine.database.Outage;
+import dev.polyqueue.engine.transaction.Outage;
 import java.net.UnknownHostException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -34,7 +34,7 @@ final class ExternalDatabase implements DatabaseSource {
                 failUnlessTemporary(e);
                 Duration waited = Duration.ofNanos(System.nanoTime() - start);
                 if (waited.compareTo(timeout) >= 0) {
-                    throw new DatabaseFailure("The database " + database.display() + " still cannot be reached after "
+                    throw new DatabaseSetupException("The database " + database.display() + " still cannot be reached after "
                             + waited.toSeconds() + " s: " + reason(e));
                 }
                 if (System.nanoTime() - nextLog >= 0) {
@@ -53,7 +53,7 @@ final class ExternalDatabase implements DatabaseSource {
     private void failUnlessTemporary(SQLException e) {
         Outage outage = Outage.of(e);
         if (outage == null || !outage.isTemporary()) {
-            throw new DatabaseFailure("The database " + database.display() + " refuses the connection: "
+            throw new DatabaseSetupException("The database " + database.display() + " refuses the connection: "
                     + reason(e).replaceFirst("\\.+$", "")
                     + ". Check POLYQUEUE_DATABASE_URL, POLYQUEUE_DATABASE_USER and POLYQUEUE_DATABASE_PASSWORD.");
         }

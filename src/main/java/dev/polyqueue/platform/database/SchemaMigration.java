@@ -1,7 +1,7 @@
 package dev.polyqueue.platform.database;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.polyqueue.engine.database.Outage;
+import dev.polyqueue.engine.transaction.Outage;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -67,7 +67,7 @@ class SchemaMigration implements FlywayMigrationStrategy {
         this.bundledData = bundledData;
     }
 
-    /** @throws DatabaseFailure if the schema cannot be used; the database is then left as it was */
+    /** @throws DatabaseSetupException if the schema cannot be used; the database is then left as it was */
     @Override
     public void migrate(Flyway flyway) {
         DataSource dataSource = flyway.getConfiguration().getDataSource();
@@ -77,7 +77,7 @@ class SchemaMigration implements FlywayMigrationStrategy {
             boolean citus = Citus.isInstalled(connection);
             MigrationTransaction.run(connection, TIMEOUT, citus, transaction -> migrate(flyway, transaction, citus));
         } catch (FlywayException | SQLException | DataAccessException | TransactionException e) {
-            throw new DatabaseFailure(explain(e), e);
+            throw new DatabaseSetupException(explain(e), e);
         }
         if (pool != null) {
             pool.getHikariPoolMXBean()
@@ -118,7 +118,7 @@ class SchemaMigration implements FlywayMigrationStrategy {
         jdbc.query(MAY_CREATE, row -> {
             if (!row.getBoolean("allowed")) {
                 String role = row.getString("role");
-                throw new DatabaseFailure("The user " + role + " has no permission to create tables in the database "
+                throw new DatabaseSetupException("The user " + role + " has no permission to create tables in the database "
                         + database + ". Run this as the owner of the database: GRANT USAGE, CREATE ON SCHEMA \""
                         + row.getString("schema") + "\" TO \"" + role + "\".");
             }

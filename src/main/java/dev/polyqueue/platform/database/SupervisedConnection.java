@@ -1,6 +1,6 @@
 package dev.polyqueue.platform.database;
 
-import dev.polyqueue.engine.database.Outage;
+import dev.polyqueue.engine.transaction.Outage;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

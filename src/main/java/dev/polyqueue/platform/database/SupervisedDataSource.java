@@ -3,7 +3,7 @@ package dev.polyqueue.platform.database;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
 import com.zaxxer.hikari.SQLExceptionOverride;
-import dev.polyqueue.engine.database.Outage;
+import dev.polyqueue.engine.transaction.Outage;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.polyqueue.platform.database;
 
-import dev.polyqueue.engine.database.AnyNode;
-import dev.polyqueue.engine.database.DatabaseTimeouts;
+import dev.polyqueue.engine.transaction.AnyNode;
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.polyqueue.platform.database;
 
-import dev.polyqueue.engine.database.Distribution;
-import dev.polyqueue.engine.database.Outage;
-import dev.polyqueue.engine.database.Transactions;
+import dev.polyqueue.engine.transaction.Distribution;
+import dev.polyqueue.engine.transaction.Outage;
+import dev.polyqueue.engine.transaction.Transactions;
 import dev.polyqueue.platform.database.CitusRepository.Answer;
 import java.sql.SQLException;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.polyqueue.platform.metrics;
 
-import dev.polyqueue.engine.EngineException.StoreUnavailable;
+import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.time.Clock;
@@ -110,7 +110,7 @@ class MetricsConfiguration {
     private static double oldestTransactionAge(DatabaseStatistics database, long now) {
         try {
             return database.oldestTransaction().map(oldest -> oldest.age(now)).orElse(0L);
-        } catch (StoreUnavailable unknown) {
+        } catch (StoreUnavailableException unknown) {
             return Double.NaN;
         }
     }

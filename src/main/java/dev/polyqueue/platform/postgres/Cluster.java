@@ -49,7 +49,7 @@ record Cluster(Path home) {
                 create(home, programs, new ClusterTemplate(schema, cache));
             }
             if (!Files.exists(home.resolve("data/PG_VERSION"))) {
-                throw new PostgresFailure("The files of the bundled PostgreSQL in " + home
+                throw new EmbeddedPostgresException("The files of the bundled PostgreSQL in " + home
                         + " are incomplete: data/PG_VERSION is missing. " + "Restore them from a backup, or delete "
                         + home + " to start with an empty database.");
             }
@@ -58,7 +58,7 @@ record Cluster(Path home) {
                 throw new AccessDeniedException(home.toString());
             }
         } catch (IOException e) {
-            throw PostgresFailure.unusable(Objects.requireNonNullElse(home.getParent(), home), home, e);
+            throw EmbeddedPostgresException.unusable(Objects.requireNonNullElse(home.getParent(), home), home, e);
         }
         return new Cluster(home);
     }
@@ -75,7 +75,7 @@ record Cluster(Path home) {
         try {
             return Files.readString(home.resolve("password"));
         } catch (IOException e) {
-            throw PostgresFailure.of("Cannot read the password of the bundled PostgreSQL in " + home, e);
+            throw EmbeddedPostgresException.of("Cannot read the password of the bundled PostgreSQL in " + home, e);
         }
     }
 
@@ -118,7 +118,7 @@ record Cluster(Path home) {
             programs.mode().changeOwner(home);
             changePassword(programs);
             return true;
-        } catch (IOException | PostgresFailure e) {
+        } catch (IOException | EmbeddedPostgresException e) {
             logger.info("Cannot copy the prepared database, so a new one is created: {}", e.getMessage());
             return false;
         }

@@ -19,7 +19,7 @@ record DirectoryLock(Path file, FileChannel channel) implements AutoCloseable {
         if (!lock.isAcquired()) {
             String owner = lock.owner();
             lock.close();
-            throw new PostgresFailure(
+            throw new EmbeddedPostgresException(
                     "The data directory " + directory + " is in use by another Polyqueue server (process " + owner
                             + "). Stop that server, or set POLYQUEUE_DATA_DIR to another directory.");
         }
@@ -32,7 +32,7 @@ record DirectoryLock(Path file, FileChannel channel) implements AutoCloseable {
             Files.createDirectories(directory);
             return new DirectoryLock(file, FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE));
         } catch (IOException e) {
-            throw PostgresFailure.unusable(directory, file, e);
+            throw EmbeddedPostgresException.unusable(directory, file, e);
         }
     }
 
@@ -42,7 +42,7 @@ record DirectoryLock(Path file, FileChannel channel) implements AutoCloseable {
         } catch (OverlappingFileLockException e) {
             return false; // this JVM holds it
         } catch (IOException e) {
-            throw PostgresFailure.of("Cannot lock " + file, e);
+            throw EmbeddedPostgresException.of("Cannot lock " + file, e);
         }
     }
 
@@ -52,7 +52,7 @@ record DirectoryLock(Path file, FileChannel channel) implements AutoCloseable {
             channel.write(StandardCharsets.US_ASCII.encode(
                     Long.toString(ProcessHandle.current().pid())));
         } catch (IOException e) {
-            throw PostgresFailure.of("Cannot write " + file, e);
+            throw EmbeddedPostgresException.of("Cannot write " + file, e);
         }
     }
 

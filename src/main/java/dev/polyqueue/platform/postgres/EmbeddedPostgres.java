@@ -27,7 +27,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
      * Starts the server and returns once it accepts connections. Creates its data in the directory on the first start.
      *
      * @param schema for a new database. It is only a head start: without a usable cache, the database is empty
-     * @throws PostgresFailure if the server cannot be started, with a message for the user
+     * @throws EmbeddedPostgresException if the server cannot be started, with a message for the user
      */
     public static EmbeddedPostgres start(Path directory, InitialSchema schema) {
         return start(directory, schema, UserCache::open);

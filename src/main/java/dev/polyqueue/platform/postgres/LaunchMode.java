@@ -71,7 +71,7 @@ record LaunchMode(List<String> prefix, @Nullable FileOwner owner) {
         try {
             owner.takeOwnership(files);
         } catch (IOException e) {
-            throw PostgresFailure.of("Cannot change the owner of " + files + " to " + owner.name(), e);
+            throw EmbeddedPostgresException.of("Cannot change the owner of " + files + " to " + owner.name(), e);
         }
     }
 
@@ -89,7 +89,7 @@ record LaunchMode(List<String> prefix, @Nullable FileOwner owner) {
     private static LaunchMode forOwner(FileOwner owner, Path directory) {
         LaunchMode mode = runAs(owner);
         if (!mode.works()) {
-            throw new PostgresFailure("The data directory " + directory + " belongs to " + owner.name()
+            throw new EmbeddedPostgresException("The data directory " + directory + " belongs to " + owner.name()
                     + ", but Polyqueue runs as root and cannot start PostgreSQL as another user, because setpriv fails. Run Polyqueue as "
                     + owner.name() + ", or set POLYQUEUE_DATA_DIR to another directory.");
         }
@@ -100,7 +100,7 @@ record LaunchMode(List<String> prefix, @Nullable FileOwner owner) {
         try {
             return FileOwner.of(file);
         } catch (IOException e) {
-            throw PostgresFailure.of("Cannot read the owner of " + file, e);
+            throw EmbeddedPostgresException.of("Cannot read the owner of " + file, e);
         }
     }
 
@@ -115,7 +115,7 @@ record LaunchMode(List<String> prefix, @Nullable FileOwner owner) {
                 return mode.get();
             }
         }
-        throw new PostgresFailure(
+        throw new EmbeddedPostgresException(
                 "PostgreSQL cannot run as root, and Polyqueue cannot start it as another user: both unshare -U "
                         + "and setpriv (with the users postgres and nobody) fail. "
                         + "Run Polyqueue as an ordinary user, or set POLYQUEUE_DATABASE_URL to use your own PostgreSQL.");

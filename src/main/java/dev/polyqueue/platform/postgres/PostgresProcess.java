@@ -41,7 +41,7 @@ final class PostgresProcess {
                     cluster.log());
             return new PostgresProcess(process, programs, cluster);
         } catch (IOException e) {
-            throw PostgresFailure.of("Cannot start PostgreSQL", e);
+            throw EmbeddedPostgresException.of("Cannot start PostgreSQL", e);
         }
     }
 
@@ -51,7 +51,7 @@ final class PostgresProcess {
         long lastLogged = started;
         while (!ready()) {
             if (process.waitFor(5, TimeUnit.MILLISECONDS)) {
-                throw new PostgresFailure("PostgreSQL exited during startup (exit code " + process.exitValue() + "): "
+                throw new EmbeddedPostgresException("PostgreSQL exited during startup (exit code " + process.exitValue() + "): "
                         + lastError() + " (see " + cluster.log() + ")");
             }
             if (System.nanoTime() - lastLogged > 5_000_000_000L) {
@@ -104,7 +104,7 @@ final class PostgresProcess {
     private static void stop(ProcessHandle server, Programs programs, Cluster cluster) {
         try {
             programs.run("pg_ctl", List.of("stop", "-D", cluster.data().toString(), "-m", "fast", "-W"), "");
-        } catch (PostgresFailure e) {
+        } catch (EmbeddedPostgresException e) {
             server.destroy(); // pg_ctl fails while the server has not written its process id
         }
         if (!endsWithin(server, SHUTDOWN_TIMEOUT)) {

@@ -16,7 +16,7 @@ record Programs(Binaries binaries, LaunchMode mode) {
         try {
             checkAccess();
             return true;
-        } catch (PostgresFailure e) {
+        } catch (EmbeddedPostgresException e) {
             return false;
         }
     }
@@ -25,8 +25,8 @@ record Programs(Binaries binaries, LaunchMode mode) {
     void checkAccess() {
         try {
             run("postgres", List.of("--version"), "");
-        } catch (PostgresFailure e) {
-            throw new PostgresFailure(
+        } catch (EmbeddedPostgresException e) {
+            throw new EmbeddedPostgresException(
                     "PostgreSQL cannot run as root, so it runs as the user " + mode.ownerName()
                             + ", who has no access to "
                             + binaries.home() + ". Set POLYQUEUE_DATA_DIR to a directory that all users can access. ("
@@ -47,7 +47,7 @@ record Programs(Binaries binaries, LaunchMode mode) {
     /**
      * Runs a program and waits until it ends.
      *
-     * @throws PostgresFailure if the program cannot be run or fails
+     * @throws EmbeddedPostgresException if the program cannot be run or fails
      */
     void run(String program, List<String> arguments, String input) {
         try {
@@ -57,10 +57,10 @@ record Programs(Binaries binaries, LaunchMode mode) {
             }
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (process.onExit().join().exitValue() != 0) { // unlike waitFor, ignores interrupts
-                throw new PostgresFailure(program + " failed: " + output.strip());
+                throw new EmbeddedPostgresException(program + " failed: " + output.strip());
             }
         } catch (IOException e) {
-            throw PostgresFailure.of("Cannot run " + binaries.program(program), e);
+            throw EmbeddedPostgresException.of("Cannot run " + binaries.program(program), e);
         }
     }
 

@@ -47,7 +47,7 @@ final class ServerThread extends Thread {
         try {
             started.join();
         } catch (CompletionException e) {
-            throw e.getCause() instanceof PostgresFailure failure ? failure : e;
+            throw e.getCause() instanceof EmbeddedPostgresException failure ? failure : e;
         }
     }
 
@@ -97,7 +97,7 @@ final class ServerThread extends Thread {
             port = freePort();
             try {
                 return launch();
-            } catch (PostgresFailure e) {
+            } catch (EmbeddedPostgresException e) {
                 if (e.predecessorRemains() && !isClosing() && System.nanoTime() - deadline < 0) {
                     closing.await(200, TimeUnit.MILLISECONDS);
                 } else if (!e.portTaken() || portsTried++ == PORTS_TO_TRY) {
@@ -116,7 +116,7 @@ final class ServerThread extends Thread {
                 PostgresProcess process = launch();
                 log.info("Restarted PostgreSQL on port {}", port);
                 return process;
-            } catch (PostgresFailure e) {
+            } catch (EmbeddedPostgresException e) {
                 // at first, child processes of the crashed server may still hold its shared memory
                 if (pause > 1_000 && System.nanoTime() - nextLog >= 0) {
                     log.error("Cannot restart PostgreSQL, retrying: {}", e.getMessage());

@@ -1,6 +1,6 @@
 package dev.polyqueue.platform.push;
 
-import dev.polyqueue.platform.settings.BadSetting;
+import dev.polyqueue.platform.settings.InvalidSettingException;
 import java.math.BigInteger;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -20,7 +20,7 @@ record Destinations(List<String> names, List<Network> networks, boolean privateN
     private static final String ANY_HOST = "*";
     private static final String SUBDOMAINS = "*.";
 
-    /** @throws BadSetting if an entry is neither a host name nor a network */
+    /** @throws InvalidSettingException if an entry is neither a host name nor a network */
     static Destinations of(List<String> hosts, boolean privateNetworks) {
         List<String> names = new ArrayList<>();
         List<Network> networks = new ArrayList<>();
@@ -31,7 +31,7 @@ record Destinations(List<String> names, List<Network> networks, boolean privateN
             } else if (entry.equals(ANY_HOST) || entry.matches("(\\*\\.)?[a-z0-9_-]+(\\.[a-z0-9_-]+)*\\.?")) {
                 names.add(entry);
             } else {
-                throw new BadSetting(
+                throw new InvalidSettingException(
                         "polyqueue.push.hosts must contain host names, addresses or networks such as 10.0.0.0/8, but contains \""
                                 + host + "\"");
             }
@@ -88,7 +88,7 @@ record Destinations(List<String> names, List<Network> networks, boolean privateN
             return ADDRESS.matcher(text).matches();
         }
 
-        /** @throws BadSetting if the text has the form of a network but is not valid */
+        /** @throws InvalidSettingException if the text has the form of a network but is not valid */
         static Network parse(String text) {
             int slash = text.indexOf('/');
             try {
@@ -101,7 +101,7 @@ record Destinations(List<String> names, List<Network> networks, boolean privateN
             } catch (UnknownHostException notAnAddress) {
                 // reported below
             }
-            throw new BadSetting("polyqueue.push.hosts contains an invalid address or network: \"" + text + "\"");
+            throw new InvalidSettingException("polyqueue.push.hosts contains an invalid address or network: \"" + text + "\"");
         }
 
         boolean contains(InetAddress other) {

@@ -1,7 +1,7 @@
 package dev.polyqueue.platform.push;
 
 import dev.polyqueue.engine.topic.PushLimits;
-import dev.polyqueue.security.AccessMode;
+import dev.polyqueue.platform.http.AccessControl;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -46,8 +46,8 @@ class PushConfiguration {
     }
 
     @Bean
-    PushPolicy pushPolicy(PushSettings settings, AccessMode mode, @Qualifier(EXECUTOR) Executor executor) {
-        Destinations destinations = Destinations.of(settings.hosts(), !mode.isSecured());
+    PushPolicy pushPolicy(PushSettings settings, AccessControl access, @Qualifier(EXECUTOR) Executor executor) {
+        Destinations destinations = Destinations.of(settings.hosts(), !access.isSecured());
         return new PushPolicy(destinations, SystemDefaultDnsResolver.INSTANCE, executor, LOOKUP_TIMEOUT);
     }
 

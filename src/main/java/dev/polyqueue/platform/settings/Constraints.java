@@ -20,7 +20,7 @@ final class Constraints {
 
     /**
      * @param values the values that are set explicitly
-     * @throws BadSetting if the setting has an invalid value
+     * @throws InvalidSettingException if the setting has an invalid value
      */
     void check(KnownSetting setting, Binder values) {
         if (setting.type() == Duration.class) {
@@ -34,7 +34,7 @@ final class Constraints {
     /** Refuses a number without a unit: Spring would read it as milliseconds, whatever the unit of the default. */
     private static void refuseWithoutUnit(String key, String time) {
         if (time.matches("[+-]?\\d*[1-9]\\d*")) {
-            throw new BadSetting(
+            throw new InvalidSettingException(
                     key + " must have a unit, such as " + time + "s or " + time + "ms, but is \"" + time + "\"");
         }
     }
@@ -49,7 +49,7 @@ final class Constraints {
                 .stream()
                 .min(Comparator.comparing(ConstraintViolation::getMessage))
                 .ifPresent(violation -> {
-                    throw new BadSetting(setting.key() + " " + violation.getMessage() + ", but is \""
+                    throw new InvalidSettingException(setting.key() + " " + violation.getMessage() + ", but is \""
                             + (value instanceof Duration time ? time.toMillis() + "ms" : value) + "\"");
                 });
     }

@@ -35,11 +35,11 @@ final class GivenSettings {
         this.known = known;
     }
 
-    /** @throws BadSetting for the first command-line argument that is not a setting */
+    /** @throws InvalidSettingException for the first command-line argument that is not a setting */
     void refuseUnknownArguments(List<String> arguments) {
         for (String argument : arguments) {
             if (!argument.startsWith(OPTION) || argument.equals(OPTION)) {
-                throw new BadSetting("Unknown argument: " + argument
+                throw new InvalidSettingException("Unknown argument: " + argument
                         + ". Write settings like --polyqueue.port=9324. --help lists all settings.");
             }
             String name = argument.substring(OPTION.length()).split("=", 2)[0];
@@ -54,7 +54,7 @@ final class GivenSettings {
      * Checks environment variables. Other programs may have some that begin like settings, so only near misses are refused.
      *
      * @return a warning for each other unknown variable that begins like a setting
-     * @throws BadSetting for the first near miss
+     * @throws InvalidSettingException for the first near miss
      */
     List<String> checkVariables(Set<String> names) {
         List<String> warnings = new ArrayList<>();
@@ -89,7 +89,7 @@ final class GivenSettings {
      *
      * @param origin where it was set, for the message; only called for an error, because finding out is slow
      * @param prefix what precedes the name where it was set, such as {@code --}
-     * @throws BadSetting if it does not exist
+     * @throws InvalidSettingException if it does not exist
      */
     void refuseUnknown(String name, Supplier<String> origin, String prefix) {
         if (isOurs(name)) {
@@ -100,8 +100,8 @@ final class GivenSettings {
         }
     }
 
-    private static BadSetting unknown(String name, String origin, String nearest) {
-        return new BadSetting("Unknown setting " + name + " (" + origin + "). Did you mean " + nearest
+    private static InvalidSettingException unknown(String name, String origin, String nearest) {
+        return new InvalidSettingException("Unknown setting " + name + " (" + origin + "). Did you mean " + nearest
                 + "? --help lists all settings.");
     }
 

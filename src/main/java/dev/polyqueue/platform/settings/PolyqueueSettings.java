@@ -1,7 +1,7 @@
 package dev.polyqueue.platform.settings;
 
-import dev.polyqueue.engine.database.DatabaseTimeouts;
 import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.nio.file.InvalidPathException;
@@ -138,7 +138,7 @@ public record PolyqueueSettings(
 
         private static void refuseWithoutUrl(String name, @Nullable String value) {
             if (StringUtils.hasText(value)) {
-                throw new BadSetting("polyqueue.database." + name + " is set, but polyqueue.database.url is not. "
+                throw new InvalidSettingException("polyqueue.database." + name + " is set, but polyqueue.database.url is not. "
                         + "Set both to use your own PostgreSQL, or neither to use the bundled one");
             }
         }
@@ -150,17 +150,17 @@ public record PolyqueueSettings(
         }
     }
 
-    /** @throws BadSetting if the data directory is not a valid path, or a value is out of range */
+    /** @throws InvalidSettingException if the data directory is not a valid path, or a value is out of range */
     public PolyqueueSettings {
         if (additionalPorts.stream().anyMatch(each -> each == null || each < 1 || each > 65_535)) {
-            throw new BadSetting(
+            throw new InvalidSettingException(
                     "polyqueue.additional-ports must be numbers from 1 to 65535, but is " + additionalPorts);
         }
         if (dataDir.isBlank() || path(dataDir).toString().isEmpty()) {
-            throw new BadSetting("polyqueue.data-dir must not be empty");
+            throw new InvalidSettingException("polyqueue.data-dir must not be empty");
         }
         if (memoryBudget != null && memoryBudget.toBytes() < MemoryBudget.MIN_BYTES) {
-            throw new BadSetting("polyqueue.memory-budget must be at least 8MB");
+            throw new InvalidSettingException("polyqueue.memory-budget must be at least 8MB");
         }
     }
 
@@ -209,7 +209,7 @@ public record PolyqueueSettings(
         try {
             return Path.of(text);
         } catch (InvalidPathException e) {
-            throw new BadSetting("polyqueue.data-dir is not a valid path: " + text, e);
+            throw new InvalidSettingException("polyqueue.data-dir is not a valid path: " + text, e);
         }
     }
 }

@@ -18,14 +18,14 @@ public final class PublicUrl {
      * @param setting the name of the setting, for the message
      * @param url the value of the setting; null if not set
      * @return the URL without a slash at the end; null if not set
-     * @throws BadSetting if the value is not an HTTP or HTTPS URL, or has a query or a fragment
+     * @throws InvalidSettingException if the value is not an HTTP or HTTPS URL, or has a query or a fragment
      */
     public static @Nullable String of(String setting, @Nullable String url) {
         if (url == null) {
             return null;
         }
         if (!URL.matcher(url).matches()) {
-            throw new BadSetting(setting + " must be a URL such as https://host/path, but is \"" + url + "\"");
+            throw new InvalidSettingException(setting + " must be a URL such as https://host/path, but is \"" + url + "\"");
         }
         return url.endsWith("/") ? url.substring(0, url.length() - 1) : url;
     }

@@ -14,7 +14,7 @@ public final class SettingAliases implements ApplicationContextInitializer<Confi
 
     private static final String BUNDLE = "polyqueue";
 
-    /** @throws BadSetting if the settings for TLS are incomplete */
+    /** @throws InvalidSettingException if the settings for TLS are incomplete */
     @Override
     public void initialize(ConfigurableApplicationContext context) {
         ConfigurableEnvironment environment = context.getEnvironment();

@@ -43,7 +43,7 @@ public final class Settings {
      * Checks all settings, including those in files, before anything starts.
      *
      * @return warnings about environment variables that are ignored
-     * @throws BadSetting for the first setting that is unknown or has an invalid value
+     * @throws InvalidSettingException for the first setting that is unknown or has an invalid value
      */
     public List<String> check(ConfigurableEnvironment environment) {
         List<String> warnings = new ArrayList<>();
@@ -57,7 +57,7 @@ public final class Settings {
                 }
             }
         } catch (BindException unreadable) {
-            throw new BadSetting(BadSetting.describe(unreadable), unreadable);
+            throw new InvalidSettingException(InvalidSettingException.describe(unreadable), unreadable);
         }
         return warnings;
     }

@@ -38,13 +38,13 @@ public record TlsSettings(
 
     private static final String PREFIX = "polyqueue.tls.";
 
-    /** @throws BadSetting if only one of certificate and key is set */
+    /** @throws InvalidSettingException if only one of certificate and key is set */
     public TlsSettings {
         certificate = blankToNull(certificate);
         key = blankToNull(key);
         clientCa = blankToNull(clientCa);
         if (certificate == null ? key != null || clientCa != null : key == null) {
-            throw new BadSetting(PREFIX + (certificate == null ? "certificate" : "key")
+            throw new InvalidSettingException(PREFIX + (certificate == null ? "certificate" : "key")
                     + " is missing. TLS needs both a certificate and its key");
         }
     }
@@ -56,7 +56,7 @@ public record TlsSettings(
     /**
      * Checks the files, because Spring Boot's errors name neither the setting nor what is wrong with it.
      *
-     * @throws BadSetting if they cannot be used
+     * @throws InvalidSettingException if they cannot be used
      */
     public void check() {
         if (certificate == null || key == null) {
@@ -64,7 +64,7 @@ public record TlsSettings(
         }
         List<X509Certificate> chain = read("certificate", certificate, PemContent::getCertificates);
         if (!isKeyOf(chain.get(0), read("key", key, PemContent::getPrivateKey))) {
-            throw new BadSetting(
+            throw new InvalidSettingException(
                     PREFIX + "key is " + key + ", which is not the key of the first certificate in " + certificate);
         }
         if (clientCa != null) {
@@ -79,13 +79,13 @@ public record TlsSettings(
                 return content;
             }
         } catch (AccessDeniedException denied) {
-            throw new BadSetting(PREFIX + name + " is " + file + ", which this server may not read", denied);
+            throw new InvalidSettingException(PREFIX + name + " is " + file + ", which this server may not read", denied);
         } catch (IOException | InvalidPathException missing) {
-            throw new BadSetting(PREFIX + name + " is " + file + ", but there is no such file", missing);
+            throw new InvalidSettingException(PREFIX + name + " is " + file + ", but there is no such file", missing);
         } catch (RuntimeException unreadable) { // Spring's exceptions can quote the file
             // reported below
         }
-        throw new BadSetting(PREFIX + name + " is " + file + ", which contains no "
+        throw new InvalidSettingException(PREFIX + name + " is " + file + ", which contains no "
                 + (name.equals("key") ? "unencrypted private key" : "certificate") + " in PEM format");
     }
 

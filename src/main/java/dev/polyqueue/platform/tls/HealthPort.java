@@ -1,7 +1,7 @@
 package dev.polyqueue.platform.tls;
 
+import dev.polyqueue.platform.http.ServerProtocol;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
-import dev.polyqueue.platform.web.ServerProtocol;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
 import java.util.Map;

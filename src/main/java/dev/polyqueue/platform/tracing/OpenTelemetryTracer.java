@@ -1,9 +1,7 @@
 package dev.polyqueue.platform.tracing;
 
-import dev.polyqueue.platform.settings.BadSetting;
-import dev.polyqueue.platform.web.ApiRequest;
-import dev.polyqueue.platform.web.RequestObserver;
-import dev.polyqueue.platform.web.RequestObserver.ObservedRequest;
+import dev.polyqueue.platform.http.ApiRequest;
+import dev.polyqueue.platform.settings.InvalidSettingException;
 import io.micrometer.tracing.Span;
 import io.micrometer.tracing.otel.bridge.OtelPropagator;
 import io.micrometer.tracing.propagation.Propagator;
@@ -19,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * Records a span for each request, as a child of the caller's span if the request names one. The span is created when the
  * request is answered, so that it costs nothing before and need not be passed between threads.
  */
-final class OpenTelemetryTracer implements RequestObserver.Tracer, AutoCloseable {
+final class OpenTelemetryTracer implements RequestTracer, AutoCloseable {
 
     /** Defaults for unset OpenTelemetry variables. The SDK's own defaults would export metrics and logs too. */
     private static final Map<String, String> DEFAULTS = Map.of(
@@ -40,7 +38,7 @@ final class OpenTelemetryTracer implements RequestObserver.Tracer, AutoCloseable
         this.propagator = new OtelPropagator(sdk.getPropagators(), tracer);
     }
 
-    /** @throws BadSetting if OpenTelemetry refuses its variables */
+    /** @throws InvalidSettingException if OpenTelemetry refuses its variables */
     static OpenTelemetryTracer start() {
         try {
             return new OpenTelemetryTracer(AutoConfiguredOpenTelemetrySdk.builder()
@@ -50,7 +48,7 @@ final class OpenTelemetryTracer implements RequestObserver.Tracer, AutoCloseable
                     .build()
                     .getOpenTelemetrySdk());
         } catch (ConfigurationException refused) {
-            throw new BadSetting(
+            throw new InvalidSettingException(
                     "polyqueue.tracing.enabled is true, but OpenTelemetry's own settings (OTEL_...) are invalid: "
                             + refused.getMessage()
                             + (refused.getCause() == null ? "" : ": " + ReportingExporter.reason(refused)));
@@ -58,14 +56,14 @@ final class OpenTelemetryTracer implements RequestObserver.Tracer, AutoCloseable
     }
 
     @Override
-    public void answered(String dialect, ObservedRequest observed) {
+    public void trace(ObservedRequest observed) {
         ApiRequest request = observed.request();
         Span.Builder span = propagator
                 .extract(request, ApiRequest::header)
-                .name(dialect + " " + observed.action())
+                .name(observed.api() + " " + observed.action())
                 .kind(Span.Kind.SERVER)
                 .startTimestamp(Clock.getDefault().now() - observed.nanos(), TimeUnit.NANOSECONDS)
-                .tag("polyqueue.dialect", dialect)
+                .tag("polyqueue.dialect", observed.api())
                 .tag("polyqueue.action", observed.action())
                 .tag("http.request.method", request.method())
                 .tag("http.response.status_code", observed.status())

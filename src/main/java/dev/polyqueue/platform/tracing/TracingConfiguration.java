@@ -1,7 +1,5 @@
 package dev.polyqueue.platform.tracing;
 
-import dev.polyqueue.platform.web.RequestObserver;
-import java.util.List;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -25,9 +23,7 @@ class TracingConfiguration {
 
     @Bean
     @ConditionalOnBooleanProperty("polyqueue.tracing.enabled")
-    OpenTelemetryTracer requestTracer(List<RequestObserver> observers) {
-        OpenTelemetryTracer tracer = OpenTelemetryTracer.start();
-        observers.forEach(observer -> observer.trace(tracer));
-        return tracer;
+    OpenTelemetryTracer requestTracer() {
+        return OpenTelemetryTracer.start();
     }
 }

@@ -1,6 +1,6 @@
 package dev.polyqueue.platform.yaml;
 
-import dev.polyqueue.platform.settings.BadSetting;
+import dev.polyqueue.platform.settings.InvalidSettingException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -81,11 +81,11 @@ public final class Problems {
 
     /**
      * @param setting the name of the setting that names the files
-     * @throws BadSetting if there are any problems
+     * @throws InvalidSettingException if there are any problems
      */
     public void throwIfAny(String setting, String files) {
         if (!found.isEmpty()) {
-            throw new BadSetting(setting + ": " + found.size() + (found.size() == 1 ? " mistake in " : " mistakes in ")
+            throw new InvalidSettingException(setting + ": " + found.size() + (found.size() == 1 ? " mistake in " : " mistakes in ")
                     + files + ":\n" + String.join("\n", lines()));
         }
     }

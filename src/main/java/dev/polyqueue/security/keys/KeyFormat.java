@@ -35,7 +35,7 @@ public interface KeyFormat<S> {
      * Reads what signatures are checked with.
      *
      * @param what the name of the text, with which the message of an exception begins. The message does not contain the text
-     * @throws dev.polyqueue.platform.settings.BadSetting if the text is invalid
+     * @throws dev.polyqueue.platform.settings.InvalidSettingException if the text is invalid
      */
     S secret(String what, String text);
 

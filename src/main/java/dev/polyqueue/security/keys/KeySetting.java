@@ -1,6 +1,6 @@
 package dev.polyqueue.security.keys;
 
-import dev.polyqueue.platform.settings.BadSetting;
+import dev.polyqueue.platform.settings.InvalidSettingException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,7 @@ public record KeySetting(@Nullable String id, @Nullable String secret) {
      *
      * @param list the name of the setting with the list
      * @param secret what signatures are checked with, given the secret
-     * @throws BadSetting if an entry is incomplete or a duplicate; the message names the setting
+     * @throws InvalidSettingException if an entry is incomplete or a duplicate; the message names the setting
      */
     public static <S> Map<String, Key<S>> read(String list, List<KeySetting> settings, Function<String, S> secret) {
         Map<String, Key<S>> keys = new HashMap<>();
@@ -28,22 +28,22 @@ public record KeySetting(@Nullable String id, @Nullable String secret) {
             KeySetting setting = settings.get(i);
             String name = list + "[" + i + "]";
             if (setting.id == null || setting.id.isBlank()) {
-                throw new BadSetting(name + ".id is missing. Set it to the access key ID that clients use");
+                throw new InvalidSettingException(name + ".id is missing. Set it to the access key ID that clients use");
             }
             if (setting.secret == null || setting.secret.isBlank()) {
-                throw new BadSetting(name + ".secret is missing. Set it to the secret of the access key " + setting.id);
+                throw new InvalidSettingException(name + ".secret is missing. Set it to the secret of the access key " + setting.id);
             }
             if (keys.put(setting.id, Key.unrestricted(setting.id, secret.apply(setting.secret))) != null) {
-                throw new BadSetting(name + ".id is the same as that of another key: " + setting.id);
+                throw new InvalidSettingException(name + ".id is the same as that of another key: " + setting.id);
             }
         }
         return keys;
     }
 
-    /** @throws BadSetting if the text is blank */
+    /** @throws InvalidSettingException if the text is blank */
     public static String checkSecret(String what, String text) {
         if (text.isBlank()) {
-            throw new BadSetting(what + " must not be empty");
+            throw new InvalidSettingException(what + " must not be empty");
         }
         return text;
     }

@@ -1,6 +1,6 @@
 package dev.polyqueue.security.keys;
 
-import dev.polyqueue.platform.settings.BadSetting;
+import dev.polyqueue.platform.settings.InvalidSettingException;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
@@ -66,7 +66,7 @@ public final class Keys<S> {
 
     /**
      * @param secured whether requests must be signed even if the settings have no keys for this API
-     * @throws BadSetting if the settings of the API contain invalid keys
+     * @throws InvalidSettingException if the settings of the API contain invalid keys
      */
     void readSettings(Environment environment, boolean secured) {
         defaultAccount = key -> key.account() != null ? key : key.withAccount(format.accountOf(key.id(), environment));
@@ -177,7 +177,7 @@ public final class Keys<S> {
                     ? null
                     : problems.check(
                             entry.location(name),
-                            BadSetting.class,
+                            InvalidSettingException.class,
                             () -> isFile
                                     ? format.secret("the content of " + text, secrets.apply(text))
                                     : format.secret(name, text));

@@ -17,7 +17,7 @@ class KeysConfiguration {
 
     @Bean
     MessageQuotas messageQuotas(
-            KeysFile keys, DepthCache depths, QueueService queues, ObjectProvider<QueueAdminAdapter> apis) {
-        return new MessageQuotas(keys, depths, queues, apis);
+            KeysFile keys, DepthCache depths, QueueService queues, ObjectProvider<QueueNames> names) {
+        return new MessageQuotas(keys, depths, queues, names);
     }
 }

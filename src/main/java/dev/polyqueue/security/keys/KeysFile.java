@@ -1,7 +1,7 @@
 package dev.polyqueue.security.keys;
 
-import dev.polyqueue.platform.settings.BadSetting;
 import dev.polyqueue.platform.settings.FileVersions;
+import dev.polyqueue.platform.settings.InvalidSettingException;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
@@ -42,7 +42,7 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
         this.apis = formats.stream().<Keys<?>>map(Keys::new).toList();
     }
 
-    /** @throws BadSetting with all mistakes, one per line */
+    /** @throws InvalidSettingException with all mistakes, one per line */
     @Override
     public void initialize(GenericApplicationContext context) {
         KeysSettings.refuseDefaultUser(context.getEnvironment());
@@ -69,7 +69,7 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
         if (name != null && files.haveChanged()) {
             try {
                 read(name);
-            } catch (BadSetting mistakes) {
+            } catch (InvalidSettingException mistakes) {
                 log.error("The keys stay as they were. {}", mistakes.sentence());
             }
         }
@@ -139,7 +139,7 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
      * Returns the text in a file, such as Docker and Kubernetes mount, without line breaks at its end, which editors and {@code echo}
      * add.
      *
-     * @throws BadSetting if the file cannot be read
+     * @throws InvalidSettingException if the file cannot be read
      */
     private String secret(Path path, String name) {
         try {
@@ -147,9 +147,9 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
             files.add(secret);
             return Files.readString(secret, StandardCharsets.UTF_8).replaceFirst("[\\r\\n]+$", "");
         } catch (AccessDeniedException denied) {
-            throw new BadSetting("permission to read " + name + " denied", denied);
+            throw new InvalidSettingException("permission to read " + name + " denied", denied);
         } catch (IOException | InvalidPathException unreadable) {
-            throw new BadSetting("there is no readable file " + name, unreadable);
+            throw new InvalidSettingException("there is no readable file " + name, unreadable);
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.polyqueue.security.keys;
 
-import dev.polyqueue.engine.database.Pacing;
+import dev.polyqueue.engine.time.Pacing;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /** Keeps what is known about keys up to date. */

@@ -1,7 +1,7 @@
 package dev.polyqueue.security.keys;
 
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.platform.settings.BadSetting;
+import dev.polyqueue.platform.settings.InvalidSettingException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -28,8 +28,8 @@ public record KeysSettings(@Nullable String keysFile) {
         return Binder.get(environment).bindOrCreate(PREFIX, KeysSettings.class);
     }
 
-    static BadSetting bad(String reason) {
-        return new BadSetting("polyqueue.keys-file " + reason);
+    static InvalidSettingException bad(String reason) {
+        return new InvalidSettingException("polyqueue.keys-file " + reason);
     }
 
     /** Whether a keys file, a key or a provider of OpenID Connect is configured, so that every request needs a caller. */
@@ -44,7 +44,7 @@ public record KeysSettings(@Nullable String keysFile) {
     /** Whoever sets Spring Boot's default user expects a login, and must not get an open server. */
     static void refuseDefaultUser(Environment environment) {
         if (isAnySetBelow("spring.security.user", environment)) {
-            throw new BadSetting("spring.security.user is not supported. List users in the file polyqueue.keys-file");
+            throw new InvalidSettingException("spring.security.user is not supported. List users in the file polyqueue.keys-file");
         }
     }
 

@@ -15,13 +15,13 @@ final class MessageQuotas {
     private final KeysFile keys;
     private final DepthCache depths;
     private final QueueService queues;
-    private final ObjectProvider<QueueAdminAdapter> apis;
+    private final ObjectProvider<QueueNames> names;
 
-    MessageQuotas(KeysFile keys, DepthCache depths, QueueService queues, ObjectProvider<QueueAdminAdapter> apis) {
+    MessageQuotas(KeysFile keys, DepthCache depths, QueueService queues, ObjectProvider<QueueNames> names) {
         this.keys = keys;
         this.depths = depths;
         this.queues = queues;
-        this.apis = apis;
+        this.names = names;
     }
 
     /** Counts again. To be called about once a second. May block for the database. */
@@ -48,13 +48,7 @@ final class MessageQuotas {
                 && (!key.rights().restrictsQueues() || key.rights().allowsQueue(name(queue)));
     }
 
-    /** The name of a queue as its owner has chosen it. */
     private String name(QueueKey key) {
-        return queues.find(key)
-                .flatMap(queue -> apis.stream()
-                        .filter(api -> api.dialect() == key.dialect())
-                        .findFirst()
-                        .map(api -> api.queueName(queue)))
-                .orElse(key.name());
+        return queues.find(key).map(names.getObject()::queueName).orElse(key.name());
     }
 }

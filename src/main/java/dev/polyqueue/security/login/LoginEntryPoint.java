@@ -1,6 +1,6 @@
 package dev.polyqueue.security.login;
 
-import dev.polyqueue.platform.web.Problem;
+import dev.polyqueue.platform.http.Problem;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;

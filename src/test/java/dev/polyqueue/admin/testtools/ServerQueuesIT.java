@@ -6,7 +6,7 @@ import com.oracle.bmc.queue.model.CreateQueueDetails;
 import com.oracle.bmc.queue.model.OperationStatus;
 import com.oracle.bmc.queue.requests.CreateQueueRequest;
 import com.oracle.bmc.queue.requests.GetWorkRequestRequest;
-import dev.polyqueue.engine.account.AccountClockService;
+import dev.polyqueue.engine.testtools.AccountClockService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;

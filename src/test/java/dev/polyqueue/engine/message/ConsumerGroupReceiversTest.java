@@ -5,8 +5,8 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
-import dev.polyqueue.engine.EngineException.QueueMissing;
-import dev.polyqueue.engine.EngineException.StoreUnavailable;
+import dev.polyqueue.engine.QueueNotFoundException;
+import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import dev.polyqueue.engine.queue.Dialect;
@@ -178,7 +178,7 @@ class ConsumerGroupReceiversTest {
             var second = receive(1, WAIT);
 
             claim.fail();
-            assertThat(failure(first)).isInstanceOf(StoreUnavailable.class);
+            assertThat(failure(first)).isInstanceOf(StoreUnavailableException.class);
             assertThat(second).isNotDone();
 
             store.runClaims();
@@ -194,7 +194,7 @@ class ConsumerGroupReceiversTest {
             store.stop();
             var late = receive(1, WAIT);
             assertThat(Stream.of(waiting, requested, late))
-                    .allSatisfy(one -> assertThat(failure(one)).isInstanceOf(StoreUnavailable.class));
+                    .allSatisfy(one -> assertThat(failure(one)).isInstanceOf(StoreUnavailableException.class));
         }
 
         @Test
@@ -207,7 +207,7 @@ class ConsumerGroupReceiversTest {
             store.stop();
             claim.succeed();
             assertThat(bodies(served)).containsExactly("a");
-            assertThat(failure(other)).isInstanceOf(StoreUnavailable.class);
+            assertThat(failure(other)).isInstanceOf(StoreUnavailableException.class);
         }
     }
 
@@ -557,7 +557,7 @@ class ConsumerGroupReceiversTest {
             var waiting = receive(1, WAIT);
             store.runClaims();
             receivers.deleted(queue);
-            assertThat(failure(waiting)).isInstanceOf(QueueMissing.class);
+            assertThat(failure(waiting)).isInstanceOf(QueueNotFoundException.class);
         }
 
         @Test
@@ -568,7 +568,7 @@ class ConsumerGroupReceiversTest {
             assertThat(served).isNotDone();
 
             claim.succeed();
-            assertThat(failure(served)).isInstanceOf(QueueMissing.class);
+            assertThat(failure(served)).isInstanceOf(QueueNotFoundException.class);
         }
 
         @Test
@@ -647,7 +647,7 @@ class ConsumerGroupReceiversTest {
             when(queueStore.find(any())).thenReturn(Optional.empty());
 
             receivers.someChanged();
-            assertThat(failure(waiting)).isInstanceOf(QueueMissing.class);
+            assertThat(failure(waiting)).isInstanceOf(QueueNotFoundException.class);
         }
 
         @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.aws.sns.TopicArn;
 import dev.polyqueue.api.aws.sns.conformance.Sns;
-import dev.polyqueue.engine.account.AccountService;
+import dev.polyqueue.engine.testtools.AccountService;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.polyqueue.platform.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.engine.database.ChangeCounter;
+import dev.polyqueue.engine.transaction.ChangeCounter;
 import dev.polyqueue.platform.postgres.EmbeddedPostgres;
 import dev.polyqueue.testing.DataDirectory;
 import dev.polyqueue.testing.Slow;

@@ -2,7 +2,7 @@ package dev.polyqueue.platform.cluster;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.engine.EngineException.StoreUnavailable;
+import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,7 +23,7 @@ class NotifiedWakeupsIT {
                 NotifiedWakeups other = node(database, 2)) {
             other.onQueuesAnnounced(() -> {
                 if (calls.incrementAndGet() == 1) {
-                    throw new StoreUnavailable(new IllegalStateException("no database"));
+                    throw new StoreUnavailableException(new IllegalStateException("no database"));
                 }
                 heard.incrementAndGet();
             });

@@ -2,7 +2,7 @@ package dev.polyqueue.platform.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.engine.database.Outage;
+import dev.polyqueue.engine.transaction.Outage;
 import dev.polyqueue.testing.LogCapture;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;

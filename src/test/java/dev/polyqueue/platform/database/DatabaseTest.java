@@ -33,7 +33,7 @@ class DatabaseTest {
     @Test
     void urlsOfOtherDatabasesAreRefusedWithoutShowingThePassword() {
         assertThatThrownBy(() -> Database.parse("mysql://u:hidden@db/q", null, null))
-                .isInstanceOf(DatabaseFailure.class)
+                .isInstanceOf(DatabaseSetupException.class)
                 .hasMessageContaining("mysql://")
                 .hasMessageNotContaining("hidden");
     }
@@ -43,7 +43,7 @@ class DatabaseTest {
     void aLoginAmongTheNodesIsRefusedWithoutShowingThePassword(String nodes) {
         Database database = Database.parse("postgres://db/q", null, null);
         assertThatThrownBy(() -> database.at(List.of(nodes.split(","))))
-                .isInstanceOf(DatabaseFailure.class)
+                .isInstanceOf(DatabaseSetupException.class)
                 .hasMessageContaining("entry 2")
                 .hasMessageNotContaining("hidden");
     }
@@ -81,7 +81,7 @@ class DatabaseTest {
             })
     void databaseUrlsWithoutAValidHostOrDatabaseAreRefused(String url) {
         assertThatThrownBy(() -> Database.parse(url, null, null))
-                .isInstanceOf(DatabaseFailure.class)
+                .isInstanceOf(DatabaseSetupException.class)
                 .hasMessageStartingWith(
                         "POLYQUEUE_DATABASE_URL must be a URL such as jdbc:postgresql://host:5432/name or postgres://")
                 .hasMessageNotContaining("hidden")
@@ -91,7 +91,7 @@ class DatabaseTest {
     @Test
     void unescapedPasswordsInDatabaseUrisAreRefused() {
         assertThatThrownBy(() -> Database.parse("postgres://u:100%@db/q", null, null))
-                .isInstanceOf(DatabaseFailure.class)
+                .isInstanceOf(DatabaseSetupException.class)
                 .hasMessageContaining("%25")
                 .hasMessageNotContaining("100");
     }

@@ -40,7 +40,7 @@ class ExternalDatabaseIT {
         Database nowhere =
                 new Database("jdbc:postgresql://127.0.0.1:" + ServerProcess.freePort() + "/q", "u", "hidden");
         assertThatThrownBy(() -> open(nowhere, Duration.ofMillis(700)))
-                .isInstanceOf(DatabaseFailure.class)
+                .isInstanceOf(DatabaseSetupException.class)
                 .hasMessageContaining("cannot be reached")
                 .hasMessageContaining(nowhere.jdbcUrl())
                 .hasMessageNotContaining("hidden");
@@ -50,7 +50,7 @@ class ExternalDatabaseIT {
     void theErrorForAnUnknownDatabaseHostNamesIt() {
         Database nowhere = new Database("jdbc:postgresql://nobody.invalid/q", "u", "p");
         assertThatThrownBy(() -> open(nowhere, Duration.ZERO))
-                .isInstanceOf(DatabaseFailure.class)
+                .isInstanceOf(DatabaseSetupException.class)
                 .hasMessageContaining("There is no host nobody.invalid.");
     }
 
@@ -58,7 +58,7 @@ class ExternalDatabaseIT {
     void aWrongDatabasePasswordFailsWithoutWaiting() {
         Database wrong = new Database(database.url(), database.user(), "guess");
         assertThatThrownBy(() -> open(wrong, Duration.ofHours(1)))
-                .isInstanceOf(DatabaseFailure.class)
+                .isInstanceOf(DatabaseSetupException.class)
                 .hasMessageContaining("password authentication failed")
                 .hasMessageContaining("POLYQUEUE_DATABASE_PASSWORD");
     }
@@ -67,11 +67,11 @@ class ExternalDatabaseIT {
     void aMissingDatabasePasswordOrTlsSupportFailsWithoutWaiting() {
         Database open = new Database(database.url(), database.user(), null);
         assertThatThrownBy(() -> open(open, Duration.ofHours(1)))
-                .isInstanceOf(DatabaseFailure.class)
+                .isInstanceOf(DatabaseSetupException.class)
                 .hasMessageContaining("no password was provided");
         Database safe = new Database(database.url() + "?sslmode=require", database.user(), database.password());
         assertThatThrownBy(() -> open(safe, Duration.ofHours(1)))
-                .isInstanceOf(DatabaseFailure.class)
+                .isInstanceOf(DatabaseSetupException.class)
                 .hasMessageContaining("does not support SSL");
     }
 
@@ -79,7 +79,7 @@ class ExternalDatabaseIT {
     void aMissingDatabaseFailsWithoutWaiting() {
         Database missing = new Database(database.url() + "_missing", database.user(), database.password());
         assertThatThrownBy(() -> open(missing, Duration.ofHours(1)))
-                .isInstanceOf(DatabaseFailure.class)
+                .isInstanceOf(DatabaseSetupException.class)
                 .hasMessageContaining("does not exist");
     }
 

@@ -41,7 +41,7 @@ class SchemaIT {
     @Test
     void theErrorNamesTheMigrationScriptThatFailed() {
         assertThatThrownBy(() -> migrate("db/schema-test-broken", target))
-                .isInstanceOf(DatabaseFailure.class)
+                .isInstanceOf(DatabaseSetupException.class)
                 .hasMessageContaining("V1__broken.sql")
                 .hasMessageContaining("TABEL")
                 .satisfies(failure -> assertThat(failure.getMessage().lines()).hasSize(1));
@@ -51,7 +51,7 @@ class SchemaIT {
     void databasesWithTablesOfOtherApplicationsAreRefused() throws SQLException {
         execute("CREATE TABLE theirs (x int)");
         assertThatThrownBy(() -> migrate("db/schema-test", target))
-                .isInstanceOf(DatabaseFailure.class)
+                .isInstanceOf(DatabaseSetupException.class)
                 .hasMessage("The database " + target.jdbcUrl() + " contains tables of another application. "
                         + "Set POLYQUEUE_DATABASE_URL to an empty database that only Polyqueue uses.");
         assertThat(tables(database)).containsExactly("theirs");
@@ -62,7 +62,7 @@ class SchemaIT {
         migrate("db/schema-test", target);
         execute("UPDATE flyway_schema_history SET checksum = 1; DELETE FROM flyway_schema_history WHERE version = '2'");
         assertThatThrownBy(() -> migrate("db/schema-test", target))
-                .isInstanceOf(DatabaseFailure.class)
+                .isInstanceOf(DatabaseSetupException.class)
                 .hasMessage(
                         "The tables in the database " + target.jdbcUrl() + " were created by a version of Polyqueue "
                                 + "that this one cannot continue from. Start that version again, or use an empty database.");
@@ -72,7 +72,7 @@ class SchemaIT {
     void missingDatabasePermissionsAreReportedWithTheGrantToRun() throws SQLException {
         Database guest = guest("schema_guest_1");
         assertThatThrownBy(() -> migrate("db/schema-test", guest))
-                .isInstanceOf(DatabaseFailure.class)
+                .isInstanceOf(DatabaseSetupException.class)
                 .hasMessage(
                         "The user schema_guest_1 has no permission to create tables in the database " + guest.jdbcUrl()
                                 + ". Run this as the owner of the database: GRANT USAGE, CREATE ON SCHEMA \"public\" TO \"schema_guest_1\".");
@@ -87,7 +87,7 @@ class SchemaIT {
         migrate("db/schema-test", target);
         Database guest = guest("schema_guest_2");
         assertThatThrownBy(() -> migrate("db/schema-test", guest))
-                .isInstanceOf(DatabaseFailure.class)
+                .isInstanceOf(DatabaseSetupException.class)
                 .hasMessageContaining("permission denied")
                 .hasMessageContaining("belong to another user")
                 .hasMessageNotContaining("Exception");

@@ -74,12 +74,12 @@ class DirectoryOwnerIT {
         Path file = Files.createFile(directory.resolve("lock"));
         String owner = Files.getOwner(file).getName();
         String user = System.getProperty("user.name");
-        assertThat(PostgresFailure.unusable(directory, file, new AccessDeniedException(file.toString())))
+        assertThat(EmbeddedPostgresException.unusable(directory, file, new AccessDeniedException(file.toString())))
                 .hasMessageStartingWith("The data directory " + directory + " cannot be used: permission denied: "
                         + file + ". It belongs to " + owner)
                 .hasMessageContaining(owner.equals(user) ? "chmod -R u+rwX " : "chown -R " + user)
                 .hasMessageContaining("POLYQUEUE_DATA_DIR");
-        assertThat(PostgresFailure.unusable(
+        assertThat(EmbeddedPostgresException.unusable(
                         directory, file, new FileSystemException(file.toString(), null, "Read-only file system")))
                 .hasMessageContaining("cannot be used: Read-only file system: " + file)
                 .hasMessageContaining("POLYQUEUE_DATA_DIR");
@@ -90,10 +90,10 @@ class DirectoryOwnerIT {
     void aFileInPlaceOfTheDataDirectoryIsReported() throws IOException {
         Path file = Files.createFile(directory.resolve("file"));
         assertThatThrownBy(() -> EmbeddedPostgres.start(file))
-                .isInstanceOf(PostgresFailure.class)
+                .isInstanceOf(EmbeddedPostgresException.class)
                 .hasMessageContaining("file already exists: " + file)
                 .hasMessageNotContaining("Exception");
-        assertThat(PostgresFailure.reason(new NoSuchFileException("/nowhere")))
+        assertThat(EmbeddedPostgresException.reason(new NoSuchFileException("/nowhere")))
                 .isEqualTo("no such file or directory: /nowhere");
     }
 

@@ -108,7 +108,7 @@ class EmbeddedPostgresIT {
     void aDataDirectoryInUseIsRefused() {
         try (EmbeddedPostgres postgres = EmbeddedPostgres.start(directory)) {
             assertThatThrownBy(() -> EmbeddedPostgres.start(directory))
-                    .isInstanceOf(PostgresFailure.class)
+                    .isInstanceOf(EmbeddedPostgresException.class)
                     .hasMessageContaining("is in use by another Polyqueue server (process "
                             + ProcessHandle.current().pid() + ")");
             assertThat(ProcessHandle.of(postgres.pid())).isPresent();
@@ -129,7 +129,7 @@ class EmbeddedPostgresIT {
         EmbeddedPostgres.start(directory).close();
         Files.delete(directory.resolve("pg18/data/global/pg_control"));
         assertThatThrownBy(() -> EmbeddedPostgres.start(directory))
-                .isInstanceOf(PostgresFailure.class)
+                .isInstanceOf(EmbeddedPostgresException.class)
                 .hasMessageContaining("pg_control");
     }
 

@@ -56,7 +56,7 @@ class SettingsTest {
     })
     void aNearMissIsRefusedWithTheMostSimilarOne(String variable, String meant) {
         assertThatThrownBy(() -> SETTINGS.check(variables(Map.of(variable, "1"))))
-                .isInstanceOf(BadSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessage("Unknown setting " + variable + " (environment variable). Did you mean " + meant
                         + "? --help lists all settings.");
     }
@@ -94,7 +94,7 @@ class SettingsTest {
             })
     void anUnknownVariableAboutAccessIsAlwaysRefused(String variable) {
         assertThatThrownBy(() -> SETTINGS.check(variables(Map.of(variable, ""))))
-                .isInstanceOf(BadSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessageStartingWith("Unknown setting " + variable + " (environment variable). Did you mean POL");
     }
 
@@ -111,7 +111,7 @@ class SettingsTest {
     })
     void anUnknownArgumentIsRefused(String argument, String message) {
         assertThatThrownBy(() -> SETTINGS.check(arguments(argument)))
-                .isInstanceOf(BadSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessageContaining(message);
     }
 
@@ -231,7 +231,7 @@ class SettingsTest {
     })
     void invalidValuesAreRefusedWithAReason(String key, String value, String message) {
         assertThatThrownBy(() -> SETTINGS.check(arguments("--" + key + "=" + value)))
-                .isInstanceOf(BadSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessageContaining(message);
     }
 
@@ -261,7 +261,7 @@ class SettingsTest {
     void theErrorForAnUnreadableKeyNamesItsFile() {
         assertThatThrownBy(() -> SETTINGS.check(
                         arguments("--polyqueue.oci.keys[0].id=a/b/c", "--polyqueue.oci.keys[0].key=/nope.pem")))
-                .isInstanceOf(BadSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessage("polyqueue.oci.keys[0].key is neither a key in PEM format nor a readable file: /nope.pem.");
     }
 
@@ -300,7 +300,7 @@ class SettingsTest {
     private void requireKnownName(StandardEnvironment environment) {
         try {
             SETTINGS.check(environment);
-        } catch (BadSetting refused) {
+        } catch (InvalidSettingException refused) {
             assertThat(refused).hasMessageNotContaining("Unknown");
         }
     }

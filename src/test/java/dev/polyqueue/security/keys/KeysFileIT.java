@@ -7,7 +7,7 @@ import dev.polyqueue.api.ActionCatalog;
 import dev.polyqueue.api.aws.sqs.SqsKeys;
 import dev.polyqueue.api.mns.MnsKeys;
 import dev.polyqueue.api.oci.OciKeys;
-import dev.polyqueue.platform.settings.BadSetting;
+import dev.polyqueue.platform.settings.InvalidSettingException;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.TestUsers;
 import java.io.IOException;
@@ -120,7 +120,7 @@ class KeysFileIT {
             })
     void mistakesAreToldWithTheirPlaceAndWithoutSecrets(String text, String message) {
         assertThatThrownBy(() -> start(text))
-                .isInstanceOf(BadSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessageStartingWith("polyqueue.keys-file: ")
                 .hasMessageContaining("keys.yaml" + message)
                 .hasMessageNotContaining("hush");

@@ -136,7 +136,7 @@ final class PolyqueueExtension
 
     private static void attachReport(ExtensionContext context, Throwable failure) {
         Use use = current(context);
-        if (use == null || failure instanceof CheckFailure || failure instanceof TestAbortedException) {
+        if (use == null || failure instanceof CheckFailedError || failure instanceof TestAbortedException) {
             return;
         }
         try {

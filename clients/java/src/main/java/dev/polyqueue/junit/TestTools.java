@@ -127,7 +127,7 @@ record TestTools(URI url, @Nullable String account) {
         return switch (response.statusCode()) {
             case 200, 201, 204 -> body;
             case 400 -> throw new IllegalArgumentException(message);
-            case 408, 409 -> throw new CheckFailure(message);
+            case 408, 409 -> throw new CheckFailedError(message);
             default -> throw new IllegalStateException(status + message);
         };
     }

@@ -5,10 +5,10 @@ import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.fault.Faults;
 import dev.polyqueue.api.ApiNames;
-import dev.polyqueue.engine.account.AccountService;
-import dev.polyqueue.engine.account.AccountTime;
 import dev.polyqueue.engine.message.Receivers;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.engine.testtools.AccountService;
+import dev.polyqueue.engine.testtools.AccountTime;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -65,7 +65,7 @@ final class AccountLifecycle {
         return run(() -> {
                     try {
                         queues.declare(account, queueFile, true);
-                    } catch (InvalidRequest mistakes) {
+                    } catch (InvalidRequestException mistakes) {
                         store.delete(account.name());
                         queues.forget(account);
                         throw mistakes;

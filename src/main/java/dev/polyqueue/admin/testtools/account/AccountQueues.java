@@ -2,8 +2,8 @@ package dev.polyqueue.admin.testtools.account;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.TestAccounts;
-import dev.polyqueue.engine.account.TestAccountService;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.engine.testtools.TestAccountService;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.DeclaredQueues;
 import dev.polyqueue.provisioning.DialectSection.Declarations;
@@ -32,14 +32,14 @@ final class AccountQueues {
      * Creates and changes the queues of the server's files and of a text, which replaces the one declared before.
      *
      * @param temporary whether a new account is deleted when nobody uses it
-     * @throws InvalidRequest if the text has mistakes
+     * @throws InvalidRequestException if the text has mistakes
      */
     void declare(TestAccounts accounts, String text, boolean temporary) {
         AccountMapping mapping = accounts.isDefault() ? defaultsAmong(accounts.names()) : into(accounts.name());
         List<Declarations> own = files.of(text, (declared, isDefault) -> {
             String account = mapping.accountFor(declared, isDefault);
             if (account == null) {
-                throw new InvalidRequest("The declared queues are created in account " + accounts.name()
+                throw new InvalidRequestException("The declared queues are created in account " + accounts.name()
                         + ", so they cannot name the account " + declared + ". Remove it from the file");
             }
             return account;

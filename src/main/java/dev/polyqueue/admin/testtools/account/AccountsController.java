@@ -11,8 +11,8 @@ import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
-import dev.polyqueue.platform.web.ApiRequest;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.http.ApiRequest;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Comparator;
@@ -170,7 +170,7 @@ class AccountsController {
 
     private TestAccounts named(String account) {
         if (!account.equals(TestAccounts.DEFAULT) && !NUMBER.matcher(account).matches()) {
-            throw new InvalidRequest("An account is 12 digits or " + TestAccounts.DEFAULT + ", not " + account);
+            throw new InvalidRequestException("An account is 12 digits or " + TestAccounts.DEFAULT + ", not " + account);
         }
         TestAccounts accounts = account.equals(TestAccounts.DEFAULT)
                 ? TestAccounts.defaultsOf(apis.all())

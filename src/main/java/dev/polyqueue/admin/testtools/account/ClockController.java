@@ -5,11 +5,11 @@ import dev.polyqueue.admin.testtools.Durations;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
 import dev.polyqueue.api.ApiNames;
-import dev.polyqueue.engine.account.AccountTime;
-import dev.polyqueue.engine.account.Due;
+import dev.polyqueue.engine.testtools.AccountTime;
+import dev.polyqueue.engine.testtools.Due;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.Clocks.Times;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Duration;
 import java.time.Instant;
@@ -86,7 +86,7 @@ class ClockController {
     CompletableFuture<Advanced> advanceClock(
             TestAccounts accounts, @RequestBody(required = false) @Nullable Advance request) {
         if (request == null || request.by == null) {
-            throw new InvalidRequest("Say how far to move the clock, such as {\"by\": \"15m\"}");
+            throw new InvalidRequestException("Say how far to move the clock, such as {\"by\": \"15m\"}");
         }
         Duration by = distance(request.by);
         List<CompletableFuture<Due>> advances = accounts.names().stream()
@@ -119,7 +119,7 @@ class ClockController {
     private static Duration distance(String text) {
         Duration by = Durations.parse("by", text);
         if (by.isNegative() || by.compareTo(MAX_ADVANCE) > 0) {
-            throw new InvalidRequest("by must be from 0s to " + MAX_ADVANCE.toDays() + "d, not " + text
+            throw new InvalidRequestException("by must be from 0s to " + MAX_ADVANCE.toDays() + "d, not " + text
                     + ". To return to real time, send DELETE " + TestToolsPaths.BASE + "/clock");
         }
         return by;

@@ -3,7 +3,7 @@ package dev.polyqueue.admin.testtools.account;
 import dev.polyqueue.launcher.ControlServer;
 import dev.polyqueue.launcher.InvalidLeaseException;
 import dev.polyqueue.platform.push.PushClient;
-import dev.polyqueue.platform.settings.BadSetting;
+import dev.polyqueue.platform.settings.InvalidSettingException;
 import dev.polyqueue.provisioning.DeclaredQueues;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -85,7 +85,7 @@ final class KeptServer implements ControlServer.LeaseHandler {
             queues.applyLeaseFiles(directory, queueFiles);
             pushes.resume();
             listenOnNewPort(connector);
-        } catch (BadSetting e) {
+        } catch (InvalidSettingException e) {
             throw new InvalidLeaseException(String.valueOf(e.getMessage()));
         } catch (LifecycleException e) {
             throw new IllegalStateException("Cannot change the port", e);

@@ -1,8 +1,8 @@
 package dev.polyqueue.admin.testtools.account;
 
 import dev.polyqueue.admin.testtools.TestAccounts;
-import dev.polyqueue.engine.account.AccountService;
-import dev.polyqueue.engine.account.ServerState;
+import dev.polyqueue.engine.testtools.AccountService;
+import dev.polyqueue.engine.testtools.ServerState;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.Dispatcher;
 import dev.polyqueue.launcher.ControlServer;

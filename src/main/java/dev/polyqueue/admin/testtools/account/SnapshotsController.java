@@ -5,9 +5,9 @@ import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
 import dev.polyqueue.admin.testtools.history.History;
-import dev.polyqueue.engine.account.AccountService;
-import dev.polyqueue.engine.account.Snapshot;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.engine.testtools.AccountService;
+import dev.polyqueue.engine.testtools.Snapshot;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -87,7 +87,7 @@ class SnapshotsController implements AccountState {
     @ResponseStatus(HttpStatus.CREATED)
     CompletableFuture<Snapshot> keepSnapshot(TestAccounts owners, @PathVariable String name) {
         if (!NAME.matcher(name).matches()) {
-            throw new InvalidRequest(
+            throw new InvalidRequestException(
                     "The name of a snapshot has 1 to 80 letters, digits, dots, hyphens and underscores, unlike "
                             + name);
         }
@@ -127,9 +127,9 @@ class SnapshotsController implements AccountState {
                 executor);
     }
 
-    private InvalidRequest missing(TestAccounts owners, String name) {
+    private InvalidRequestException missing(TestAccounts owners, String name) {
         Set<String> known = byName(owners.names()).keySet();
-        return new InvalidRequest("There is no snapshot " + name + " of account "
+        return new InvalidRequestException("There is no snapshot " + name + " of account "
                 + String.join(", ", owners.names())
                 + (known.isEmpty() ? ", which has none" : ". The snapshots are " + String.join(", ", known)));
     }

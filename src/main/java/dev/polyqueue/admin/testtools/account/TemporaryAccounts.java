@@ -3,7 +3,7 @@ package dev.polyqueue.admin.testtools.account;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.journal.RequestJournal;
-import dev.polyqueue.engine.account.TestAccountService;
+import dev.polyqueue.engine.testtools.TestAccountService;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

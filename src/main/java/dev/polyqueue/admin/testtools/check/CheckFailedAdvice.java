@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
-import dev.polyqueue.platform.web.Problem;
+import dev.polyqueue.platform.http.Problem;
 import jakarta.servlet.http.HttpServletRequest;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
@@ -23,7 +23,7 @@ class CheckFailedAdvice {
     }
 
     @ExceptionHandler
-    ResponseEntity<Problem> handle(CheckFailed failed, HttpServletRequest request) {
+    ResponseEntity<Problem> handle(CheckFailedException failed, HttpServletRequest request) {
         String text =
                 reports.complete(String.valueOf(failed.getMessage()), failed.accounts(), Reports.serverUrl(request));
         return ResponseEntity.status(failed.status())

@@ -8,7 +8,7 @@ import dev.polyqueue.admin.testtools.history.EventSource;
 import dev.polyqueue.admin.testtools.history.EventType;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageCopy;
-import dev.polyqueue.engine.account.AccountTime;
+import dev.polyqueue.engine.testtools.AccountTime;
 import dev.polyqueue.engine.time.Clocks;
 import java.time.Duration;
 import java.util.Collections;
@@ -48,7 +48,7 @@ class DeadLetterClock {
     }
 
     /**
-     * Completes with the message in the consumer group that it has left, or fails with {@link CheckFailed}.
+     * Completes with the message in the consumer group that it has left, or fails with {@link CheckFailedException}.
      *
      * @param maxWait for the queue to exist, and for each delivery
      * @param processingTime how long a consumer gets to delete a message
@@ -63,7 +63,7 @@ class DeadLetterClock {
                     List<EventSource> sources =
                             found.stream().filter(finder::hasDeadLetterQueue).toList();
                     if (sources.isEmpty()) {
-                        throw CheckFailed.conflict(
+                        throw CheckFailedException.conflict(
                                 "NoDeadLetterQueue",
                                 "No message can be dead-lettered" + filter.after("from")
                                         + ", which has no dead-letter queue.",
@@ -127,7 +127,7 @@ class DeadLetterClock {
         private void read() {
             copies = MessageCopy.in(sources, history.sinceReset(accounts));
             if (lastReset(accounts) != reset) {
-                throw CheckFailed.conflict("MessageGone", expectation() + "the account was reset.", accounts);
+                throw CheckFailedException.conflict("MessageGone", expectation() + "the account was reset.", accounts);
             }
         }
 
@@ -211,7 +211,7 @@ class DeadLetterClock {
             return "Expected a message to be dead-lettered" + filter.after("from") + ", but ";
         }
 
-        private CheckFailed failure(boolean inTime) {
+        private CheckFailedException failure(boolean inTime) {
             String expected = expectation();
             List<MessageCopy> left = pending().toList();
             if (!left.isEmpty()) {
@@ -219,18 +219,18 @@ class DeadLetterClock {
                         ? "none was" + FailureTexts.within(Durations.MAX_WAIT)
                         : (receives() == 0 ? "nobody received one" : "nobody received one again")
                                 + FailureTexts.within(maxWait);
-                return CheckFailed.timeout(expected + why + ":" + texts.states(left), accounts);
+                return CheckFailedException.timeout(expected + why + ":" + texts.states(left), accounts);
             }
             List<MessageCopy> gone = copies.stream()
                     .filter(copy ->
                             copy.last().number() >= goneBefore && copy.last().type() != EventType.DEAD_LETTERED)
                     .toList();
             if (gone.isEmpty()) {
-                return CheckFailed.timeout(expected + "none arrived" + FailureTexts.within(maxWait) + ".", accounts);
+                return CheckFailedException.timeout(expected + "none arrived" + FailureTexts.within(maxWait) + ".", accounts);
             }
             boolean deleted = gone.stream().allMatch(copy -> copy.last().type() == EventType.DELETED);
             String why = deleted ? "the consumer deleted " + (gone.size() == 1 ? "it" : "them all") : "none is left";
-            return CheckFailed.conflict("MessageGone", expected + why + ":" + texts.states(gone), accounts);
+            return CheckFailedException.conflict("MessageGone", expected + why + ":" + texts.states(gone), accounts);
         }
     }
 }

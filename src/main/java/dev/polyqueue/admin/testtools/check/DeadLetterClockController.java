@@ -9,8 +9,8 @@ import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
 import dev.polyqueue.admin.testtools.history.EventView;
 import dev.polyqueue.admin.testtools.history.SourceNames;
-import dev.polyqueue.platform.web.InvalidRequest;
-import dev.polyqueue.platform.web.Problem;
+import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.platform.http.Problem;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -82,7 +82,7 @@ class DeadLetterClockController {
                     Map<String, Object> fields) {
         UntilDeadLettered request = StrictJson.read(fields == null ? Map.of() : fields, UntilDeadLettered.class);
         if (request.queue == null) {
-            throw new InvalidRequest("Say which queue to watch, such as {\"queue\": \"orders\"}");
+            throw new InvalidRequestException("Say which queue to watch, such as {\"queue\": \"orders\"}");
         }
         Redaction.checkName("queue", request.queue);
         Redaction.checkName("consumerGroup", request.consumerGroup);

@@ -48,7 +48,7 @@ class EventChecks {
     record Found(List<MessageEvent> events, long cursor) {}
 
     /**
-     * Completes with the selected events once they are as many as expected. Fails with {@link CheckFailed} if they are not, or if
+     * Completes with the selected events once they are as many as expected. Fails with {@link CheckFailedException} if they are not, or if
      * the check could not have failed.
      *
      * @param after the number of the last event that does not count; null for the last reset
@@ -121,12 +121,12 @@ class EventChecks {
             if (!expected.isMetBy(selected.size())) {
                 String text = new EventExplanation(filter, sources, expected, texts).of(selected, cursor.all());
                 throw selected.size() > expected.count()
-                        ? CheckFailed.conflict("UnexpectedEvent", text, accounts)
-                        : CheckFailed.timeout(cursor.isIncomplete() ? text + "\n" + INCOMPLETE : text, accounts);
+                        ? CheckFailedException.conflict("UnexpectedEvent", text, accounts)
+                        : CheckFailedException.timeout(cursor.isIncomplete() ? text + "\n" + INCOMPLETE : text, accounts);
             }
             if (expected.isExact() && cursor.isIncomplete()) {
                 String text = "Cannot count each " + filter.noun() + filter.criteria() + ". " + INCOMPLETE;
-                throw CheckFailed.conflict("HistoryIncomplete", text, accounts);
+                throw CheckFailedException.conflict("HistoryIncomplete", text, accounts);
             }
             if (expected.isNone()) {
                 wrongAccount.refuse(accounts, "there is no " + filter.noun() + filter.criteria());
@@ -138,7 +138,7 @@ class EventChecks {
             if (filter.sources().isAboutQueues()
                     && !sources.isEmpty()
                     && sources.stream().noneMatch(finder::hasDeadLetterQueue)) {
-                throw CheckFailed.conflict(
+                throw CheckFailedException.conflict(
                         "NoDeadLetterQueue",
                         "There can be no deadLettered event" + filter.sources() + ", which has no dead-letter queue."
                                 + " In a dead-letter queue, the arrival of a message is a sent event.",

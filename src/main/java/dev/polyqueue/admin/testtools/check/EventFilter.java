@@ -8,7 +8,7 @@ import dev.polyqueue.admin.testtools.history.MessageEvent;
 import dev.polyqueue.admin.testtools.history.SourceNames;
 import dev.polyqueue.admin.testtools.history.TracedMessage;
 import dev.polyqueue.engine.message.Attributes.Attribute;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -60,7 +60,7 @@ final class EventFilter {
      * Reads the criteria among the parameters of a request.
      *
      * @param others names of parameters that are no criteria
-     * @throws InvalidRequest if one is unknown, or no event could meet them
+     * @throws InvalidRequestException if one is unknown, or no event could meet them
      */
     EventFilter(Map<String, String> parameters, Set<String> others, SourceNames names) {
         this.names = names;
@@ -83,7 +83,7 @@ final class EventFilter {
         return possible.stream()
                 .filter(type -> type.label().equals(label))
                 .findFirst()
-                .orElseThrow(() -> new InvalidRequest(whose + " no events of type " + label + ". The types are "
+                .orElseThrow(() -> new InvalidRequestException(whose + " no events of type " + label + ". The types are "
                         + FailureTexts.list(
                                 possible.stream().map(EventType::label).toList())));
     }
@@ -92,7 +92,7 @@ final class EventFilter {
         Function<MessageEvent, List<String>> actual = values(name);
         boolean mayBeEmpty = name.equals("body") || name.startsWith(FIELD) || name.startsWith(ATTRIBUTE);
         if (expected.isEmpty() && !mayBeEmpty) {
-            throw new InvalidRequest(name + " must not be empty");
+            throw new InvalidRequestException(name + " must not be empty");
         }
         Predicate<MessageEvent> test;
         if (name.startsWith(FIELD)) {
@@ -110,7 +110,7 @@ final class EventFilter {
         if (name.startsWith(FIELD)) {
             String path = name.substring(FIELD.length());
             if (FOREIGN_PATH.matcher(path).find()) {
-                throw new InvalidRequest("Write the path of a field like items.0.price, not like \"" + path + '"');
+                throw new InvalidRequestException("Write the path of a field like items.0.price, not like \"" + path + '"');
             }
             return event -> inBody(event, body -> MessageBodies.fields(body, path));
         }
@@ -126,7 +126,7 @@ final class EventFilter {
                 event -> Stream.ofNullable(event.message().messageGroup()).toList();
             case "body", "bodyContains" -> event -> inBody(event, MessageBodies::layers);
             default ->
-                throw new InvalidRequest("There is no parameter " + name + ". Events are selected by queue,"
+                throw new InvalidRequestException("There is no parameter " + name + ". Events are selected by queue,"
                         + " consumerGroup, topic, subscription, region, type, messageId, messageGroup, body,"
                         + " bodyContains, body.<field> and attribute.<name>, and counted by atLeast or exactly");
         };

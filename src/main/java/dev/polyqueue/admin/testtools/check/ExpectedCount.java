@@ -2,7 +2,7 @@ package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.testtools.Durations;
 import dev.polyqueue.admin.testtools.FailureTexts;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import java.time.Duration;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -25,17 +25,17 @@ record ExpectedCount(int count, boolean isExact, Duration maxWait, Duration sett
     /**
      * Reads the parameters of a request. Without a count, a wait is for at least one, and no wait is a plain list.
      *
-     * @throws InvalidRequest if they do not fit together
+     * @throws InvalidRequestException if they do not fit together
      */
     static ExpectedCount of(@Nullable Integer atLeast, @Nullable Integer exactly, String wait, String settle) {
         if (atLeast != null && exactly != null) {
-            throw new InvalidRequest("Give either atLeast or exactly, not both");
+            throw new InvalidRequestException("Give either atLeast or exactly, not both");
         }
         if (atLeast != null && atLeast < 1) {
-            throw new InvalidRequest("atLeast must be 1 or more, or the check cannot fail. For none, use exactly=0");
+            throw new InvalidRequestException("atLeast must be 1 or more, or the check cannot fail. For none, use exactly=0");
         }
         if (exactly != null && exactly < 0) {
-            throw new InvalidRequest("exactly must be 0 or more, not " + exactly);
+            throw new InvalidRequestException("exactly must be 0 or more, not " + exactly);
         }
         Duration maxWait = Durations.wait(wait);
         int count = exactly != null ? exactly : atLeast != null ? atLeast : maxWait.isZero() ? 0 : 1;

@@ -10,7 +10,7 @@ import dev.polyqueue.admin.testtools.journal.RequestJournal;
 import dev.polyqueue.admin.testtools.journal.RequestView;
 import dev.polyqueue.admin.testtools.journal.RequestView.Outcome;
 import dev.polyqueue.engine.EngineException;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -57,24 +57,24 @@ class FaultChecks {
         this.executor = testToolsExecutor;
     }
 
-    static InvalidRequest unknown(Set<String> accounts, String id) {
-        return InvalidRequest.notFound(
+    static InvalidRequestException unknown(Set<String> accounts, String id) {
+        return InvalidRequestException.notFound(
                 "There is no fault " + id + " in " + FailureTexts.accounts(accounts) + ". A reset removes all faults");
     }
 
-    /** Completes when a fault has hit so many requests and these are over. Fails with {@link CheckFailed} if they are not in time. */
+    /** Completes when a fault has hit so many requests and these are over. Fails with {@link CheckFailedException} if they are not in time. */
     CompletableFuture<Fault> awaitHits(Set<String> accounts, String id, int hits, Duration wait) {
         Fault fault = faults.find(accounts, id).orElseThrow(() -> unknown(accounts, id));
         Integer times = fault.request().times();
         if (times != null && hits > times) {
-            throw new InvalidRequest("hits is " + hits + ", but " + fault + " hits only "
+            throw new InvalidRequestException("hits is " + hits + ", but " + fault + " hits only "
                     + FailureTexts.count(times, "request") + ". Add it with times = " + hits);
         }
         return waits.until(accounts, wait, () -> fault.answers() >= hits || fault.isOver() && fault.hits() < hits)
                 .thenCompose(over -> fault.answers() >= hits
                         ? CompletableFuture.completedFuture(fault)
                         : reason(accounts, fault).thenApply(reason -> {
-                            throw CheckFailed.timeout(notHit(fault, hits, wait, reason), accounts);
+                            throw CheckFailedException.timeout(notHit(fault, hits, wait, reason), accounts);
                         }));
     }
 
@@ -92,7 +92,7 @@ class FaultChecks {
     }
 
     /**
-     * Fails with {@link CheckFailed} if a fault that is not left to chance has hit nothing. Consumers finish first, or the
+     * Fails with {@link CheckFailedException} if a fault that is not left to chance has hit nothing. Consumers finish first, or the
      * outcome would depend on whether their last request comes just before the end of the test or just after it.
      */
     CompletableFuture<Void> verify(Set<String> accounts) {
@@ -124,7 +124,7 @@ class FaultChecks {
                 : "";
         return CompletableFuture.allOf(texts.toArray(CompletableFuture[]::new)).thenRun(() -> {
             String text = texts.stream().map(CompletableFuture::join).collect(Collectors.joining("\n"));
-            throw CheckFailed.conflict("FaultNotHit", text + more, accounts);
+            throw CheckFailedException.conflict("FaultNotHit", text + more, accounts);
         });
     }
 
@@ -138,7 +138,7 @@ class FaultChecks {
                             List<RequestView> requests =
                                     journal.select(accounts, null).requests();
                             return failure != null
-                                            && EngineException.causeOf(failure) instanceof CheckFailed unknown
+                                            && EngineException.causeOf(failure) instanceof CheckFailedException unknown
                                             && requests.stream()
                                                     .noneMatch(each -> fault.matchesTarget(each.queue(), each.topic()))
                                     ? String.valueOf(unknown.getMessage())

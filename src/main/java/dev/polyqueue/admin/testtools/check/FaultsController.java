@@ -12,8 +12,8 @@ import dev.polyqueue.admin.testtools.fault.FaultRequest;
 import dev.polyqueue.admin.testtools.fault.Faults;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.api.ApiNames;
-import dev.polyqueue.platform.web.InvalidRequest;
-import dev.polyqueue.platform.web.Problem;
+import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.platform.http.Problem;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -125,7 +125,7 @@ class FaultsController {
             @RequestParam(required = false) @Nullable Integer hits,
             @RequestParam(defaultValue = "0s") String wait) {
         if (hits != null && hits < 1) {
-            throw new InvalidRequest("hits must be 1 or more, or the check cannot fail");
+            throw new InvalidRequestException("hits must be 1 or more, or the check cannot fail");
         }
         Duration maxWait = Durations.wait(wait);
         int expected = hits != null ? hits : maxWait.isZero() ? 0 : 1;

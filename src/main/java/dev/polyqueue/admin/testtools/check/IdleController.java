@@ -11,7 +11,7 @@ import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageCopy;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageService;
-import dev.polyqueue.platform.web.Problem;
+import dev.polyqueue.platform.http.Problem;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;

@@ -10,7 +10,7 @@ import dev.polyqueue.admin.testtools.journal.RequestJournal;
 import dev.polyqueue.admin.testtools.journal.RequestJournal.Selection;
 import dev.polyqueue.admin.testtools.journal.RequestView;
 import dev.polyqueue.engine.EngineException;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -57,7 +57,7 @@ class RequestChecks {
     }
 
     /**
-     * Completes with the selected requests once they are as many as expected. Fails with {@link CheckFailed} if they are not,
+     * Completes with the selected requests once they are as many as expected. Fails with {@link CheckFailedException} if they are not,
      * or if the check could not have failed.
      *
      * @param after the number of the last request that does not count; null for the last reset
@@ -130,7 +130,7 @@ class RequestChecks {
         CompletableFuture<List<EventSource>> found = naming.isEmpty()
                 ? finder.require(accounts, filter.source(), expected.count() > 0 ? 408 : 409)
                 : finder.find(accounts, filter.source());
-        return found.exceptionallyCompose(failure -> EngineException.causeOf(failure) instanceof InvalidRequest
+        return found.exceptionallyCompose(failure -> EngineException.causeOf(failure) instanceof InvalidRequestException
                         ? CompletableFuture.completedFuture(List.of()) // the journal does not tell namesakes apart
                         : CompletableFuture.failedFuture(failure))
                 .thenAccept(sources -> {
@@ -144,12 +144,12 @@ class RequestChecks {
             Set<String> accounts, RequestFilter filter, ExpectedCount expected, List<EventSource> sources) {
         String plainName = names.name(sources.get(0));
         if (!plainName.equals(filter.source().name())) {
-            throw new InvalidRequest("Requests are selected by the plain name, which is " + plainName);
+            throw new InvalidRequestException("Requests are selected by the plain name, which is " + plainName);
         }
         if (expected.isNone() && sources.stream().map(EventSource::dialect).noneMatch(filter::hasActionOf)) {
             String text = "There can be no " + filter.noun() + filter.criteria() + ", because "
                     + sources.get(0).dialect() + " has no such action.";
-            throw CheckFailed.conflict("WrongApi", text, accounts);
+            throw CheckFailedException.conflict("WrongApi", text, accounts);
         }
     }
 
@@ -159,17 +159,17 @@ class RequestChecks {
         if (!expected.isMetBy(count)) {
             String text = expected.notMet(filter.noun(), filter.criteria(), count);
             if (count > expected.count()) {
-                throw CheckFailed.conflict("UnexpectedRequest", text + ":" + lines(selected), accounts);
+                throw CheckFailedException.conflict("UnexpectedRequest", text + ":" + lines(selected), accounts);
             }
             List<RequestView> close = all.requests().stream()
                     .filter(request -> filter.comesClose(request) && !filter.selects(request))
                     .toList();
             text += close.isEmpty() ? "." : ". Instead:" + lines(close);
-            throw CheckFailed.timeout(all.incomplete() ? text + "\n" + INCOMPLETE : text, accounts);
+            throw CheckFailedException.timeout(all.incomplete() ? text + "\n" + INCOMPLETE : text, accounts);
         }
         if (expected.isExact() && all.incomplete()) {
             String text = "Cannot count each " + filter.noun() + filter.criteria() + ". " + INCOMPLETE;
-            throw CheckFailed.conflict("HistoryIncomplete", text, accounts);
+            throw CheckFailedException.conflict("HistoryIncomplete", text, accounts);
         }
         if (expected.isNone()) {
             wrongAccount.refuse(accounts, "there is no " + filter.noun() + filter.criteria());

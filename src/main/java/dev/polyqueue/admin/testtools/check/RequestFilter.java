@@ -7,9 +7,9 @@ import dev.polyqueue.admin.testtools.journal.RequestView;
 import dev.polyqueue.admin.testtools.journal.RequestView.Outcome;
 import dev.polyqueue.api.ActionCatalog;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.dispatch.ApiError;
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.platform.web.ApiError;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,12 +39,12 @@ final class RequestFilter {
 
     /**
      * @param others the parameters that the caller reads itself
-     * @throws InvalidRequest if a parameter is unknown, or has a value that no request can have
+     * @throws InvalidRequestException if a parameter is unknown, or has a value that no request can have
      */
     RequestFilter(Map<String, String> parameters, Set<String> others, ApiNames apis) {
         for (String name : parameters.keySet()) {
             if (!PARAMETERS.contains(name) && !others.contains(name)) {
-                throw new InvalidRequest("There is no parameter " + name + ". Requests are selected by "
+                throw new InvalidRequestException("There is no parameter " + name + ". Requests are selected by "
                         + FailureTexts.list(PARAMETERS.stream().sorted().toList()));
             }
         }
@@ -56,13 +56,13 @@ final class RequestFilter {
         this.fault = parameters.get("fault");
         this.error = parameters.get("error");
         if (queue != null && topic != null) {
-            throw new InvalidRequest("A request is either for a queue or for a topic");
+            throw new InvalidRequestException("A request is either for a queue or for a topic");
         }
         if (fault != null && !FAULT.matcher(fault).matches()) {
-            throw new InvalidRequest("fault must be the ID of a fault, true or false, not " + fault);
+            throw new InvalidRequestException("fault must be the ID of a fault, true or false, not " + fault);
         }
         if (error != null && outcome != null && outcome != Outcome.FAILED) {
-            throw new InvalidRequest("Only a request that failed has an error, not one that " + ending(outcome));
+            throw new InvalidRequestException("Only a request that failed has an error, not one that " + ending(outcome));
         }
         List<ActionCatalog> candidates = action == null || action.equals(RequestJournal.UNKNOWN_ACTION)
                 ? apis.catalogs()
@@ -77,7 +77,7 @@ final class RequestFilter {
                         .filter(each -> each.label().equals(label))
                         .findFirst()
                         .orElseThrow(
-                                () -> new InvalidRequest("outcome must be succeeded, failed or dropped, not " + label));
+                                () -> new InvalidRequestException("outcome must be succeeded, failed or dropped, not " + label));
     }
 
     private Set<String> errorCodes(String name, List<ActionCatalog> candidates) {

@@ -5,7 +5,7 @@ import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
 import dev.polyqueue.admin.testtools.journal.RequestView;
 import dev.polyqueue.api.ApiNames;
-import dev.polyqueue.platform.web.Problem;
+import dev.polyqueue.platform.http.Problem;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;

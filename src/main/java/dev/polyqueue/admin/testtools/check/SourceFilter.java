@@ -5,7 +5,7 @@ import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
 import dev.polyqueue.admin.testtools.history.MessageEvent;
 import dev.polyqueue.admin.testtools.history.SourceNames;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +22,7 @@ record SourceFilter(
 
     SourceFilter {
         if ((queue != null || consumerGroup != null) && (topic != null || subscription != null)) {
-            throw new InvalidRequest("An event is either of a queue and its consumer groups, or of a topic and its"
+            throw new InvalidRequestException("An event is either of a queue and its consumer groups, or of a topic and its"
                     + " subscriptions. What a topic pushes to a queue is a sent event of that queue");
         }
     }

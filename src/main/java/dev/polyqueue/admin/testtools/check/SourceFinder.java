@@ -14,7 +14,7 @@ import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.TopicService;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -60,7 +60,7 @@ final class SourceFinder {
 
     /**
      * What a filter selects now, one source for each consumer group or subscription. Queues of different APIs may share a name and
-     * are all selected. Fails with {@link InvalidRequest} if the name stands for several in one API.
+     * are all selected. Fails with {@link InvalidRequestException} if the name stands for several in one API.
      */
     CompletableFuture<List<EventSource>> find(Set<String> accounts, SourceFilter filter) {
         return CompletableFuture.supplyAsync(() -> findNow(accounts, filter), executor);
@@ -73,7 +73,7 @@ final class SourceFinder {
     }
 
     /**
-     * Like {@link #find}, but fails with {@link CheckFailed} if the filter names something that does not exist.
+     * Like {@link #find}, but fails with {@link CheckFailedException} if the filter names something that does not exist.
      *
      * @param status of that failure
      */
@@ -149,7 +149,7 @@ final class SourceFinder {
                 source));
         Collection<EventSource> named = distinct.values();
         if (name != null && named.stream().map(EventSource::dialect).distinct().count() < named.size()) {
-            throw new InvalidRequest(
+            throw new InvalidRequestException(
                     "There are " + named.size() + (found.get(0) instanceof InQueue ? " queues" : " topics")
                             + " named " + name + ". Choose one: "
                             + named.stream()
@@ -167,11 +167,11 @@ final class SourceFinder {
                 .orElseGet(() -> source instanceof InQueue in ? names.uniqueName(in) : names.name(source));
     }
 
-    private CheckFailed unknown(Set<String> accounts, SourceFilter filter, int status) {
+    private CheckFailedException unknown(Set<String> accounts, SourceFilter filter, int status) {
         if (!filter.isAboutQueues() && !filter.isAboutTopics()) {
             String text =
                     "There is no queue in " + FailureTexts.accounts(accounts) + " and region " + filter.region() + ".";
-            return new CheckFailed(status, "UnknownQueue", text, accounts);
+            return new CheckFailedException(status, "UnknownQueue", text, accounts);
         }
         List<EventSource> all = existing(accounts, filter);
         List<EventSource> wholes = selected(all, filter.whole());
@@ -185,7 +185,7 @@ final class SourceFinder {
                     .map(names::name)
                     .toList();
             String text = missing(kind, name, where, known) + elsewhere(accounts, filter.whole(), name);
-            return new CheckFailed(status, isTopic ? "UnknownTopic" : "UnknownQueue", text, accounts);
+            return new CheckFailedException(status, isTopic ? "UnknownTopic" : "UnknownQueue", text, accounts);
         }
         List<String> known = wholes.stream()
                 .flatMap(source -> (source instanceof InTopic in
@@ -198,7 +198,7 @@ final class SourceFinder {
                 String.valueOf(isTopic ? filter.subscription() : filter.consumerGroup()),
                 name == null ? FailureTexts.accounts(accounts) : (isTopic ? "topic " : "queue ") + name,
                 known);
-        return new CheckFailed(status, isTopic ? "UnknownSubscription" : "UnknownConsumerGroup", text, accounts);
+        return new CheckFailedException(status, isTopic ? "UnknownSubscription" : "UnknownConsumerGroup", text, accounts);
     }
 
     private static String missing(String kind, String name, String where, List<String> known) {

@@ -2,7 +2,7 @@ package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.history.History;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -69,7 +69,7 @@ final class Waits {
         CompletableFuture<Boolean> begin(Set<String> accounts) {
             if (!slots.tryAcquire()) {
                 return CompletableFuture.failedFuture(
-                        InvalidRequest.refused(429, "TooManyChecks", MAX_WAITS + " checks are waiting already"));
+                        InvalidRequestException.refused(429, "TooManyChecks", MAX_WAITS + " checks are waiting already"));
             }
             Runnable stopListening = history.listen(accounts, () -> news.complete(true));
             test(CompletableFuture.completedFuture(false));

@@ -61,7 +61,7 @@ final class WrongAccount {
      */
     void refuse(Set<String> accounts, String finding) {
         if (evidence(accounts).isPresent()) {
-            throw CheckFailed.conflict("WrongAccount", "Cannot confirm that " + finding + ".", accounts);
+            throw CheckFailedException.conflict("WrongAccount", "Cannot confirm that " + finding + ".", accounts);
         }
     }
 

@@ -2,9 +2,9 @@ package dev.polyqueue.admin.testtools.fault;
 
 import dev.polyqueue.api.ActionCatalog;
 import dev.polyqueue.api.QueueAdminAdapter;
+import dev.polyqueue.api.dispatch.ApiCall;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.platform.web.ApiCall;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;

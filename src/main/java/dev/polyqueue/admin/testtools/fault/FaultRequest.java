@@ -8,7 +8,7 @@ import dev.polyqueue.admin.testtools.fault.Fault.Effect;
 import dev.polyqueue.api.ActionCatalog;
 import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,7 +76,7 @@ public record FaultRequest(
 
     /**
      * @param addedAfter the number of the latest request or event
-     * @throws InvalidRequest if this makes no sense
+     * @throws InvalidRequestException if this makes no sense
      */
     public Fault toFault(Set<String> accounts, ApiNames apis, long addedAfter) {
         Effect effect = effect();
@@ -104,7 +104,7 @@ public record FaultRequest(
                     switch (drop) {
                         case "before" -> Effect.DROP_BEFORE;
                         case "after-commit" -> Effect.DROP_AFTER_COMMIT;
-                        default -> throw new InvalidRequest("drop must be before or after-commit, not " + drop);
+                        default -> throw new InvalidRequestException("drop must be before or after-commit, not " + drop);
                     });
         }
         if (Boolean.TRUE.equals(duplicate)) {
@@ -117,7 +117,7 @@ public record FaultRequest(
             effects.add(Effect.DELAY);
         }
         if (effects.size() != 1) {
-            throw new InvalidRequest(
+            throw new InvalidRequestException(
                     "Say what happens: one of error, drop, duplicate and reorder, with or without a delay,"
                             + " or only a delay");
         }
@@ -126,26 +126,26 @@ public record FaultRequest(
 
     private void checkTarget(Effect effect) {
         if (queue != null && topic != null) {
-            throw new InvalidRequest("A request is either for a queue or for a topic");
+            throw new InvalidRequestException("A request is either for a queue or for a topic");
         }
         Redaction.checkName("queue", queue);
         Redaction.checkName("topic", topic);
         if (effect.isForMessages() && topic != null) {
-            throw new InvalidRequest(
+            throw new InvalidRequestException(
                     "duplicate and reorder happen to receives. Name a subscribed queue, not its topic");
         }
         if (effect.isForMessages() && queue != null && queue.endsWith(FIFO_SUFFIX)) {
-            throw new InvalidRequest(queue
+            throw new InvalidRequestException(queue
                     + " is a FIFO queue, which keeps the order and delivers no message twice. Name another queue");
         }
     }
 
     private void checkError() {
         if (error != null && errorCode() == null && !Boolean.TRUE.equals(error)) {
-            throw new InvalidRequest("error must be true or the code of an error, not " + error);
+            throw new InvalidRequestException("error must be true or the code of an error, not " + error);
         }
         if (entries != null && (error == null || entries < 1)) {
-            throw new InvalidRequest(
+            throw new InvalidRequestException(
                     error == null
                             ? "entries needs an error, with which these entries fail"
                             : "entries must be at least 1, not " + entries);
@@ -154,14 +154,14 @@ public record FaultRequest(
 
     private void checkCount() {
         if (times != null && (probability != null || times < 1)) {
-            throw new InvalidRequest(
+            throw new InvalidRequestException(
                     times < 1 ? "times must be at least 1, not " + times : "Use either times or probability, not both");
         }
         if (probability != null && !(probability > 0 && probability <= 1)) {
-            throw new InvalidRequest("probability must be above 0 and at most 1, not " + probability);
+            throw new InvalidRequestException("probability must be above 0 and at most 1, not " + probability);
         }
         if ((probability == null) != (seed == null)) {
-            throw new InvalidRequest(
+            throw new InvalidRequestException(
                     "probability and seed belong together. The seed is any number, and with the same one the"
                             + " same requests are hit");
         }
@@ -170,7 +170,7 @@ public record FaultRequest(
     private static Duration duration(String name, String text, Duration max) {
         Duration duration = Durations.parse(name, text);
         if (duration.isNegative() || duration.toMillis() == 0 || duration.compareTo(max) > 0) {
-            throw new InvalidRequest(name + " must be from 1ms to " + max.toMinutes() + "m, not " + text);
+            throw new InvalidRequestException(name + " must be from 1ms to " + max.toMinutes() + "m, not " + text);
         }
         return duration;
     }

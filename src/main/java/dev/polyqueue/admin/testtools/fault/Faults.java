@@ -5,13 +5,13 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.polyqueue.admin.testtools.AccountState;
 import dev.polyqueue.admin.testtools.fault.Fault.Effect;
 import dev.polyqueue.api.ApiNames;
-import dev.polyqueue.engine.account.ServerState;
+import dev.polyqueue.api.dispatch.ApiCall;
+import dev.polyqueue.api.dispatch.ConnectionDroppedException;
+import dev.polyqueue.api.dispatch.FaultInjector;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.platform.web.ApiCall;
-import dev.polyqueue.platform.web.ConnectionDropped;
-import dev.polyqueue.platform.web.FaultInjector;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.engine.testtools.ServerState;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -61,14 +61,14 @@ public final class Faults implements FaultInjector, AccountState, ServerState {
     /**
      * Adds a fault, and lets it hit the receives that already wait, in the order in which they would get messages.
      *
-     * @throws InvalidRequest if the server has too many faults
+     * @throws InvalidRequestException if the server has too many faults
      */
     public void add(Fault fault) {
         synchronized (this) {
             long kept = all.size() < MAX_FAULTS ? KEPT_NANOS : 0;
             remove(old -> old.nanosLeft() <= -kept);
             if (all.size() >= MAX_FAULTS) {
-                throw InvalidRequest.conflict(
+                throw InvalidRequestException.conflict(
                         "The server has " + MAX_FAULTS + " faults. End some, or reset their accounts");
             }
             all = Stream.concat(all.stream(), Stream.of(fault)).toList();
@@ -193,7 +193,7 @@ public final class Faults implements FaultInjector, AccountState, ServerState {
                 fault.isForEntriesOf(call)
                         ? withFailedEntries(fault, call, action)
                         : CompletableFuture.<R>failedFuture(fault.error(call.dialect()));
-            case DROP_BEFORE -> CompletableFuture.<R>failedFuture(new ConnectionDropped());
+            case DROP_BEFORE -> CompletableFuture.<R>failedFuture(new ConnectionDroppedException());
             case DROP_AFTER_COMMIT -> withoutResponse(fault, call, action.get());
             default -> action.get();
         };
@@ -214,7 +214,7 @@ public final class Faults implements FaultInjector, AccountState, ServerState {
         return result.handle((value, failure) -> fault.isRemoved() && isReceive(call))
                 .thenCompose(spared -> {
                     if (!spared) {
-                        throw new ConnectionDropped();
+                        throw new ConnectionDroppedException();
                     }
                     miss(fault, call);
                     return result.thenApply(value -> value);

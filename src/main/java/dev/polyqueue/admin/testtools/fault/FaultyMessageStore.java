@@ -2,7 +2,7 @@ package dev.polyqueue.admin.testtools.fault;
 
 import dev.polyqueue.admin.testtools.fault.Fault.Effect;
 import dev.polyqueue.engine.EngineException;
-import dev.polyqueue.engine.EngineException.StoreUnavailable;
+import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.message.Attempt;
 import dev.polyqueue.engine.message.Browse;
 import dev.polyqueue.engine.message.Browse.Browsed;
@@ -80,7 +80,7 @@ final class FaultyMessageStore implements MessageStore {
                     claim.failed(
                             EngineException.causeOf(failure) instanceof EngineException known
                                     ? known
-                                    : new StoreUnavailable(failure));
+                                    : new StoreUnavailableException(failure));
                 }
             });
         }

@@ -2,8 +2,8 @@ package dev.polyqueue.admin.testtools.history;
 
 import dev.polyqueue.admin.testtools.AccountState;
 import dev.polyqueue.admin.testtools.history.EventLog.Chunk;
-import dev.polyqueue.engine.account.ServerState;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.engine.testtools.ServerState;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -69,10 +69,10 @@ public final class History implements AccountState, ServerState {
         return lastNumber;
     }
 
-    /** @throws InvalidRequest if a cursor lies in the future, so that a check after it could not see anything */
+    /** @throws InvalidRequestException if a cursor lies in the future, so that a check after it could not see anything */
     public void checkCursor(@Nullable Long after) {
         if (after != null && after > lastNumber()) {
-            throw new InvalidRequest("after must be the cursor of an earlier response of this server, not " + after);
+            throw new InvalidRequestException("after must be the cursor of an earlier response of this server, not " + after);
         }
     }
 

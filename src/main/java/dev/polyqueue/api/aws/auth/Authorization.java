@@ -2,7 +2,7 @@ package dev.polyqueue.api.aws.auth;
 
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsException;
-import dev.polyqueue.platform.web.ApiRequest;
+import dev.polyqueue.platform.http.ApiRequest;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneOffset;

@@ -1,6 +1,6 @@
 package dev.polyqueue.api.aws.error;
 
-import dev.polyqueue.platform.web.ErrorMessages;
+import dev.polyqueue.platform.http.ErrorMessages;
 
 /** The protocol and signature errors that all services share. Values replace {@code %s} in the texts. */
 public enum AwsError {

@@ -1,7 +1,7 @@
 package dev.polyqueue.api.aws.error;
 
-import dev.polyqueue.platform.web.ApiError;
-import dev.polyqueue.platform.web.ErrorMessages;
+import dev.polyqueue.api.dispatch.ApiError;
+import dev.polyqueue.platform.http.ErrorMessages;
 
 /** An error that is returned to the client. It has no stack trace, because it is a normal response and not a bug. */
 public class AwsException extends RuntimeException implements ApiError {

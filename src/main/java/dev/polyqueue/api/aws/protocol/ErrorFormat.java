@@ -1,7 +1,7 @@
 package dev.polyqueue.api.aws.protocol;
 
-import dev.polyqueue.platform.web.ApiRequest;
-import dev.polyqueue.platform.web.ApiResponse;
+import dev.polyqueue.platform.http.ApiRequest;
+import dev.polyqueue.platform.http.ApiResponse;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.polyqueue.api.aws.protocol;
 
-import dev.polyqueue.platform.web.JsonBody;
+import dev.polyqueue.platform.http.JsonBody;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -2,7 +2,7 @@ package dev.polyqueue.api.aws.protocol;
 
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsException;
-import dev.polyqueue.platform.web.FormDecoder;
+import dev.polyqueue.platform.http.FormDecoder;
 import jakarta.validation.constraints.NotNull;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

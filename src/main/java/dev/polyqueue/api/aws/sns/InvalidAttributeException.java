@@ -1,7 +1,7 @@
 package dev.polyqueue.api.aws.sns;
 
 import dev.polyqueue.api.aws.error.AwsException;
-import dev.polyqueue.platform.web.ErrorMessages;
+import dev.polyqueue.platform.http.ErrorMessages;
 
 /**
  * An invalid topic or subscription attribute, worded as the actions that set an attribute report it (contract section

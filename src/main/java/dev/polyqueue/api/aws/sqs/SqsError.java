@@ -4,7 +4,7 @@ import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsErrorShape;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.error.ErrorShape;
-import dev.polyqueue.platform.web.ErrorMessages;
+import dev.polyqueue.platform.http.ErrorMessages;
 
 /**
  * The errors of SQS, besides the {@link AwsError}s (contract sections 1.4 and 2 to 4). Values replace {@code %s} in the

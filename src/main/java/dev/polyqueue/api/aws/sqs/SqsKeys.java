@@ -28,7 +28,7 @@ public final class SqsKeys implements KeyFormat<SigningSecret> {
             .sorted()
             .toList();
 
-    /** @throws dev.polyqueue.platform.settings.BadSetting if an entry is incomplete or a duplicate */
+    /** @throws dev.polyqueue.platform.settings.InvalidSettingException if an entry is incomplete or a duplicate */
     static Map<String, Key<SigningSecret>> of(List<KeySetting> settings) {
         return KeySetting.read(SqsSettings.PREFIX + ".keys", settings, SigningSecret::new);
     }

@@ -1,10 +1,10 @@
 package dev.polyqueue.api.aws.sqs;
 
 import dev.polyqueue.api.aws.AwsSettings;
-import dev.polyqueue.platform.settings.BadSetting;
+import dev.polyqueue.platform.http.ApiRequest;
+import dev.polyqueue.platform.http.CallerAddress;
+import dev.polyqueue.platform.settings.InvalidSettingException;
 import dev.polyqueue.platform.settings.PublicUrl;
-import dev.polyqueue.platform.web.ApiRequest;
-import dev.polyqueue.platform.web.CallerAddress;
 import dev.polyqueue.security.keys.KeySetting;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.Pattern;
@@ -82,7 +82,7 @@ public record SqsSettings(
 
     private static void checkOrigin(String origin) {
         if (!origin.matches(ORIGIN)) {
-            throw new BadSetting("polyqueue.sqs.cors-origins must each be like https://app.example, or localhost, or *,"
+            throw new InvalidSettingException("polyqueue.sqs.cors-origins must each be like https://app.example, or localhost, or *,"
                     + " but one is \"" + origin + "\"");
         }
     }

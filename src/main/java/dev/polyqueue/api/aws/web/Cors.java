@@ -2,7 +2,7 @@ package dev.polyqueue.api.aws.web;
 
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsException;
-import dev.polyqueue.platform.web.ApiRequest;
+import dev.polyqueue.platform.http.ApiRequest;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

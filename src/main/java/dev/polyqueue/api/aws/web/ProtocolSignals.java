@@ -3,8 +3,8 @@ package dev.polyqueue.api.aws.web;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.protocol.JsonProtocol;
 import dev.polyqueue.api.aws.protocol.QueryJsonProtocol;
-import dev.polyqueue.engine.EngineException.Overloaded;
-import dev.polyqueue.platform.web.ApiRequest;
+import dev.polyqueue.engine.OverloadedException;
+import dev.polyqueue.platform.http.ApiRequest;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +53,7 @@ public final class ProtocolSignals {
         try {
             String text = new String(RequestBodies.decoded(request), StandardCharsets.ISO_8859_1).stripLeading();
             return text.isEmpty() ? hasAction(request.query()) : !text.startsWith("{") && hasAction(text);
-        } catch (AwsException | BodyTooLongException | Overloaded unreadable) {
+        } catch (AwsException | BodyTooLongException | OverloadedException unreadable) {
             return request.contentType() != null;
         }
     }
@@ -68,7 +68,7 @@ public final class ProtocolSignals {
                     ? valueIn(new String(RequestBodies.decoded(request), StandardCharsets.ISO_8859_1), name)
                     : null;
             return inForm != null ? inForm : valueIn(request.query(), name);
-        } catch (AwsException | BodyTooLongException | Overloaded unreadable) {
+        } catch (AwsException | BodyTooLongException | OverloadedException unreadable) {
             return valueIn(request.query(), name);
         }
     }

@@ -2,8 +2,8 @@ package dev.polyqueue.api.aws.web;
 
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsException;
-import dev.polyqueue.engine.EngineException.Overloaded;
-import dev.polyqueue.platform.web.ApiRequest;
+import dev.polyqueue.engine.OverloadedException;
+import dev.polyqueue.platform.http.ApiRequest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,14 +38,14 @@ public final class RequestBodies {
      * every binary value in base64.
      *
      * @throws BodyTooLongException if the body was not read, because it is too long
-     * @throws Overloaded if there was no memory for it
+     * @throws OverloadedException if there was no memory for it
      */
     public static void checkLength(ApiRequest request) {
         if (request.isLongerThan(ApiRequest.MAX_BODY_BYTES)) {
             throw new BodyTooLongException();
         }
         if (request.isThrottled()) {
-            throw new Overloaded();
+            throw new OverloadedException();
         }
     }
 
@@ -58,7 +58,7 @@ public final class RequestBodies {
                 throw new BodyTooLongException();
             }
             if (!request.tryReserve(length)) {
-                throw new Overloaded();
+                throw new OverloadedException();
             }
             byte[] body = new byte[length];
             kept.readNBytes(body, 0, length);

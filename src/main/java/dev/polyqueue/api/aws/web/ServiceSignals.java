@@ -1,6 +1,6 @@
 package dev.polyqueue.api.aws.web;
 
-import dev.polyqueue.platform.web.ApiRequest;
+import dev.polyqueue.platform.http.ApiRequest;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;

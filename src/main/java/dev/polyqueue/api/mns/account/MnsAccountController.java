@@ -1,8 +1,8 @@
 package dev.polyqueue.api.mns.account;
 
+import dev.polyqueue.api.dispatch.ApiController;
 import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.platform.web.ApiController;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import org.springframework.http.HttpStatus;

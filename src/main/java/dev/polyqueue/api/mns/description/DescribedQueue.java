@@ -4,7 +4,7 @@ import dev.polyqueue.api.mns.Tags;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.queue.DlqPolicy;
 import dev.polyqueue.api.mns.queue.QueueType;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -24,7 +24,7 @@ record DescribedQueue(
     private static final String TAGS = "tags";
 
     /**
-     * @throws InvalidRequest if the policy or the tags are not objects
+     * @throws InvalidRequestException if the policy or the tags are not objects
      * @throws MnsException if a value is invalid
      */
     static DescribedQueue read(Map<String, ?> fields) {
@@ -43,14 +43,14 @@ record DescribedQueue(
         String form = "DlqPolicy must be like {\"DeadLetterTargetQueue\": \"failed\", \"MaxReceiveCount\": 5}";
         Map<String, String> members = texts(value, form);
         if (!DlqPolicy.MEMBERS.containsAll(members.keySet())) {
-            throw new InvalidRequest(form);
+            throw new InvalidRequestException(form);
         }
         return DlqPolicy.declared(members);
     }
 
     private static Map<String, String> texts(@Nullable Object value, String form) {
         if (!(value instanceof Map<?, ?> given)) {
-            throw new InvalidRequest(form);
+            throw new InvalidRequestException(form);
         }
         Map<String, String> texts = new HashMap<>();
         given.forEach((name, text) -> texts.put(String.valueOf(name), Objects.toString(text, "")));

@@ -33,7 +33,7 @@ import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -110,7 +110,7 @@ class MnsQueueAdminAdapter extends QueueAdminAdapter implements TopicActions {
         translateErrors(() -> {
             DescribedQueue changes = DescribedQueue.read(attributes);
             if (changes.type() != null && changes.type() != QueueType.of(queue)) {
-                throw new InvalidRequest(QueueType.NAME + " cannot be changed");
+                throw new InvalidRequestException(QueueType.NAME + " cannot be changed");
             }
             queues.setAttributes(
                     queue.key(), read(changes.attributes(), QueueAttributes.class), changes.policy(), changes.tags());
@@ -174,7 +174,7 @@ class MnsQueueAdminAdapter extends QueueAdminAdapter implements TopicActions {
             return SubscriptionDlqPolicy.read(members).queue();
         }
         if (policy != null) {
-            throw new InvalidRequest(SubscriptionDlqPolicy.KEY + " must be an object");
+            throw new InvalidRequestException(SubscriptionDlqPolicy.KEY + " must be an object");
         }
         return null;
     }
@@ -187,7 +187,7 @@ class MnsQueueAdminAdapter extends QueueAdminAdapter implements TopicActions {
             if (names.contains(name)) {
                 elements.put(name, String.valueOf(value));
             } else if (!name.equals(NAME)) {
-                throw new InvalidRequest("There is no attribute " + name + ", only " + String.join(", ", names));
+                throw new InvalidRequestException("There is no attribute " + name + ", only " + String.join(", ", names));
             }
         });
         return requests.read(elements, type);
@@ -195,7 +195,7 @@ class MnsQueueAdminAdapter extends QueueAdminAdapter implements TopicActions {
 
     private static void checkOwner(Account owner) {
         if (!MnsSettings.isAccount(owner.id()) || !MnsSettings.isRegion(owner.region())) {
-            throw new InvalidRequest(
+            throw new InvalidRequestException(
                     "The account must have 1 to 20 digits and the region must be like cn-local, but they are "
                             + owner.id() + " and " + owner.region());
         }
@@ -227,7 +227,7 @@ class MnsQueueAdminAdapter extends QueueAdminAdapter implements TopicActions {
             return requests.read(OutgoingMessages.document(message), SendMessageRequest.class)
                     .toMessage(queue);
         } catch (MnsException refused) {
-            throw InvalidRequest.refused(refused.errorCode().status(), refused.code(), refused.getMessage());
+            throw InvalidRequestException.refused(refused.errorCode().status(), refused.code(), refused.getMessage());
         }
     }
 

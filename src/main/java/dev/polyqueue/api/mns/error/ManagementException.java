@@ -1,7 +1,7 @@
 package dev.polyqueue.api.mns.error;
 
-import dev.polyqueue.platform.web.ApiError;
-import dev.polyqueue.platform.web.ErrorMessages;
+import dev.polyqueue.api.dispatch.ApiError;
+import dev.polyqueue.platform.http.ErrorMessages;
 import org.jspecify.annotations.Nullable;
 
 /** An error that only the management API has, created by {@link ManagementErrors}. */

@@ -1,9 +1,9 @@
 package dev.polyqueue.api.mns.push;
 
+import dev.polyqueue.api.dispatch.ApiController;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.platform.push.SigningCertificate;
 import dev.polyqueue.platform.push.SigningKeyService;
-import dev.polyqueue.platform.web.ApiController;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import org.springframework.web.bind.annotation.GetMapping;
 

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.mns.subscription;
 
+import dev.polyqueue.api.dispatch.ApiController;
 import dev.polyqueue.api.mns.Limits;
 import dev.polyqueue.api.mns.Listing;
 import dev.polyqueue.api.mns.MnsCaller;
@@ -7,7 +8,6 @@ import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
-import dev.polyqueue.platform.web.ApiController;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import org.hibernate.validator.constraints.Range;

@@ -1,12 +1,12 @@
 package dev.polyqueue.api.mns.topic;
 
+import dev.polyqueue.api.dispatch.ApiController;
 import dev.polyqueue.api.mns.Limits;
 import dev.polyqueue.api.mns.Listing;
 import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
-import dev.polyqueue.platform.web.ApiController;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import java.util.concurrent.CompletableFuture;

@@ -1,14 +1,14 @@
 package dev.polyqueue.api.mns.web;
 
+import dev.polyqueue.api.dispatch.ApiCall;
 import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.platform.web.ApiCall;
-import dev.polyqueue.platform.web.ApiRequest;
-import dev.polyqueue.platform.web.CallerAddress;
+import dev.polyqueue.platform.http.ApiRequest;
+import dev.polyqueue.platform.http.CallerAddress;
 import dev.polyqueue.security.keys.Key;
 import dev.polyqueue.security.keys.Rights;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package dev.polyqueue.api.mns.web;
 
+import dev.polyqueue.api.dispatch.ApiError;
 import dev.polyqueue.api.mns.xml.XmlRoot;
-import dev.polyqueue.platform.web.ApiError;
 import org.jspecify.annotations.Nullable;
 
 /**

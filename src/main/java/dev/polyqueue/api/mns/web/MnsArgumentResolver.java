@@ -1,9 +1,9 @@
 package dev.polyqueue.api.mns.web;
 
+import dev.polyqueue.api.dispatch.ApiArgumentResolver;
+import dev.polyqueue.api.dispatch.ApiCall;
+import dev.polyqueue.api.dispatch.ApiController;
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.platform.web.ApiArgumentResolver;
-import dev.polyqueue.platform.web.ApiCall;
-import dev.polyqueue.platform.web.ApiController;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
 import org.springframework.web.bind.support.WebDataBinderFactory;

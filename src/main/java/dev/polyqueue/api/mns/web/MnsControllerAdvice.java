@@ -6,7 +6,10 @@ import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.xml.Numbers;
 import dev.polyqueue.api.mns.xml.RequestReader;
-import dev.polyqueue.engine.EngineException;
+import dev.polyqueue.engine.OverloadedException;
+import dev.polyqueue.engine.QueueChangedException;
+import dev.polyqueue.engine.QueueNotFoundException;
+import dev.polyqueue.engine.StoreUnavailableException;
 import jakarta.validation.ConstraintViolation;
 import java.beans.PropertyEditorSupport;
 import java.util.Comparator;
@@ -83,18 +86,18 @@ class MnsControllerAdvice {
     }
 
     @ExceptionHandler
-    ResponseEntity<ErrorResponse> queueMissing(EngineException.QueueMissing missing, AlibabaCall call) {
+    ResponseEntity<ErrorResponse> queueMissing(QueueNotFoundException missing, AlibabaCall call) {
         return refused(MnsErrors.noQueue(), call);
     }
 
     @ExceptionHandler
-    ResponseEntity<ErrorResponse> overloaded(EngineException.Overloaded overloaded, AlibabaCall call) {
+    ResponseEntity<ErrorResponse> overloaded(OverloadedException overloaded, AlibabaCall call) {
         return refused(MnsErrors.throttled(), call);
     }
 
     @ExceptionHandler({
-        EngineException.StoreUnavailable.class,
-        EngineException.QueueChanged.class,
+        StoreUnavailableException.class,
+        QueueChangedException.class,
         CancellationException.class
     })
     ResponseEntity<ErrorResponse> unavailable(AlibabaCall call) {

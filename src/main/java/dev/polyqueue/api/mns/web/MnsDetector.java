@@ -1,11 +1,11 @@
 package dev.polyqueue.api.mns.web;
 
+import dev.polyqueue.api.dispatch.ApiCall;
+import dev.polyqueue.api.dispatch.ApiDetector;
 import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.push.MnsPushRequests;
-import dev.polyqueue.platform.web.ApiCall;
-import dev.polyqueue.platform.web.ApiDetector;
-import dev.polyqueue.platform.web.ApiRequest;
+import dev.polyqueue.platform.http.ApiRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package dev.polyqueue.api.mns.web;
 
+import dev.polyqueue.api.dispatch.ApiCall;
+import dev.polyqueue.api.dispatch.ApiHandlerMapping;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.xml.RootElement;
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.platform.web.ApiCall;
-import dev.polyqueue.platform.web.ApiHandlerMapping;
 import jakarta.servlet.http.HttpServletRequest;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;

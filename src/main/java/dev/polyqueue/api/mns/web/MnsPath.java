@@ -2,7 +2,7 @@ package dev.polyqueue.api.mns.web;
 
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.push.MnsPushRequests;
-import dev.polyqueue.platform.web.PercentEncoding;
+import dev.polyqueue.platform.http.PercentEncoding;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Matcher;

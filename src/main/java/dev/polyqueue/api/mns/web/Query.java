@@ -1,7 +1,7 @@
 package dev.polyqueue.api.mns.web;
 
 import dev.polyqueue.api.mns.error.MnsErrors;
-import dev.polyqueue.platform.web.PercentEncoding;
+import dev.polyqueue.platform.http.PercentEncoding;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;

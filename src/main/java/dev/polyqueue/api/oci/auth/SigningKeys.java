@@ -1,6 +1,6 @@
 package dev.polyqueue.api.oci.auth;
 
-import dev.polyqueue.platform.settings.BadSetting;
+import dev.polyqueue.platform.settings.InvalidSettingException;
 import dev.polyqueue.security.keys.Key;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +41,7 @@ public final class SigningKeys {
      * Reads the keys of the settings.
      *
      * @return the keys by their {@code keyId}
-     * @throws BadSetting if an entry is a duplicate, or lacks an id or an RSA public key; the message names the setting
+     * @throws InvalidSettingException if an entry is a duplicate, or lacks an id or an RSA public key; the message names the setting
      */
     public static Map<String, Key<PublicKey>> of(List<Setting> settings) {
         Map<String, Key<PublicKey>> keys = new HashMap<>();
@@ -49,11 +49,11 @@ public final class SigningKeys {
             Setting setting = settings.get(i);
             String name = "polyqueue.oci.keys[" + i + "]";
             if (setting.id() == null || setting.id().isBlank()) {
-                throw new BadSetting(name + ".id is missing. Set it to the keyId that clients send");
+                throw new InvalidSettingException(name + ".id is missing. Set it to the keyId that clients send");
             }
             PublicKey key = read(name + ".key", setting.key());
             if (keys.put(setting.id(), Key.unrestricted(setting.id(), key)) != null) {
-                throw new BadSetting(name + ".id is the same as that of another key: " + setting.id());
+                throw new InvalidSettingException(name + ".id is the same as that of another key: " + setting.id());
             }
         }
         return keys;
@@ -64,11 +64,11 @@ public final class SigningKeys {
      *
      * @param name name of the setting, for error messages
      * @param value the PEM text, or the path of a PEM file
-     * @throws BadSetting if it is not an RSA public key
+     * @throws InvalidSettingException if it is not an RSA public key
      */
     private static PublicKey read(String name, @Nullable String value) {
         if (value == null || value.isBlank()) {
-            throw new BadSetting(
+            throw new InvalidSettingException(
                     name + " is missing. Set it to an RSA public key in PEM format, or to the path of a PEM file");
         }
         if (value.contains(BEGIN)) {
@@ -81,7 +81,7 @@ public final class SigningKeys {
         try {
             return Files.readString(Path.of(path));
         } catch (IOException | InvalidPathException notReadable) {
-            throw new BadSetting(name + " is neither a key in PEM format nor a readable file: " + path, notReadable);
+            throw new InvalidSettingException(name + " is neither a key in PEM format nor a readable file: " + path, notReadable);
         }
     }
 
@@ -90,21 +90,21 @@ public final class SigningKeys {
      *
      * @param name the source of the text, for error messages
      * @param pem {@code \n} may stand for line ends
-     * @throws BadSetting if it is not an RSA public key; the message does not quote the text, which may be a secret
+     * @throws InvalidSettingException if it is not an RSA public key; the message does not quote the text, which may be a secret
      */
     public static PublicKey parse(String name, String pem) {
         Matcher block = BLOCK.matcher(pem.replace("\\n", "\n"));
         if (!block.find()) {
-            throw new BadSetting(name + " does not contain a complete PEM block, -----BEGIN " + EXPECTED_TYPE
+            throw new InvalidSettingException(name + " does not contain a complete PEM block, -----BEGIN " + EXPECTED_TYPE
                     + "----- to -----END " + EXPECTED_TYPE + "-----");
         }
         String type = block.group(1);
         if (type.equals(PKCS_1)) {
-            throw new BadSetting(
+            throw new InvalidSettingException(
                     name + " is in PKCS#1 format. Convert it: openssl rsa -RSAPublicKey_in -in key.pem -pubout");
         }
         if (!type.equals(EXPECTED_TYPE)) {
-            throw new BadSetting(name + " must be a " + EXPECTED_TYPE + ", but is a " + type);
+            throw new InvalidSettingException(name + " must be a " + EXPECTED_TYPE + ", but is a " + type);
         }
         return decode(name, block.group(2));
     }
@@ -114,7 +114,7 @@ public final class SigningKeys {
             byte[] encoded = Base64.getDecoder().decode(base64.replaceAll("\\s+", ""));
             return KeyFactory.getInstance("RSA").generatePublic(new X509EncodedKeySpec(encoded));
         } catch (IllegalArgumentException | GeneralSecurityException notAKey) {
-            throw new BadSetting(name + " is not an RSA public key", notAKey);
+            throw new InvalidSettingException(name + " is not an RSA public key", notAKey);
         }
     }
 }

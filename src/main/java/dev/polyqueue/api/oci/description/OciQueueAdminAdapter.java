@@ -32,7 +32,7 @@ import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import jakarta.validation.Validator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -128,7 +128,7 @@ final class OciQueueAdminAdapter extends QueueAdminAdapter implements ConsumerGr
     @Override
     public QueueKey create(Account owner, Map<String, ?> attributes) {
         if (!Tenancies.isAccount(owner.id())) {
-            throw new InvalidRequest(
+            throw new InvalidRequestException(
                     "The account must have 12 digits or be " + Tenancies.DEFAULT_ACCOUNT + ", but it is " + owner.id());
         }
         return translateErrors(() -> queues.create(owner.id(), read(attributes, CreateQueueDetails.class)));
@@ -182,7 +182,7 @@ final class OciQueueAdminAdapter extends QueueAdminAdapter implements ConsumerGr
         try {
             return filters.compile(text);
         } catch (InvalidFilterException invalid) {
-            throw new InvalidRequest(String.valueOf(invalid.getMessage()));
+            throw new InvalidRequestException(String.valueOf(invalid.getMessage()));
         }
     }
 
@@ -196,7 +196,7 @@ final class OciQueueAdminAdapter extends QueueAdminAdapter implements ConsumerGr
         List<String> known = DetailsReader.fieldNames(type);
         for (String name : fields.keySet()) {
             if (!known.contains(name)) {
-                throw new InvalidRequest(name + " cannot be set, only " + String.join(", ", known));
+                throw new InvalidRequestException(name + " cannot be set, only " + String.join(", ", known));
             }
         }
     }
@@ -236,7 +236,7 @@ final class OciQueueAdminAdapter extends QueueAdminAdapter implements ConsumerGr
         try {
             return reader.read(entry, PutMessagesDetailsEntry.class).toMessage(queue.settings());
         } catch (OciException refused) {
-            throw InvalidRequest.refused(refused.status(), refused.code(), String.valueOf(refused.getMessage()));
+            throw InvalidRequestException.refused(refused.status(), refused.code(), String.valueOf(refused.getMessage()));
         }
     }
 

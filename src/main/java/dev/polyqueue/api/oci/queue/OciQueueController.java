@@ -2,6 +2,7 @@ package dev.polyqueue.api.oci.queue;
 
 import static dev.polyqueue.api.oci.OciHttp.accepted;
 
+import dev.polyqueue.api.dispatch.ApiController;
 import dev.polyqueue.api.oci.OciCaller;
 import dev.polyqueue.api.oci.OciHttp;
 import dev.polyqueue.api.oci.paging.Page;
@@ -15,7 +16,6 @@ import dev.polyqueue.api.oci.validation.DisplayName;
 import dev.polyqueue.api.oci.validation.Identifier;
 import dev.polyqueue.api.oci.workrequest.RetryToken;
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.platform.web.ApiController;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import org.hibernate.validator.constraints.CodePointLength;

@@ -1,11 +1,11 @@
 package dev.polyqueue.api.oci.resource;
 
-import dev.polyqueue.engine.account.PendingWork;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.Revision;
+import dev.polyqueue.engine.testtools.PendingWork;
 import dev.polyqueue.engine.time.Clocks;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.oci.web;
 
+import dev.polyqueue.api.dispatch.ApiCall;
 import dev.polyqueue.api.oci.OciCaller;
 import dev.polyqueue.api.oci.OciErrors;
 import dev.polyqueue.api.oci.OciException;
@@ -10,13 +11,12 @@ import dev.polyqueue.api.oci.Ocid;
 import dev.polyqueue.api.oci.Tenancies;
 import dev.polyqueue.api.oci.resource.OciQueue;
 import dev.polyqueue.api.oci.resource.OciQueueDirectory;
-import dev.polyqueue.engine.EngineException;
+import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.platform.web.ApiCall;
-import dev.polyqueue.platform.web.ApiRequest;
-import dev.polyqueue.platform.web.ApiResponse;
-import dev.polyqueue.platform.web.CallerAddress;
-import dev.polyqueue.platform.web.JsonBody;
+import dev.polyqueue.platform.http.ApiRequest;
+import dev.polyqueue.platform.http.ApiResponse;
+import dev.polyqueue.platform.http.CallerAddress;
+import dev.polyqueue.platform.http.JsonBody;
 import dev.polyqueue.security.keys.Key;
 import dev.polyqueue.security.keys.Rights;
 import java.util.Locale;
@@ -58,7 +58,7 @@ final class OciCall extends ApiCall implements OciCaller {
     @Override
     protected String route() {
         if (request().isThrottled()) {
-            throw new EngineException.Overloaded();
+            throw new OverloadedException();
         }
         request().webPageRefusal().ifPresent(reason -> {
             throw OciErrors.pageNotAllowed(reason);

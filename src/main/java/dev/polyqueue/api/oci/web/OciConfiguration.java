@@ -1,14 +1,12 @@
 package dev.polyqueue.api.oci.web;
 
+import dev.polyqueue.api.dispatch.ApiDetector;
 import dev.polyqueue.api.oci.OciSettings;
 import dev.polyqueue.api.oci.filter.FilterLanguage;
 import dev.polyqueue.api.oci.resource.LifecycleState;
 import dev.polyqueue.api.oci.resource.OciQueueDirectory;
 import dev.polyqueue.api.oci.resource.SortBy;
 import dev.polyqueue.api.oci.resource.SortOrder;
-import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.platform.web.ApiDetector;
-import dev.polyqueue.platform.web.RequestObserver;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -30,11 +28,6 @@ class OciConfiguration implements WebMvcConfigurer {
             OciPath path = OciPath.of(request.path());
             return path == null ? null : new OciCall(request, path, settings, directory);
         };
-    }
-
-    @Bean
-    RequestObserver ociObserver() {
-        return new RequestObserver(Dialect.OCI);
     }
 
     @Bean

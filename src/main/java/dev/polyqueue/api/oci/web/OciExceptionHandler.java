@@ -3,7 +3,10 @@ package dev.polyqueue.api.oci.web;
 import dev.polyqueue.api.oci.OciErrors;
 import dev.polyqueue.api.oci.OciException;
 import dev.polyqueue.api.oci.validation.Violations;
-import dev.polyqueue.engine.EngineException;
+import dev.polyqueue.engine.OverloadedException;
+import dev.polyqueue.engine.QueueChangedException;
+import dev.polyqueue.engine.QueueNotFoundException;
+import dev.polyqueue.engine.StoreUnavailableException;
 import jakarta.validation.ConstraintViolation;
 import java.beans.PropertyEditorSupport;
 import java.util.Arrays;
@@ -51,19 +54,19 @@ class OciExceptionHandler {
         return refused(OciErrors.invalid(mismatch.getName() + " must be " + expected));
     }
 
-    @ExceptionHandler(EngineException.QueueMissing.class)
+    @ExceptionHandler(QueueNotFoundException.class)
     ResponseEntity<OciError> queueMissing() {
         return refused(OciErrors.notFound("the queue"));
     }
 
-    @ExceptionHandler(EngineException.Overloaded.class)
+    @ExceptionHandler(OverloadedException.class)
     ResponseEntity<OciError> overloaded() {
         return refused(OciErrors.tooManyRequests("Too many requests; try again later"));
     }
 
     @ExceptionHandler({
-        EngineException.StoreUnavailable.class,
-        EngineException.QueueChanged.class,
+        StoreUnavailableException.class,
+        QueueChangedException.class,
         CancellationException.class
     })
     ResponseEntity<OciError> unavailable() {

@@ -1,8 +1,8 @@
 package dev.polyqueue.api.oci.web;
 
+import dev.polyqueue.api.dispatch.ApiCall;
+import dev.polyqueue.api.dispatch.ApiHandlerMapping;
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.platform.web.ApiCall;
-import dev.polyqueue.platform.web.ApiHandlerMapping;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

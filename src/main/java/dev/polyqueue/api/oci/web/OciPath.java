@@ -3,7 +3,7 @@ package dev.polyqueue.api.oci.web;
 import dev.polyqueue.api.oci.OciErrors;
 import dev.polyqueue.api.oci.OciException;
 import dev.polyqueue.api.oci.OciHttp;
-import dev.polyqueue.platform.web.PercentEncoding;
+import dev.polyqueue.platform.http.PercentEncoding;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package dev.polyqueue.api.oci.web;
 
+import dev.polyqueue.api.dispatch.ApiArgumentResolver;
+import dev.polyqueue.api.dispatch.ApiCall;
+import dev.polyqueue.api.dispatch.ApiController;
 import dev.polyqueue.api.oci.OciJson;
 import dev.polyqueue.api.oci.validation.Violations;
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.platform.web.ApiArgumentResolver;
-import dev.polyqueue.platform.web.ApiCall;
-import dev.polyqueue.platform.web.ApiController;
 import jakarta.validation.Valid;
 import jakarta.validation.Validator;
 import org.jspecify.annotations.Nullable;

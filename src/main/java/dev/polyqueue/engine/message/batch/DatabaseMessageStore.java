@@ -1,9 +1,7 @@
 package dev.polyqueue.engine.message.batch;
 
 import dev.polyqueue.engine.EngineException;
-import dev.polyqueue.engine.EngineException.StoreUnavailable;
-import dev.polyqueue.engine.database.CommitOrder;
-import dev.polyqueue.engine.database.TransactionExecutor;
+import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.message.Attempt;
 import dev.polyqueue.engine.message.Browse;
 import dev.polyqueue.engine.message.Browse.Browsed;
@@ -30,6 +28,8 @@ import dev.polyqueue.engine.message.standard.DeliveryRepository;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.transaction.CommitOrder;
+import dev.polyqueue.engine.transaction.TransactionExecutor;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -109,7 +109,7 @@ class DatabaseMessageStore implements MessageStore {
                 claim.failed(
                         EngineException.causeOf(failure) instanceof EngineException known
                                 ? known
-                                : new StoreUnavailable(failure));
+                                : new StoreUnavailableException(failure));
             }
         });
     }

@@ -1,8 +1,5 @@
 package dev.polyqueue.engine.message.batch;
 
-import dev.polyqueue.engine.database.Pacing;
-import dev.polyqueue.engine.database.Shards;
-import dev.polyqueue.engine.database.TransactionExecutor;
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.Receivers;
@@ -13,6 +10,9 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.queue.QueueLoader;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.Pacing;
+import dev.polyqueue.engine.transaction.Shards;
+import dev.polyqueue.engine.transaction.TransactionExecutor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,9 +1,5 @@
 package dev.polyqueue.engine.message.batch;
 
-import dev.polyqueue.engine.database.Batch;
-import dev.polyqueue.engine.database.CommitOrder;
-import dev.polyqueue.engine.database.DiskSpace;
-import dev.polyqueue.engine.database.LockTimeout;
 import dev.polyqueue.engine.message.ClaimBudget;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
@@ -24,6 +20,10 @@ import dev.polyqueue.engine.message.standard.StandardMessages;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.Clocks.Times;
+import dev.polyqueue.engine.transaction.Batch;
+import dev.polyqueue.engine.transaction.CommitOrder;
+import dev.polyqueue.engine.transaction.DiskSpace;
+import dev.polyqueue.engine.transaction.LockTimeout;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package dev.polyqueue.engine.message.batch;
 
-import dev.polyqueue.engine.database.Job;
 import dev.polyqueue.engine.message.MemoryBudget.Reservation;
+import dev.polyqueue.engine.transaction.Job;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,14 +1,14 @@
 package dev.polyqueue.engine.message.batch;
 
-import dev.polyqueue.engine.EngineException.Overloaded;
-import dev.polyqueue.engine.database.BatchExecutor;
-import dev.polyqueue.engine.database.DatabaseTimeouts;
-import dev.polyqueue.engine.database.Distribution;
+import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.message.Claim;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.standard.StandardMessages;
+import dev.polyqueue.engine.transaction.BatchExecutor;
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
+import dev.polyqueue.engine.transaction.Distribution;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.List;
@@ -79,7 +79,7 @@ public class MessageWriter implements MeterBinder, AutoCloseable {
                     } else if (attemptsLeft > 1) {
                         MEMORY_PAUSE.execute(() -> claim(job.again(), attemptsLeft - 1));
                     } else {
-                        job.abandon(new Overloaded());
+                        job.abandon(new OverloadedException());
                     }
                     return true;
                 })

@@ -1,6 +1,5 @@
 package dev.polyqueue.engine.message.deadletter;
 
-import dev.polyqueue.engine.database.Shard;
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.LockResult;
 import dev.polyqueue.engine.message.MemoryBudget;
@@ -22,6 +21,7 @@ import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks.Times;
 import dev.polyqueue.engine.time.UniqueIds;
+import dev.polyqueue.engine.transaction.Shard;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,17 +1,17 @@
 package dev.polyqueue.engine.message.deadletter;
 
-import static dev.polyqueue.engine.database.SqlArrays.bytes;
-import static dev.polyqueue.engine.database.SqlArrays.ints;
-import static dev.polyqueue.engine.database.SqlArrays.longs;
-import static dev.polyqueue.engine.database.SqlArrays.texts;
+import static dev.polyqueue.engine.sql.SqlArrays.bytes;
+import static dev.polyqueue.engine.sql.SqlArrays.ints;
+import static dev.polyqueue.engine.sql.SqlArrays.longs;
+import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
-import dev.polyqueue.engine.database.Distribution;
-import dev.polyqueue.engine.database.Part;
-import dev.polyqueue.engine.database.Shard;
 import dev.polyqueue.engine.message.PackedAttributes;
 import dev.polyqueue.engine.message.fifo.FifoRow;
 import dev.polyqueue.engine.message.standard.DeliveryRow;
 import dev.polyqueue.engine.time.Clocks.Times;
+import dev.polyqueue.engine.transaction.Distribution;
+import dev.polyqueue.engine.transaction.Part;
+import dev.polyqueue.engine.transaction.Shard;
 import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;

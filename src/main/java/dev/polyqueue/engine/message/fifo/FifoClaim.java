@@ -1,6 +1,5 @@
 package dev.polyqueue.engine.message.fifo;
 
-import dev.polyqueue.engine.database.Pipeline;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
@@ -11,6 +10,7 @@ import dev.polyqueue.engine.message.Watermarks.Scan;
 import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository.Head;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository.NewHead;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository.Ready;
+import dev.polyqueue.engine.sql.Pipeline;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,14 +1,10 @@
 package dev.polyqueue.engine.message.fifo;
 
-import static dev.polyqueue.engine.database.SqlArrays.bytes;
-import static dev.polyqueue.engine.database.SqlArrays.ints;
-import static dev.polyqueue.engine.database.SqlArrays.longs;
-import static dev.polyqueue.engine.database.SqlArrays.texts;
+import static dev.polyqueue.engine.sql.SqlArrays.bytes;
+import static dev.polyqueue.engine.sql.SqlArrays.ints;
+import static dev.polyqueue.engine.sql.SqlArrays.longs;
+import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
-import dev.polyqueue.engine.database.BoundStatement;
-import dev.polyqueue.engine.database.Distribution;
-import dev.polyqueue.engine.database.Part;
-import dev.polyqueue.engine.database.Pipeline;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
@@ -16,6 +12,10 @@ import dev.polyqueue.engine.message.Settlement;
 import dev.polyqueue.engine.message.fifo.MessageGroupLocks.Tail;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository.NewHead;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository.Ready;
+import dev.polyqueue.engine.sql.BoundStatement;
+import dev.polyqueue.engine.sql.Pipeline;
+import dev.polyqueue.engine.transaction.Distribution;
+import dev.polyqueue.engine.transaction.Part;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;

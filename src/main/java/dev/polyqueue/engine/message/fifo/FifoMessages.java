@@ -1,7 +1,6 @@
 package dev.polyqueue.engine.message.fifo;
 
-import dev.polyqueue.engine.EngineException.QueueChanged;
-import dev.polyqueue.engine.database.Pipeline;
+import dev.polyqueue.engine.QueueChangedException;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
@@ -20,6 +19,7 @@ import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository.Received;
 import dev.polyqueue.engine.queue.ActiveConsumerGroupRepository;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueSettings.DeduplicationScope;
+import dev.polyqueue.engine.sql.Pipeline;
 import dev.polyqueue.engine.time.Clocks.Times;
 import dev.polyqueue.engine.time.UniqueIds;
 import java.util.ArrayList;
@@ -65,7 +65,7 @@ public class FifoMessages {
      * Locks the message groups of everything that the transaction is going to send and settle.
      *
      * @param queues those of the messages, and others whose settings have decided where they go
-     * @throws QueueChanged if one of the queues is outdated; the transaction must then roll back
+     * @throws QueueChangedException if one of the queues is outdated; the transaction must then roll back
      */
     public MessageGroupLocks lock(List<Queue> queues, List<RoutedMessage> messages, List<Receipt> receipts) {
         List<MessageGroupKey> appending =
@@ -73,7 +73,7 @@ public class FifoMessages {
         MessageGroupLocks locks = messageGroups.lock(
                 appending, receipts.stream().map(MessageGroupKey::of).toList());
         if (!messages.stream().allMatch(message -> locks.confirms(message.queue()))) {
-            throw new QueueChanged();
+            throw new QueueChangedException();
         }
         pipeline.run(active.versionChecks(
                 queues.stream().filter(queue -> !locks.confirms(queue)).toList()));

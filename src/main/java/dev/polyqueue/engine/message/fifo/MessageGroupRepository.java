@@ -1,19 +1,19 @@
 package dev.polyqueue.engine.message.fifo;
 
-import static dev.polyqueue.engine.database.SqlArrays.booleans;
-import static dev.polyqueue.engine.database.SqlArrays.ints;
-import static dev.polyqueue.engine.database.SqlArrays.longs;
-import static dev.polyqueue.engine.database.SqlArrays.texts;
+import static dev.polyqueue.engine.sql.SqlArrays.booleans;
+import static dev.polyqueue.engine.sql.SqlArrays.ints;
+import static dev.polyqueue.engine.sql.SqlArrays.longs;
+import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
-import dev.polyqueue.engine.database.BoundStatement;
-import dev.polyqueue.engine.database.Distribution;
-import dev.polyqueue.engine.database.Part;
-import dev.polyqueue.engine.database.Pipeline;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.LockResult;
 import dev.polyqueue.engine.message.Watermarks.Scan;
 import dev.polyqueue.engine.message.fifo.MessageGroupLocks.Tail;
+import dev.polyqueue.engine.sql.BoundStatement;
+import dev.polyqueue.engine.sql.Pipeline;
+import dev.polyqueue.engine.transaction.Distribution;
+import dev.polyqueue.engine.transaction.Part;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package dev.polyqueue.engine.message.fifo;
 
-import static dev.polyqueue.engine.database.SqlArrays.ints;
-import static dev.polyqueue.engine.database.SqlArrays.longs;
-import static dev.polyqueue.engine.database.SqlArrays.texts;
+import static dev.polyqueue.engine.sql.SqlArrays.ints;
+import static dev.polyqueue.engine.sql.SqlArrays.longs;
+import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
-import dev.polyqueue.engine.EngineException.Overloaded;
-import dev.polyqueue.engine.database.Part;
+import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.message.Receipt;
+import dev.polyqueue.engine.transaction.Part;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -92,7 +92,7 @@ class ReceiveAttemptRepository {
     /**
      * The messages of an attempt that nobody has changed since, in its order.
      *
-     * @throws Overloaded if they are larger than the given number of bytes
+     * @throws OverloadedException if they are larger than the given number of bytes
      */
     List<FifoRow> untouched(Stored attempt, long maxBytes) {
         List<Receipt> receipts = attempt.receipts();
@@ -107,7 +107,7 @@ class ReceiveAttemptRepository {
                 .param("maxBytes", maxBytes)
                 .query((row, n) -> {
                     if (row.getLong(10) > maxBytes) {
-                        throw new Overloaded();
+                        throw new OverloadedException();
                     }
                     return FifoRow.read(row, n);
                 })

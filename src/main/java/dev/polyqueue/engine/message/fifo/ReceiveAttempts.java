@@ -1,12 +1,12 @@
 package dev.polyqueue.engine.message.fifo;
 
-import dev.polyqueue.engine.database.Pipeline;
 import dev.polyqueue.engine.message.Attempt;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Settlement;
 import dev.polyqueue.engine.message.fifo.ReceiveAttemptRepository.Stored;
+import dev.polyqueue.engine.sql.Pipeline;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
@@ -42,7 +42,7 @@ public class ReceiveAttempts {
      * Finds what an earlier receive has returned, and hides it again if that is still possible.
      *
      * @param maxBytes reserves memory for the messages, and returns how much
-     * @throws dev.polyqueue.engine.EngineException.Overloaded if that is not enough
+     * @throws dev.polyqueue.engine.OverloadedException if that is not enough
      */
     public Attempt repeat(
             long queueId, int consumerGroupId, String attemptId, long timeoutMillis, long now, LongSupplier maxBytes) {

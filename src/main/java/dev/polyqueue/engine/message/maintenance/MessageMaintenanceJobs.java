@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.message.maintenance;
 
-import dev.polyqueue.engine.database.Pacing;
+import dev.polyqueue.engine.time.Pacing;
 import java.util.concurrent.TimeUnit;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;

@@ -1,14 +1,14 @@
 package dev.polyqueue.engine.message.maintenance;
 
-import static dev.polyqueue.engine.database.SqlArrays.booleans;
-import static dev.polyqueue.engine.database.SqlArrays.ints;
-import static dev.polyqueue.engine.database.SqlArrays.longs;
+import static dev.polyqueue.engine.sql.SqlArrays.booleans;
+import static dev.polyqueue.engine.sql.SqlArrays.ints;
+import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static java.util.stream.Collectors.toMap;
 
-import dev.polyqueue.engine.database.Part;
-import dev.polyqueue.engine.database.Shard;
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
 import dev.polyqueue.engine.time.Clocks.Times;
+import dev.polyqueue.engine.transaction.Part;
+import dev.polyqueue.engine.transaction.Shard;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

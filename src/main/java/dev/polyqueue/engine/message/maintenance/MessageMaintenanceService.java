@@ -1,10 +1,5 @@
 package dev.polyqueue.engine.message.maintenance;
 
-import dev.polyqueue.engine.database.CommitOrder;
-import dev.polyqueue.engine.database.Shard;
-import dev.polyqueue.engine.database.Shards;
-import dev.polyqueue.engine.database.Shards.Results;
-import dev.polyqueue.engine.database.Transactions;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
 import dev.polyqueue.engine.message.maintenance.MessageMaintenanceRepository.Expired;
@@ -12,6 +7,11 @@ import dev.polyqueue.engine.message.maintenance.MessageMaintenanceRepository.Loc
 import dev.polyqueue.engine.message.maintenance.MessageMaintenanceRepository.Move;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.Clocks.Times;
+import dev.polyqueue.engine.transaction.CommitOrder;
+import dev.polyqueue.engine.transaction.Shard;
+import dev.polyqueue.engine.transaction.Shards;
+import dev.polyqueue.engine.transaction.Shards.Results;
+import dev.polyqueue.engine.transaction.Transactions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

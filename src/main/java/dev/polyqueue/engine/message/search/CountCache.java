@@ -1,13 +1,13 @@
 package dev.polyqueue.engine.message.search;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.polyqueue.engine.database.TransactionExecutor;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.transaction.TransactionExecutor;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;

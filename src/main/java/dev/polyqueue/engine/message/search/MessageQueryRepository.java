@@ -1,10 +1,9 @@
 package dev.polyqueue.engine.message.search;
 
-import static dev.polyqueue.engine.database.SqlArrays.ints;
-import static dev.polyqueue.engine.database.SqlArrays.longs;
-import static dev.polyqueue.engine.database.SqlArrays.texts;
+import static dev.polyqueue.engine.sql.SqlArrays.ints;
+import static dev.polyqueue.engine.sql.SqlArrays.longs;
+import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
-import dev.polyqueue.engine.database.Shard;
 import dev.polyqueue.engine.message.Browse;
 import dev.polyqueue.engine.message.Browse.Browsed;
 import dev.polyqueue.engine.message.Channel;
@@ -16,6 +15,7 @@ import dev.polyqueue.engine.message.fifo.FifoRow;
 import dev.polyqueue.engine.message.standard.DeliveryRow;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
+import dev.polyqueue.engine.transaction.Shard;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;

@@ -1,10 +1,6 @@
 package dev.polyqueue.engine.message.search;
 
-import dev.polyqueue.engine.EngineException.Overloaded;
-import dev.polyqueue.engine.database.Distribution;
-import dev.polyqueue.engine.database.Shard;
-import dev.polyqueue.engine.database.Shards;
-import dev.polyqueue.engine.database.TransactionExecutor;
+import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.message.Browse;
 import dev.polyqueue.engine.message.Browse.Browsed;
 import dev.polyqueue.engine.message.Channel;
@@ -17,6 +13,10 @@ import dev.polyqueue.engine.message.search.MessageQueryRepository.NumberedWindow
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.transaction.Distribution;
+import dev.polyqueue.engine.transaction.Shard;
+import dev.polyqueue.engine.transaction.Shards;
+import dev.polyqueue.engine.transaction.TransactionExecutor;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -75,7 +75,7 @@ public class MessageQueryService {
             long now = clocks.now(queue.account());
             long readable = memory.readable();
             if (readable < MIN_BROWSE_BYTES) {
-                throw new Overloaded();
+                throw new OverloadedException();
             }
             long bytes = Math.min(browse.bytes(), readable / BROWSE_SHARES);
             Browse affordable = new Browse(browse.inFlight(), browse.delayed(), browse.limit(), bytes);

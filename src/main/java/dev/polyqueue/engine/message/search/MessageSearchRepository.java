@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.message.search;
 
-import static dev.polyqueue.engine.database.SqlArrays.longs;
+import static dev.polyqueue.engine.sql.SqlArrays.longs;
 
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.MemoryBudget;

@@ -1,11 +1,11 @@
 package dev.polyqueue.engine.message.search;
 
-import dev.polyqueue.engine.database.TransactionExecutor;
 import dev.polyqueue.engine.message.search.MessageSearchRepository.Row;
 import dev.polyqueue.engine.message.search.MessageSearchRepository.Search;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.transaction.TransactionExecutor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

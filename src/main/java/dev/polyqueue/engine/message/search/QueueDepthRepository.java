@@ -1,19 +1,19 @@
 package dev.polyqueue.engine.message.search;
 
-import static dev.polyqueue.engine.database.SqlArrays.booleans;
-import static dev.polyqueue.engine.database.SqlArrays.ints;
-import static dev.polyqueue.engine.database.SqlArrays.longs;
+import static dev.polyqueue.engine.sql.SqlArrays.booleans;
+import static dev.polyqueue.engine.sql.SqlArrays.ints;
+import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static java.util.stream.Collectors.toMap;
 
-import dev.polyqueue.engine.database.DatabaseTimeouts;
-import dev.polyqueue.engine.database.Shard;
-import dev.polyqueue.engine.database.Shards;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.Clocks.Times;
 import dev.polyqueue.engine.time.UniqueIds;
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
+import dev.polyqueue.engine.transaction.Shard;
+import dev.polyqueue.engine.transaction.Shards;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;

@@ -1,17 +1,13 @@
 package dev.polyqueue.engine.message.standard;
 
-import static dev.polyqueue.engine.database.SqlArrays.booleans;
-import static dev.polyqueue.engine.database.SqlArrays.bytes;
-import static dev.polyqueue.engine.database.SqlArrays.ints;
-import static dev.polyqueue.engine.database.SqlArrays.longs;
-import static dev.polyqueue.engine.database.SqlArrays.texts;
+import static dev.polyqueue.engine.sql.SqlArrays.booleans;
+import static dev.polyqueue.engine.sql.SqlArrays.bytes;
+import static dev.polyqueue.engine.sql.SqlArrays.ints;
+import static dev.polyqueue.engine.sql.SqlArrays.longs;
+import static dev.polyqueue.engine.sql.SqlArrays.texts;
 import static java.util.stream.Collectors.toSet;
 
-import dev.polyqueue.engine.EngineException.QueueChanged;
-import dev.polyqueue.engine.database.BoundStatement;
-import dev.polyqueue.engine.database.Distribution;
-import dev.polyqueue.engine.database.Part;
-import dev.polyqueue.engine.database.Pipeline;
+import dev.polyqueue.engine.QueueChangedException;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.DeadLetterTarget;
@@ -21,7 +17,11 @@ import dev.polyqueue.engine.message.Watermarks.Scan;
 import dev.polyqueue.engine.queue.ActiveConsumerGroupRepository;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.sql.BoundStatement;
+import dev.polyqueue.engine.sql.Pipeline;
 import dev.polyqueue.engine.time.Clocks.Times;
+import dev.polyqueue.engine.transaction.Distribution;
+import dev.polyqueue.engine.transaction.Part;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
@@ -283,7 +283,7 @@ public class DeliveryRepository {
      * Inserts messages that are sent.
      *
      * @param queues those that must be up to date, so that messages reach all their current consumer groups
-     * @throws QueueChanged if one of them is outdated; the transaction must then roll back
+     * @throws QueueChangedException if one of them is outdated; the transaction must then roll back
      */
     void insert(Collection<Queue> queues, List<NewDelivery> deliveries, List<Payload> payloads) {
         pipeline.run(payloadInsertions(payloads), insertions(deliveries), active.versionChecks(queues));

@@ -1,7 +1,7 @@
 package dev.polyqueue.engine.message.standard;
 
-import static dev.polyqueue.engine.database.SqlArrays.ints;
-import static dev.polyqueue.engine.database.SqlArrays.longs;
+import static dev.polyqueue.engine.sql.SqlArrays.ints;
+import static dev.polyqueue.engine.sql.SqlArrays.longs;
 
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.MemoryBudget;

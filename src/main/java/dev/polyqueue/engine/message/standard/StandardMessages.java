@@ -41,7 +41,7 @@ public class StandardMessages {
         this.ids = ids;
     }
 
-    /** @throws dev.polyqueue.engine.EngineException.QueueChanged if one of the queues is outdated */
+    /** @throws dev.polyqueue.engine.QueueChangedException if one of the queues is outdated */
     public List<SentMessage> send(Collection<Queue> queues, List<RoutedMessage> messages, Times times) {
         List<NewDelivery> rows = new ArrayList<>(messages.size());
         List<Payload> payloads = new ArrayList<>();

@@ -43,14 +43,14 @@ public record Management(Style style, String url, String keyId, String secret) {
     }
 
     /** An error as the client reports it. */
-    static final class Refusal extends RuntimeException {
+    static final class RefusalException extends RuntimeException {
 
         final String code;
 
         /** Null if the client does not tell. */
         final @Nullable Integer status;
 
-        Refusal(String code, @Nullable Integer status, Exception cause) {
+        RefusalException(String code, @Nullable Integer status, Exception cause) {
             super(cause);
             this.code = code;
             this.status = status;
@@ -64,7 +64,7 @@ public record Management(Style style, String url, String keyId, String secret) {
 
     /** Returns the error's message. */
     String refuses(int status, String code, String action, String... parameters) {
-        Refusal refusal = catchThrowableOfType(Refusal.class, () -> call(action, parameters));
+        RefusalException refusal = catchThrowableOfType(RefusalException.class, () -> call(action, parameters));
         assertThat(refusal).as("%s %s", action, List.of(parameters)).isNotNull();
         assertThat(refusal.code).as(refusal.getMessage()).isEqualTo(code);
         assertThat(refusal.status).isIn(status, null);
@@ -79,9 +79,9 @@ public record Management(Style style, String url, String keyId, String secret) {
                     ? sendWithCore(version, action, values)
                     : sendWithTea(version, action, values);
         } catch (TeaException refused) {
-            throw new Refusal(refused.getCode(), refused.getStatusCode(), refused);
+            throw new RefusalException(refused.getCode(), refused.getStatusCode(), refused);
         } catch (ClientException refused) {
-            throw new Refusal(refused.getErrCode(), null, refused);
+            throw new RefusalException(refused.getErrCode(), null, refused);
         } catch (Exception failure) {
             throw new IllegalStateException(failure);
         }

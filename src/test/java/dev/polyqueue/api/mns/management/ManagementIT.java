@@ -14,7 +14,7 @@ import com.aliyun.mns.model.TopicMeta;
 import dev.polyqueue.admin.testtools.TestAccount;
 import dev.polyqueue.api.mns.conformance.Http;
 import dev.polyqueue.api.mns.conformance.Mns;
-import dev.polyqueue.api.mns.management.Management.Refusal;
+import dev.polyqueue.api.mns.management.Management.RefusalException;
 import dev.polyqueue.api.mns.management.Management.Style;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
@@ -79,8 +79,8 @@ class ManagementIT {
     @EnumSource(names = {"ACS3", "TERRAFORM", "CORE_GET"})
     @Contract(value = "M2", evidence = Evidence.ASSUMED)
     void otherProductsGetInvalidVersion(Style style) {
-        Refusal refusal = catchThrowableOfType(
-                Refusal.class, () -> client(style).send("2014-05-26", "CreateQueue", "QueueName=q"));
+        RefusalException refusal = catchThrowableOfType(
+                RefusalException.class, () -> client(style).send("2014-05-26", "CreateQueue", "QueueName=q"));
 
         assertThat(refusal.code).isEqualTo("InvalidVersion");
     }

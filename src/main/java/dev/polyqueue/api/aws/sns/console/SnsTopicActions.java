@@ -33,9 +33,9 @@ import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.engine.topic.TopicService;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.push.HttpAddress;
 import dev.polyqueue.platform.push.PushPolicy;
-import dev.polyqueue.platform.web.InvalidRequest;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +81,7 @@ class SnsTopicActions implements TopicActions {
                 TopicDefinitions.create(name, attributes, clocks.now(owner.id())),
                 Objects.requireNonNullElse(Described.tags(fields), Map.of())));
         return topics.create(key, definition)
-                .orElseThrow(() -> new InvalidRequest("The topic " + name + " exists"))
+                .orElseThrow(() -> new InvalidRequestException("The topic " + name + " exists"))
                 .key();
     }
 
@@ -136,12 +136,12 @@ class SnsTopicActions implements TopicActions {
         Function<Topic, Subscription.Draft> draft =
                 current -> rules(current).draft(protocol, endpoint, attributes, topic.account(), principal);
         Subscription.Draft wanted = translateErrors(() -> draft.apply(topic));
-        pushPolicy.checkEndpoint(wanted.endpoint(), InvalidRequest::new);
+        pushPolicy.checkEndpoint(wanted.endpoint(), InvalidRequestException::new);
         edit(topic, locked -> {
             Topic current = locked.topic();
             SubscriptionRules.findByEndpoint(current, wanted).ifPresent(existing -> {
                 if (SubscriptionAttributes.exists(existing, clocks.now(topic.account()))) {
-                    throw new InvalidRequest("The topic has a subscription with this endpoint");
+                    throw new InvalidRequestException("The topic has a subscription with this endpoint");
                 }
                 locked.unsubscribe(existing);
             });
@@ -211,7 +211,7 @@ class SnsTopicActions implements TopicActions {
         try {
             return action.get();
         } catch (AwsException refused) {
-            throw new InvalidRequest(String.valueOf(refused.getMessage()));
+            throw new InvalidRequestException(String.valueOf(refused.getMessage()));
         }
     }
 }

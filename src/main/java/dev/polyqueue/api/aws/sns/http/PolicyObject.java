@@ -1,7 +1,7 @@
 package dev.polyqueue.api.aws.sns.http;
 
 import dev.polyqueue.api.aws.protocol.Json;
-import dev.polyqueue.platform.web.JsonBody;
+import dev.polyqueue.platform.http.JsonBody;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

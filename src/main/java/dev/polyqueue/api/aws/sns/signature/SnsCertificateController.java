@@ -1,9 +1,9 @@
 package dev.polyqueue.api.aws.sns.signature;
 
+import dev.polyqueue.api.dispatch.ApiController;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.platform.push.SigningCertificate;
 import dev.polyqueue.platform.push.SigningKeyService;
-import dev.polyqueue.platform.web.ApiController;
 import org.springframework.web.bind.annotation.GetMapping;
 
 /** Serves the signing certificate. The route is public, because message receivers have no access key. */

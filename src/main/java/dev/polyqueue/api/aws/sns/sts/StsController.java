@@ -4,8 +4,8 @@ import dev.polyqueue.api.aws.AwsAction;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.auth.Signer;
 import dev.polyqueue.api.aws.sns.action.SnsActions;
+import dev.polyqueue.api.dispatch.ApiController;
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.platform.web.ApiController;
 
 /** Tells callers who they are. Its requests are signed for {@code sts}. */
 @ApiController(Dialect.SNS)

@@ -2,8 +2,8 @@ package dev.polyqueue.api.aws.sns.topic;
 
 import dev.polyqueue.api.aws.AwsAction;
 import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.api.dispatch.ApiController;
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.platform.web.ApiController;
 import jakarta.validation.Valid;
 
 /** The actions on the tags of topics. */

@@ -3,9 +3,8 @@ package dev.polyqueue.api.aws.sns.web;
 import dev.polyqueue.api.aws.AwsActionHandlerMapping;
 import dev.polyqueue.api.aws.sns.SnsSettings;
 import dev.polyqueue.api.aws.sqs.SqsSettings;
+import dev.polyqueue.api.dispatch.ApiDetector;
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.platform.web.ApiDetector;
-import dev.polyqueue.platform.web.RequestObserver;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -29,10 +28,5 @@ class SnsApiConfiguration {
     @Order(ApiDetector.SQS_QUERY - 1)
     ApiDetector snsDetector(SqsSettings settings) {
         return request -> SnsCall.detect(request, settings);
-    }
-
-    @Bean
-    RequestObserver snsObserver() {
-        return new RequestObserver(Dialect.SNS);
     }
 }

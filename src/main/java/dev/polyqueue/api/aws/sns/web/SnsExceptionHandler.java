@@ -9,9 +9,9 @@ import dev.polyqueue.api.aws.sns.SnsError;
 import dev.polyqueue.api.aws.sns.SnsErrorShape;
 import dev.polyqueue.api.aws.sns.filter.FilterDeadline;
 import dev.polyqueue.api.aws.web.BodyTooLongException;
-import dev.polyqueue.engine.EngineException.Overloaded;
-import dev.polyqueue.engine.EngineException.QueueChanged;
-import dev.polyqueue.engine.EngineException.StoreUnavailable;
+import dev.polyqueue.engine.OverloadedException;
+import dev.polyqueue.engine.QueueChangedException;
+import dev.polyqueue.engine.StoreUnavailableException;
 import java.util.concurrent.CancellationException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +37,7 @@ class SnsExceptionHandler {
         return refused(SnsError.MESSAGE_TOO_LONG.exception());
     }
 
-    @ExceptionHandler(Overloaded.class)
+    @ExceptionHandler(OverloadedException.class)
     ResponseEntity<ErrorResponse> overloaded() {
         return refused(SnsError.THROTTLED.exception());
     }
@@ -48,7 +48,7 @@ class SnsExceptionHandler {
     }
 
     /** The engine cancels a call whose client has disconnected, so nobody will read that response. */
-    @ExceptionHandler({StoreUnavailable.class, QueueChanged.class, CancellationException.class})
+    @ExceptionHandler({StoreUnavailableException.class, QueueChangedException.class, CancellationException.class})
     ResponseEntity<ErrorResponse> unavailable() {
         return refused(AwsError.SERVICE_UNAVAILABLE.exception());
     }

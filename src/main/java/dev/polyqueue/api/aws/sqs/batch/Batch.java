@@ -3,7 +3,7 @@ package dev.polyqueue.api.aws.sqs.batch;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.api.aws.sqs.SqsValidator;
-import dev.polyqueue.platform.web.CallEntries;
+import dev.polyqueue.api.dispatch.CallEntries;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

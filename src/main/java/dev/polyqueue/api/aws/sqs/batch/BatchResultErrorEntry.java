@@ -1,7 +1,7 @@
 package dev.polyqueue.api.aws.sqs.batch;
 
 import dev.polyqueue.api.aws.error.AwsException;
-import dev.polyqueue.platform.web.ApiError;
+import dev.polyqueue.api.dispatch.ApiError;
 
 /** A failed batch entry. */
 public record BatchResultErrorEntry(String id, boolean senderFault, String code, String message) implements ApiError {

@@ -3,7 +3,7 @@ package dev.polyqueue.api.aws.sqs.console;
 import dev.polyqueue.api.aws.protocol.Json;
 import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.engine.account.Account;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -20,10 +20,10 @@ public final class Described {
 
     private Described() {}
 
-    /** @throws InvalidRequest if the account or the region is not valid in AWS */
+    /** @throws InvalidRequestException if the account or the region is not valid in AWS */
     public static void checkOwner(Account owner) {
         if (!SqsSettings.isAccount(owner.id()) || !SqsSettings.isRegion(owner.region())) {
-            throw new InvalidRequest(
+            throw new InvalidRequestException(
                     "The account must have 12 digits and the region must be like us-east-1, but they are " + owner.id()
                             + " and " + owner.region());
         }
@@ -39,14 +39,14 @@ public final class Described {
     /**
      * The tags; null if the field is absent.
      *
-     * @throws InvalidRequest if the field is not an object
+     * @throws InvalidRequestException if the field is not an object
      */
     public static @Nullable Map<String, String> tags(Map<String, ?> fields) {
         if (!fields.containsKey(TAGS)) {
             return null;
         }
         if (!(fields.get(TAGS) instanceof Map<?, ?> given)) {
-            throw new InvalidRequest("tags must be like {\"team\": \"shop\"}");
+            throw new InvalidRequestException("tags must be like {\"team\": \"shop\"}");
         }
         return texts(given);
     }

@@ -3,7 +3,7 @@ package dev.polyqueue.api.aws.sqs.console;
 import dev.polyqueue.api.aws.sqs.queue.QueueAttribute;
 import dev.polyqueue.api.aws.sqs.queue.RedrivePolicy;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +19,7 @@ record DescribedQueue(
 
     private static final String DEAD_LETTER_QUEUE = "deadLetterQueue";
 
-    /** @throws InvalidRequest if a value has the wrong type. The API checks everything else */
+    /** @throws InvalidRequestException if a value has the wrong type. The API checks everything else */
     static DescribedQueue read(QueueKey key, Map<String, ?> fields) {
         Map<String, String> attributes = Described.attributes(fields);
         if (attributes.remove(DEAD_LETTER_QUEUE) != null) {
@@ -37,7 +37,7 @@ record DescribedQueue(
                 && target.get("maxReceiveCount") != null) {
             return RedrivePolicy.unchecked(key.sibling(name), Described.text(target.get("maxReceiveCount")));
         }
-        throw new InvalidRequest(
+        throw new InvalidRequestException(
                 "deadLetterQueue must be like {\"name\": \"failed\", \"maxReceiveCount\": 5}, or null");
     }
 }

@@ -23,8 +23,8 @@ import dev.polyqueue.engine.message.SendRequest;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.platform.web.ApiRequest;
-import dev.polyqueue.platform.web.InvalidRequest;
+import dev.polyqueue.platform.http.ApiRequest;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -148,7 +148,7 @@ class SqsQueueAdminAdapter extends QueueAdminAdapter {
         try {
             return check.get();
         } catch (AwsException refused) {
-            throw InvalidRequest.refused(
+            throw InvalidRequestException.refused(
                     refused.shape().status(), refused.shape().code(), refused.getMessage());
         }
     }

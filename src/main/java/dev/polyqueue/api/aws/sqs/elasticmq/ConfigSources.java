@@ -4,7 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigSyntax;
-import dev.polyqueue.platform.settings.BadSetting;
+import dev.polyqueue.platform.settings.InvalidSettingException;
 import dev.polyqueue.provisioning.QueueFile;
 import java.io.File;
 import java.net.URL;
@@ -35,7 +35,7 @@ final class ConfigSources {
     private final List<String> files = new ArrayList<>();
     private final Map<String, Object> properties;
 
-    /** @throws BadSetting if a file is missing */
+    /** @throws InvalidSettingException if a file is missing */
     ConfigSources(ConfigurableEnvironment environment) {
         this.properties = environment.getSystemProperties();
         for (QueueFile file : QueueFile.allOf(environment)) {
@@ -50,7 +50,7 @@ final class ConfigSources {
             if (file.isFile()) {
                 files.add(name);
             } else if (file.exists() || !file.equals(IMAGE_CONFIG_FILE)) {
-                throw new BadSetting("config.file is " + name + ", but there is no such file");
+                throw new InvalidSettingException("config.file is " + name + ", but there is no such file");
             }
         }
     }

@@ -22,7 +22,7 @@ public final class ElasticMqConfiguration {
      * Adds the settings and the {@link QueueTemplate} to a context, and logs the warnings.
      *
      * @return the queues in the format of a queue file, by the name of their source; empty without a configuration
-     * @throws dev.polyqueue.platform.settings.BadSetting with all mistakes, one per line
+     * @throws dev.polyqueue.platform.settings.InvalidSettingException with all mistakes, one per line
      */
     public static Map<String, Value> apply(GenericApplicationContext context) {
         return apply(context, log::warn);

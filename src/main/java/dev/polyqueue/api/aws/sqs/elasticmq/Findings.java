@@ -64,7 +64,7 @@ final class Findings {
                 : new Location(file, origin.lineNumber(), 0);
     }
 
-    /** @throws dev.polyqueue.platform.settings.BadSetting if there are errors */
+    /** @throws dev.polyqueue.platform.settings.InvalidSettingException if there are errors */
     void throwIfInvalid() {
         errors.throwIfAny("ElasticMQ's configuration", source);
     }

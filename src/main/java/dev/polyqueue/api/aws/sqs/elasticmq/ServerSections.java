@@ -3,7 +3,7 @@ package dev.polyqueue.api.aws.sqs.elasticmq;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
 import dev.polyqueue.api.aws.sqs.SqsSettings;
-import dev.polyqueue.platform.settings.BadSetting;
+import dev.polyqueue.platform.settings.InvalidSettingException;
 import dev.polyqueue.platform.settings.PublicUrl;
 import java.util.HashMap;
 import java.util.List;
@@ -66,7 +66,7 @@ final class ServerSections {
         try {
             PublicUrl.of("node-address", url);
             settings.put("polyqueue.sqs.public-base-url", url);
-        } catch (BadSetting noUrl) {
+        } catch (InvalidSettingException noUrl) {
             findings.warn(address.getValue("host"), noUrl.getMessage() + "; queue URLs use the host of the request");
         }
     }

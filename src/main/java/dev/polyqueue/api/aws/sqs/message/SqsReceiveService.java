@@ -4,8 +4,8 @@ import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.Limits;
 import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.api.aws.sqs.queue.SqsQueueFinder;
+import dev.polyqueue.engine.AttemptNotRepeatableException;
 import dev.polyqueue.engine.EngineException;
-import dev.polyqueue.engine.EngineException.AttemptNotRepeatable;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.MessageService;
@@ -63,7 +63,7 @@ class SqsReceiveService {
         return attemptId == null
                 ? received
                 : received.exceptionallyCompose(failure -> CompletableFuture.failedFuture(
-                        EngineException.causeOf(failure) instanceof AttemptNotRepeatable
+                        EngineException.causeOf(failure) instanceof AttemptNotRepeatableException
                                 ? SqsError.ATTEMPT_NOT_REPEATABLE.exception(attemptId)
                                 : failure));
     }

@@ -7,7 +7,7 @@ import dev.polyqueue.api.aws.policy.ResourcePolicy;
 import dev.polyqueue.api.aws.protocol.Json;
 import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.api.aws.sqs.SqsPermissions;
-import dev.polyqueue.platform.web.JsonBody;
+import dev.polyqueue.platform.http.JsonBody;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

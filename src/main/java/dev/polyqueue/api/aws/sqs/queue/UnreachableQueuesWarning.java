@@ -3,7 +3,7 @@ package dev.polyqueue.api.aws.sqs.queue;
 import dev.polyqueue.api.aws.auth.SigningSecret;
 import dev.polyqueue.api.aws.sqs.SqsKeys;
 import dev.polyqueue.api.aws.sqs.SqsSettings;
-import dev.polyqueue.engine.EngineException.StoreUnavailable;
+import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.QueueListing;
 import dev.polyqueue.engine.queue.QueueService;
@@ -41,7 +41,7 @@ class UnreachableQueuesWarning implements ApplicationListener<ApplicationReadyEv
     public void onApplicationEvent(ApplicationReadyEvent event) {
         try {
             warn();
-        } catch (StoreUnavailable e) {
+        } catch (StoreUnavailableException e) {
             log.debug("Cannot search for unreachable queues", e);
         }
     }

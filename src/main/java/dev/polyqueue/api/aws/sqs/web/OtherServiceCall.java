@@ -5,8 +5,8 @@ import dev.polyqueue.api.aws.protocol.ErrorFormat;
 import dev.polyqueue.api.aws.protocol.ErrorResponse;
 import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.web.ServiceSignals;
-import dev.polyqueue.platform.web.ApiRequest;
-import dev.polyqueue.platform.web.ApiResponse;
+import dev.polyqueue.platform.http.ApiRequest;
+import dev.polyqueue.platform.http.ApiResponse;
 import org.jspecify.annotations.Nullable;
 
 /**

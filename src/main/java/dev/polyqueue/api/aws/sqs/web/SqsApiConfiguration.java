@@ -2,9 +2,8 @@ package dev.polyqueue.api.aws.sqs.web;
 
 import dev.polyqueue.api.aws.AwsActionHandlerMapping;
 import dev.polyqueue.api.aws.sqs.SqsSettings;
+import dev.polyqueue.api.dispatch.ApiDetector;
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.platform.web.ApiDetector;
-import dev.polyqueue.platform.web.RequestObserver;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -42,10 +41,5 @@ class SqsApiConfiguration {
     @Order(ApiDetector.SQS_QUERY)
     ApiDetector sqsQueryDetector(SqsSettings settings) {
         return request -> SqsQueryCall.detect(request, settings);
-    }
-
-    @Bean
-    RequestObserver sqsObserver() {
-        return new RequestObserver(Dialect.SQS);
     }
 }

@@ -10,7 +10,7 @@ import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.sqs.queue.QueuePath;
 import dev.polyqueue.api.aws.web.RequestBodies;
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.platform.web.ApiRequest;
+import dev.polyqueue.platform.http.ApiRequest;
 import org.jspecify.annotations.Nullable;
 
 /** A request to SQS. Each protocol or endpoint has a subclass. */

@@ -8,10 +8,10 @@ import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.api.aws.sqs.SqsErrorShape;
 import dev.polyqueue.api.aws.sqs.message.SqsSendService;
 import dev.polyqueue.api.aws.web.BodyTooLongException;
-import dev.polyqueue.engine.EngineException.Overloaded;
-import dev.polyqueue.engine.EngineException.QueueChanged;
-import dev.polyqueue.engine.EngineException.QueueMissing;
-import dev.polyqueue.engine.EngineException.StoreUnavailable;
+import dev.polyqueue.engine.OverloadedException;
+import dev.polyqueue.engine.QueueChangedException;
+import dev.polyqueue.engine.QueueNotFoundException;
+import dev.polyqueue.engine.StoreUnavailableException;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import org.slf4j.Logger;
@@ -56,7 +56,7 @@ class SqsExceptionHandler {
         return refused(AwsError.NOT_CONVERTIBLE.exception("STRING_VALUE", "a value of " + mismatch.getName()), call);
     }
 
-    @ExceptionHandler(QueueMissing.class)
+    @ExceptionHandler(QueueNotFoundException.class)
     ResponseEntity<ErrorResponse> queueDeleted(SqsCall call) {
         return refused(SqsError.QUEUE_DOES_NOT_EXIST.exception(), call);
     }
@@ -66,13 +66,13 @@ class SqsExceptionHandler {
         return refused(SqsError.MESSAGE_TOO_LONG.exception(SqsSendService.MAX_BYTES), call);
     }
 
-    @ExceptionHandler(Overloaded.class)
+    @ExceptionHandler(OverloadedException.class)
     ResponseEntity<ErrorResponse> overloaded(SqsCall call) {
         return refused(SqsError.REQUEST_THROTTLED.exception(), call);
     }
 
     /** The engine cancels a call whose client has disconnected, so nobody will read that response. */
-    @ExceptionHandler({StoreUnavailable.class, QueueChanged.class, CancellationException.class})
+    @ExceptionHandler({StoreUnavailableException.class, QueueChangedException.class, CancellationException.class})
     ResponseEntity<ErrorResponse> unavailable(SqsCall call) {
         return refused(AwsError.SERVICE_UNAVAILABLE.exception(), call);
     }

@@ -5,7 +5,7 @@ import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.sqs.queue.QueuePath;
 import dev.polyqueue.api.aws.web.ProtocolSignals;
-import dev.polyqueue.platform.web.ApiRequest;
+import dev.polyqueue.platform.http.ApiRequest;
 import org.jspecify.annotations.Nullable;
 
 /** A request in the JSON protocol, whatever its path (contract section 1.1). */

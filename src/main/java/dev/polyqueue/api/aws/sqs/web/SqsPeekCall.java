@@ -8,7 +8,7 @@ import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.sqs.queue.QueuePath;
 import dev.polyqueue.api.aws.web.Cors;
 import dev.polyqueue.api.aws.web.ProtocolSignals;
-import dev.polyqueue.platform.web.ApiRequest;
+import dev.polyqueue.platform.http.ApiRequest;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.server.MethodNotAllowedException;

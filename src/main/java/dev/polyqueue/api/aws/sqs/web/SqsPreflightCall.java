@@ -1,8 +1,8 @@
 package dev.polyqueue.api.aws.sqs.web;
 
 import dev.polyqueue.api.aws.sqs.SqsSettings;
-import dev.polyqueue.platform.web.ApiRequest;
-import dev.polyqueue.platform.web.ApiResponse;
+import dev.polyqueue.platform.http.ApiRequest;
+import dev.polyqueue.platform.http.ApiResponse;
 import org.jspecify.annotations.Nullable;
 
 /** An OPTIONS request, such as a browser's CORS preflight, for the {@link SqsPreflightController}. */

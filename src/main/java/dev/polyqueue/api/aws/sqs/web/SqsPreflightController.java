@@ -2,8 +2,8 @@ package dev.polyqueue.api.aws.sqs.web;
 
 import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.web.Cors;
+import dev.polyqueue.api.dispatch.ApiController;
 import dev.polyqueue.engine.queue.Dialect;
-import dev.polyqueue.platform.web.ApiController;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.ResponseEntity;

@@ -1,9 +1,9 @@
 package dev.polyqueue.api.mns.management.web;
 
+import dev.polyqueue.api.dispatch.ApiCall;
+import dev.polyqueue.api.dispatch.ApiDetector;
 import dev.polyqueue.api.mns.MnsSettings;
-import dev.polyqueue.platform.web.ApiCall;
-import dev.polyqueue.platform.web.ApiDetector;
-import dev.polyqueue.platform.web.ApiRequest;
+import dev.polyqueue.platform.http.ApiRequest;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.Order;

@@ -6,7 +6,7 @@ import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.xml.XmlBinder;
 import dev.polyqueue.api.mns.xml.XmlElement;
-import dev.polyqueue.platform.web.FormDecoder;
+import dev.polyqueue.platform.http.FormDecoder;
 import jakarta.validation.constraints.NotNull;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

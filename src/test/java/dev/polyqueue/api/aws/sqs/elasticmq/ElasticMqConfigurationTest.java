@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.polyqueue.api.aws.sqs.provisioning.SqsSection;
-import dev.polyqueue.platform.settings.BadSetting;
+import dev.polyqueue.platform.settings.InvalidSettingException;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.QueueFiles;
 import java.io.IOException;
@@ -224,7 +224,7 @@ class ElasticMqConfigurationTest {
             """)
     void whatStopsElasticMqIsReportedWithItsLine(String text, String mistake) {
         assertThatThrownBy(() -> start("\n" + text))
-                .isInstanceOf(BadSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessageContainingAll("e.conf:2: ", mistake);
     }
 }

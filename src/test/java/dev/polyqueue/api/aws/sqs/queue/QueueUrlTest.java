@@ -7,7 +7,7 @@ import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.sqs.UrlStyle;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.platform.web.TestExchange;
+import dev.polyqueue.platform.http.TestExchange;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.util.List;

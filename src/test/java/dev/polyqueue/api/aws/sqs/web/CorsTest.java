@@ -3,7 +3,7 @@ package dev.polyqueue.api.aws.sqs.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.aws.web.Cors;
-import dev.polyqueue.platform.web.TestExchange;
+import dev.polyqueue.platform.http.TestExchange;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.util.HashMap;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.sqs.UrlStyle;
-import dev.polyqueue.platform.web.TestExchange;
+import dev.polyqueue.platform.http.TestExchange;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.util.List;

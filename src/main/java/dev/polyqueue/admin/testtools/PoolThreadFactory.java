@@ -1,0 +1,33 @@
+package dev.polyqueue.admin.testtools;
+
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Creates daemon threads for a pool that serves requests. The pool replaces a thread whose task has failed, so that failure is only
+ * logged. The death of other threads ends the process.
+ */
+final class PoolThreadFactory implements ThreadFactory {
+
+    private static final Logger log = LoggerFactory.getLogger(PoolThreadFactory.class);
+
+    private final String name;
+    private final AtomicInteger numbers = new AtomicInteger();
+
+    /** @param name what the names of the threads begin with */
+    PoolThreadFactory(String name) {
+        this.name = name;
+    }
+
+    @Override
+    public Thread newThread(Runnable task) {
+        Thread thread = new Thread(task, name + "-" + numbers.incrementAndGet());
+        thread.setDaemon(true);
+        thread.setContextClassLoader(
+                PoolThreadFactory.class.getClassLoader()); // else Tomcat reports a leak at its stop
+        thread.setUncaughtExceptionHandler((failed, failure) -> log.error("Unexpected error in a task", failure));
+        return thread;
+    }
+}

@@ -1,0 +1,238 @@
+package dev.polyqueue.api.dispatch;
+
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.platform.http.ApiRequest;
+import dev.polyqueue.platform.http.ApiResponse;
+import jakarta.servlet.ServletRequest;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.context.request.NativeWebRequest;
+import org.springframework.web.method.HandlerMethod;
+
+/**
+ * A request as one API reads it. {@link ApiRoutingFilter} determines API and action once and records them here. Spring Security and
+ * the dispatcher both use this result, so no request can be authorized as one action and run as another.
+ */
+public abstract class ApiCall {
+
+    private static final String ATTRIBUTE = ApiCall.class.getName();
+    private static final int MAX_PARSED_BYTES = 64 * 1024;
+
+    private final Dialect dialect;
+    private final ApiRequest request;
+    private final long startNanos = System.nanoTime();
+    private final CallEntries entries = new CallEntries();
+    private final AtomicBoolean ended = new AtomicBoolean();
+
+    private @Nullable HandlerMethod handler;
+    private @Nullable String action;
+    private Map<String, String> pathVariables = Map.of();
+    private @Nullable Object principal;
+    private volatile @Nullable String destination;
+    private volatile @Nullable String queueName;
+    private volatile @Nullable String queueOwner;
+    private volatile @Nullable String fault;
+    private volatile @Nullable ClaimedMessages claimed;
+
+    protected ApiCall(Dialect dialect, ApiRequest request) {
+        this.dialect = dialect;
+        this.request = request;
+    }
+
+    /** Returns the call of a request, or null if the request is for no API. */
+    public static @Nullable ApiCall find(ServletRequest request) {
+        return (ApiCall) request.getAttribute(ATTRIBUTE);
+    }
+
+    /** Returns the call of a request to an {@link ApiController}. */
+    public static ApiCall of(NativeWebRequest request) {
+        return Objects.requireNonNull((ApiCall) request.getAttribute(ATTRIBUTE, NativeWebRequest.SCOPE_REQUEST));
+    }
+
+    final void attachTo(ServletRequest servletRequest) {
+        servletRequest.setAttribute(ATTRIBUTE, this);
+    }
+
+    /**
+     * Makes the checks that precede the choice of the operation, and throws the API's error if one fails.
+     *
+     * @return the path that the handler mapping matches: percent-encoded, and without a prefix
+     */
+    protected abstract String route();
+
+    /** What {@code @RequestParam} and the {@code params} of a mapping see. Called after {@link #route}. */
+    protected Map<String, String> parameters() {
+        return Map.of();
+    }
+
+    /** Called once {@link #action} is known, before Spring Security. May throw the API's error. */
+    protected void routed() {}
+
+    /** The error for a request that no controller method matches. Thrown after Spring Security has accepted the caller, unless
+     * {@link #routed} throws it. */
+    protected abstract RuntimeException noSuchOperation();
+
+    /**
+     * Writes a result or an error in the API's format. Called for every response.
+     *
+     * @param body what the controller or the advice has returned, without its {@code ResponseEntity}; null for none
+     * @param response already has the status and the headers of that entity
+     */
+    protected abstract void render(@Nullable Object body, ApiResponse response);
+
+    /** The account of the caller. */
+    public abstract String account();
+
+    /** Reads from the request which queue it is for. May ask the database, and may throw the API's error. */
+    protected @Nullable String findQueueName() {
+        return null;
+    }
+
+    /** The name that its owner has given to the queue of this call, or null. For the test tools; may ask the database. */
+    public final @Nullable String queueName() {
+        if (queueName == null) {
+            try {
+                queueName = findQueueName();
+            } catch (RuntimeException unreadable) {
+                return null;
+            }
+        }
+        return queueName;
+    }
+
+    /** Like {@link #queueName}, but neither asks the database nor parses a long body. */
+    public @Nullable String knownQueueName() {
+        return request.isLongerThan(MAX_PARSED_BYTES) ? queueName : queueName();
+    }
+
+    /** The name that {@link #recordQueue} or {@link #queueName} has found so far. */
+    protected final @Nullable String recordedQueueName() {
+        return queueName;
+    }
+
+    /**
+     * Names the queue of this call once the action has found it, which saves the test tools a second search.
+     *
+     * @param owner the account of the queue; null if that is always the caller's
+     */
+    public final void recordQueue(String name, @Nullable String owner) {
+        if (queueName == null) {
+            queueName = name;
+        }
+        queueOwner = owner;
+    }
+
+    /** The account of the queue, if the action has recorded it. */
+    public final @Nullable String queueOwner() {
+        return queueOwner;
+    }
+
+    /** The name of the topic of this call, or null. */
+    public @Nullable String topicName() {
+        return null;
+    }
+
+    public final CallEntries entries() {
+        return entries;
+    }
+
+    /** The ID of the fault with which a test has hit this call, or null. */
+    public final @Nullable String fault() {
+        return fault;
+    }
+
+    /** @param id null takes the hit back */
+    public final void recordFault(@Nullable String id) {
+        fault = id;
+    }
+
+    /** Returns true the first time only. */
+    final boolean end() {
+        return !ended.getAndSet(true);
+    }
+
+    /** Whether the {@link CallListener} has been told, or is being told, that this call is over. */
+    public final boolean hasEnded() {
+        return ended.get();
+    }
+
+    /** Whether this is a browser's CORS preflight, which never has credentials. */
+    public boolean isPreflight() {
+        return false;
+    }
+
+    public final Dialect dialect() {
+        return dialect;
+    }
+
+    public final ApiRequest request() {
+        return request;
+    }
+
+    /** The name of the operation, such as {@code SendMessage}; null if no controller method matches. */
+    public final @Nullable String action() {
+        return action;
+    }
+
+    /** The variables in the path of the matching method, decoded. */
+    public final Map<String, String> pathVariables() {
+        return pathVariables;
+    }
+
+    final void select(HandlerMethod method, String name, Map<String, String> variables) {
+        handler = method;
+        action = name;
+        pathVariables = variables;
+    }
+
+    final @Nullable HandlerMethod handler() {
+        return handler;
+    }
+
+    /** The key whose signature Spring Security has verified; null if the API is open. */
+    public final @Nullable Object principal() {
+        return principal;
+    }
+
+    /** For Spring Security. Unlike its context, the call is still there when a result is completed by another thread. */
+    public final void authenticated(Object key) {
+        principal = key;
+    }
+
+    /** Names the queue or topic, for traces. */
+    public final void recordDestination(String name) {
+        destination = name;
+    }
+
+    final @Nullable String destination() {
+        return destination;
+    }
+
+    /**
+     * Announces that the result holds claimed messages. To be called before the result is complete.
+     *
+     * @param bytes about how large the result is once it is rendered; it counts against the memory budget until then
+     * @param undo makes the messages visible again; called if the client does not get the whole response. Must not block
+     */
+    public final void ifUndelivered(long bytes, Runnable undo) {
+        claimed = new ClaimedMessages(request.exchange(), bytes, undo);
+    }
+
+    final boolean holdsMessages() {
+        return claimed != null;
+    }
+
+    final void settle(ClaimedMessages.Outcome outcome) {
+        ClaimedMessages messages = claimed;
+        if (messages != null) {
+            messages.settle(outcome);
+        }
+    }
+
+    /** The time since the request was read. */
+    public final long elapsedNanos() {
+        return System.nanoTime() - startNanos;
+    }
+}

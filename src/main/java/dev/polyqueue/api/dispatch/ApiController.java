@@ -1,0 +1,26 @@
+package dev.polyqueue.api.dispatch;
+
+import dev.polyqueue.engine.queue.Dialect;
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * A {@link RestController} of a queue API. Its methods are mapped by the API's {@link ApiHandlerMapping}, and get only requests that
+ * the API's {@link ApiDetector} has claimed.
+ *
+ * <p>They return a record, a {@code ResponseEntity}, nothing, or a {@code CompletableFuture} of one of these, which {@link
+ * ApiCall#render} writes in the API's format. Failures go to the {@code @RestControllerAdvice} for the controller's package.
+ */
+@Documented
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+@RestController
+public @interface ApiController {
+
+    /** The API. */
+    Dialect value();
+}

@@ -1,0 +1,100 @@
+package dev.polyqueue.api.dispatch;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.context.request.ServletWebRequest;
+import org.springframework.web.method.HandlerMethod;
+import org.springframework.web.method.support.HandlerMethodArgumentResolver;
+import org.springframework.web.method.support.ModelAndViewContainer;
+import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
+import org.springframework.web.servlet.mvc.method.annotation.ServletInvocableHandlerMethod;
+
+/** Spring's adapter for controller methods, which passes the outcome of a call of an API to {@link ApiResponder}. */
+final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
+
+    private final List<ApiArgumentResolver> resolvers;
+    private final ApiResponder responder;
+    private final @Nullable FaultInjector faults;
+    private final Executor executor;
+
+    /** @param executor runs the calls that a fault has delayed */
+    ApiHandlerAdapter(
+            List<ApiArgumentResolver> resolvers,
+            ApiResponder responder,
+            @Nullable FaultInjector faults,
+            Executor executor) {
+        this.resolvers = resolvers;
+        this.responder = responder;
+        this.faults = faults;
+        this.executor = executor;
+    }
+
+    @Override
+    public void afterPropertiesSet() {
+        super.afterPropertiesSet();
+        List<HandlerMethodArgumentResolver> all = new ArrayList<>(resolvers);
+        all.addAll(Objects.requireNonNull(getArgumentResolvers()));
+        setArgumentResolvers(all);
+    }
+
+    @Override
+    protected ServletInvocableHandlerMethod createInvocableHandlerMethod(HandlerMethod method) {
+        return method.getBeanType().isAnnotationPresent(ApiController.class)
+                ? new ApiMethod(method)
+                : super.createInvocableHandlerMethod(method);
+    }
+
+    /** Created for each request. */
+    private final class ApiMethod extends ServletInvocableHandlerMethod {
+
+        private @Nullable ApiCall call;
+
+        ApiMethod(HandlerMethod method) {
+            super(method);
+        }
+
+        @Override
+        public void invokeAndHandle(
+                ServletWebRequest request, ModelAndViewContainer container, @Nullable Object... provided) {
+            ApiCall current = ApiCall.of(request);
+            call = current;
+            container.setRequestHandled(true);
+            try {
+                responder.respond(current, future(invokeForRequest(request, container, provided)), getResponseStatus());
+            } catch (Exception | Error failure) {
+                if (faults != null) {
+                    current.queueName(); // for the journal. No action has looked for the queue, and only this thread
+                    // may
+                }
+                responder.fail(current, failure);
+            }
+        }
+
+        /** Called with arguments that are resolved and valid, so a delayed call no longer needs the servlet request. */
+        @Override
+        protected Object doInvoke(@Nullable Object... arguments) {
+            return faults == null
+                    ? invokeMethod(arguments)
+                    : faults.run(Objects.requireNonNull(call), executor, () -> invokeMethod(arguments));
+        }
+
+        private CompletableFuture<?> invokeMethod(@Nullable Object[] arguments) {
+            try {
+                return future(super.doInvoke(arguments));
+            } catch (Exception failure) {
+                return CompletableFuture.failedFuture(failure);
+            }
+        }
+    }
+
+    private static CompletableFuture<?> future(@Nullable Object result) {
+        return result instanceof CompletionStage<?> stage
+                ? stage.toCompletableFuture()
+                : CompletableFuture.completedFuture(result);
+    }
+}

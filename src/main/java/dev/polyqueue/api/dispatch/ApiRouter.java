@@ -1,0 +1,60 @@
+package dev.polyqueue.api.dispatch;
+
+import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.platform.http.ApiRequest;
+import dev.polyqueue.platform.http.BufferedRequest;
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.web.util.WebUtils;
+
+/** Finds the API of a request with the {@link ApiDetector}s, and its controller method with that API's {@link ApiHandlerMapping}. */
+@Component
+final class ApiRouter {
+
+    private final List<ApiDetector> detectors;
+    private final Map<Dialect, ApiHandlerMapping> mappings;
+    private final ApiResponder responder;
+
+    ApiRouter(List<ApiDetector> detectors, List<ApiHandlerMapping> mappings, ApiResponder responder) {
+        this.detectors = detectors;
+        this.mappings = mappings.stream().collect(Collectors.toMap(ApiHandlerMapping::dialect, Function.identity()));
+        this.responder = responder;
+    }
+
+    /** Returns null if the request is for no API. */
+    @Nullable
+    ApiCall detect(ApiRequest request) {
+        for (ApiDetector detector : detectors) {
+            if (detector == ServerPaths.DETECTOR && ServerPaths.contain(request.pathWithinApplication())) {
+                return null;
+            }
+            ApiCall call = detector.detect(request);
+            if (call != null) {
+                return call;
+            }
+        }
+        return null;
+    }
+
+    /** Chooses the controller method. Returns false if the API has refused the call, which is then answered. */
+    boolean route(ApiCall call, HttpServletRequest request) {
+        call.attachTo(request);
+        responder.begin(call);
+        try {
+            Objects.requireNonNull(WebUtils.getNativeRequest(request, BufferedRequest.class))
+                    .normalize(call.route(), call.parameters());
+            Objects.requireNonNull(mappings.get(call.dialect())).select(call, request);
+            call.routed();
+            return true;
+        } catch (Exception refused) {
+            responder.fail(call, refused);
+            return false;
+        }
+    }
+}

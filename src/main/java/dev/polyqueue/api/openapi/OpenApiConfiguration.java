@@ -1,0 +1,61 @@
+package dev.polyqueue.api.openapi;
+
+import dev.polyqueue.api.dispatch.ApiCall;
+import dev.polyqueue.platform.http.ApiRequest;
+import jakarta.servlet.http.HttpServletRequest;
+import java.net.URI;
+import org.springdoc.core.properties.SpringDocConfigProperties;
+import org.springdoc.core.properties.SwaggerUiConfigParameters;
+import org.springdoc.core.properties.SwaggerUiConfigProperties;
+import org.springdoc.core.providers.SpringWebProvider;
+import org.springdoc.core.utils.SpringDocUtils;
+import org.springdoc.webmvc.ui.SwaggerWelcomeWebMvc;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
+
+/** Adjusts Springdoc's auto-configuration. Its settings are in {@code application.properties}. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnBooleanProperty(name = "springdoc.api-docs.enabled", matchIfMissing = true)
+public class OpenApiConfiguration {
+
+    /** Redirects to Swagger UI. */
+    public static final String PAGE = "/swagger-ui.html";
+
+    static {
+        SpringDocUtils.getConfig().addRequestWrapperToIgnore(ApiCall.class, ApiRequest.class);
+    }
+
+    @Bean
+    MarkdownJavadocProvider javadocProvider() {
+        return new MarkdownJavadocProvider();
+    }
+
+    @Bean
+    RequiredComponents requiredComponents() {
+        return new RequiredComponents();
+    }
+
+    /** Makes all URLs of Swagger UI relative, so that it works behind a proxy that adds a path prefix. */
+    @Bean
+    @ConditionalOnBooleanProperty(name = "springdoc.swagger-ui.enabled", matchIfMissing = true)
+    SwaggerWelcomeWebMvc swaggerWelcome(
+            SwaggerUiConfigProperties ui, SpringDocConfigProperties springdoc, ObjectProvider<SpringWebProvider> web) {
+        return new SwaggerWelcomeWebMvc(ui, springdoc, web) {
+            @Override
+            public ResponseEntity<Void> redirectToUi(HttpServletRequest request) {
+                return ResponseEntity.status(HttpStatus.FOUND)
+                        .location(URI.create("swagger-ui/index.html"))
+                        .build();
+            }
+
+            @Override
+            protected String buildUrlWithContextPath(SwaggerUiConfigParameters parameters, String path) {
+                return ".." + path;
+            }
+        };
+    }
+}

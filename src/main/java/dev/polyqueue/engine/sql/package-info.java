@@ -1,0 +1,5 @@
+/** Support for repositories: array parameters, pipelined statements and a JSON column converter. */
+@NullMarked
+package dev.polyqueue.engine.sql;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,163 @@
+package dev.polyqueue.engine.testtools;
+
+import static dev.polyqueue.engine.sql.SqlArrays.ints;
+
+import dev.polyqueue.engine.topic.FifoTopicRepository;
+import dev.polyqueue.engine.transaction.Shard;
+import dev.polyqueue.engine.transaction.Shards;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/**
+ * Saves account clocks, and adjusts stored times when a clock is set back. Uses SQL because messages are not entities.
+ */
+@Repository
+class AccountClockRepository {
+
+    private static final String SAVE = """
+            INSERT INTO account_clock (account, lead_ms, frozen_at) VALUES (:account, :lead, :frozenAt)
+            ON CONFLICT (account) DO UPDATE SET lead_ms = EXCLUDED.lead_ms, frozen_at = EXCLUDED.frozen_at
+            """;
+
+    private static final String ALL = "SELECT account, lead_ms, frozen_at FROM account_clock";
+
+    private static final String REMOVE =
+            "DELETE FROM account_clock WHERE account = :account RETURNING account, lead_ms, frozen_at";
+
+    /**
+     * Adjusts the messages of some consumer groups to a clock that was set back by {@code :lead}. A deadline keeps its
+     * remaining time, one that had passed stays passed, and send and receive times are capped at {@code :now}. The five
+     * statements update:
+     *
+     * <ol>
+     *   <li>standard messages. {@code visible_at} is part of the key that a receipt holds, so the new position of each
+     *       received message is recorded in {@code moved_delivery};
+     *   <li>non-empty FIFO message groups, locked in the usual order to avoid deadlocks;
+     *   <li>FIFO messages;
+     *   <li>deduplication IDs;
+     *   <li>the records of receive attempts, which are deleted, so earlier receives can no longer be repeated.
+     * </ol>
+     */
+    private static final String MOVE_BACK = """
+            WITH moved AS (
+              UPDATE delivery
+              SET visible_at = greatest(visible_at - :lead, least(visible_at, :now)), sent_at = least(sent_at, :now),
+                  first_received_at = CASE WHEN first_received_at > :now THEN :now ELSE first_received_at END
+              WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+                AND consumer_group_id = ANY (:consumerGroups::int4[]) AND (visible_at > :now OR sent_at > :now)
+              RETURNING queue_id, consumer_group_id, id, bucket, visible_at, receive_count)
+            INSERT INTO moved_delivery (queue_id, consumer_group_id, id, bucket, visible_at)
+            SELECT queue_id, consumer_group_id, id, bucket, visible_at FROM moved WHERE receive_count > 0
+            ON CONFLICT (consumer_group_id, id, queue_id) DO UPDATE SET bucket = EXCLUDED.bucket, visible_at = EXCLUDED.visible_at;
+
+            WITH locked AS MATERIALIZED (
+              SELECT consumer_group_id, message_group FROM fifo_message_group
+              WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+                AND consumer_group_id = ANY (:consumerGroups::int4[]) AND ready_at < 9000000000000000000
+              ORDER BY consumer_group_id, message_group FOR UPDATE)
+            UPDATE fifo_message_group
+            SET version = version + 1, ready_at = greatest(ready_at - :lead, least(ready_at, :now))
+            WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+              AND (consumer_group_id, message_group) IN (TABLE locked) AND ready_at < 9000000000000000000;
+
+            UPDATE fifo_delivery
+            SET visible_at = greatest(visible_at - :lead, least(visible_at, :now)), sent_at = least(sent_at, :now),
+                first_received_at = CASE WHEN first_received_at > :now THEN :now ELSE first_received_at END
+            WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+              AND consumer_group_id = ANY (:consumerGroups::int4[]) AND (visible_at > :now OR sent_at > :now);
+
+            UPDATE fifo_deduplication SET expires_at = greatest(expires_at - :lead, :now)
+            WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+              AND consumer_group_id = ANY (:consumerGroups::int4[]) AND expires_at > :now;
+
+            DELETE FROM receive_attempt WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+              AND consumer_group_id = ANY (:consumerGroups::int4[])
+            """;
+
+    /** Like {@link #MOVE_BACK}, for a topic's pushes, publications and deduplication IDs. */
+    private static final String MOVE_PUSHES_BACK = """
+            UPDATE push SET due_at = greatest(due_at - :lead, :now)
+            WHERE topic_id = :topicId AND due_at > :now;
+
+            UPDATE publication SET published_at = least(published_at, :now), expires_at = greatest(expires_at - :lead, :now)
+            WHERE topic_id = :topicId AND expires_at > :now;
+            UPDATE topic_deduplication SET expires_at = greatest(expires_at - :lead, :now)
+            WHERE topic_id = :topicId AND %s AND expires_at > :now
+            """.formatted(FifoTopicRepository.USE_EXPIRY_INDEX);
+
+    /** Finishes the work requests whose finish time would now be in the future. */
+    private static final String MOVE_WORK_REQUESTS_BACK = """
+            UPDATE work_request
+            SET accepted_at = least(accepted_at, :now), finished_at = :now
+            WHERE account = :account AND finished_at > :now
+            """;
+
+    private final JdbcClient jdbc;
+    private final Shards shards;
+
+    AccountClockRepository(JdbcClient jdbc, Shards shards) {
+        this.jdbc = jdbc;
+        this.shards = shards;
+    }
+
+    void save(SavedClock clock) {
+        jdbc.sql(SAVE)
+                .param("account", clock.account())
+                .param("lead", clock.leadMillis())
+                .param("frozenAt", clock.frozenAt(), Types.BIGINT)
+                .update();
+    }
+
+    List<SavedClock> all() {
+        return jdbc.sql(ALL).query((row, n) -> clock(row)).list();
+    }
+
+    Optional<SavedClock> remove(String account) {
+        return jdbc.sql(REMOVE)
+                .param("account", account)
+                .query((row, n) -> clock(row))
+                .optional();
+    }
+
+    /**
+     * Adjusts an account's stored times after its clock was set back.
+     *
+     * @param now the clock's new time, in epoch milliseconds
+     * @param leadMillis how far the clock was set back
+     */
+    void moveBack(String account, long now, long leadMillis) {
+        for (Shard<AccountConsumerGroup> shard :
+                shards.split(AccountConsumerGroup.of(jdbc, account), AccountConsumerGroup::queueId)) {
+            shard.sql(jdbc, MOVE_BACK)
+                    .param("consumerGroups", ints(shard.rows(), AccountConsumerGroup::id))
+                    .param("now", now)
+                    .param("lead", leadMillis)
+                    .update();
+        }
+        for (long topicId : jdbc.sql(AccountRepository.TOPICS)
+                .param("account", account)
+                .query((row, n) -> row.getLong("id"))
+                .list()) {
+            jdbc.sql(MOVE_PUSHES_BACK)
+                    .param("topicId", topicId)
+                    .param("now", now)
+                    .param("lead", leadMillis)
+                    .update();
+        }
+        jdbc.sql(MOVE_WORK_REQUESTS_BACK)
+                .param("account", account)
+                .param("now", Instant.ofEpochMilli(now).atOffset(ZoneOffset.UTC))
+                .update();
+    }
+
+    private static SavedClock clock(ResultSet row) throws SQLException {
+        return new SavedClock(row.getString("account"), row.getLong("lead_ms"), row.getObject("frozen_at", Long.class));
+    }
+}

@@ -1,0 +1,67 @@
+package dev.polyqueue.engine.testtools;
+
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * Keeps the database consistent with the account clocks, so that neither a restart nor a return to real time hides
+ * messages.
+ */
+@Service
+@Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
+public class AccountClockService {
+
+    private final AccountClockRepository repository;
+    private final Clocks clocks;
+    private final List<PendingWork> pendingWork;
+
+    AccountClockService(AccountClockRepository repository, Clocks clocks, List<PendingWork> pendingWork) {
+        this.repository = repository;
+        this.clocks = clocks;
+        this.pendingWork = List.copyOf(pendingWork);
+    }
+
+    /**
+     * Saves an account's clock as showing the given time, in epoch milliseconds. The clock itself may be moved later.
+     */
+    public void save(String account, long time) {
+        repository.save(new SavedClock(account, time - clocks.service().now(), clocks.isFrozen(account) ? time : null));
+    }
+
+    /** Restores the saved clocks when the server starts, and returns their accounts. */
+    public Set<String> restoreAll() {
+        Set<String> accounts = new HashSet<>();
+        for (SavedClock saved : repository.all()) {
+            clocks.restore(saved.account(), saved.leadMillis(), saved.frozenAt());
+            accounts.add(saved.account());
+        }
+        return accounts;
+    }
+
+    /** Deletes all saved clocks. A server without the test tools does this, because it offers no way to reset them. */
+    public void forgetAll() {
+        repository.all().forEach(saved -> forget(saved.account(), 0));
+    }
+
+    /**
+     * Deletes the saved clock of an account that has returned to real time, and adjusts its stored times. Visible
+     * messages stay visible; delays, visibility timeouts and deduplication intervals keep their remaining time.
+     *
+     * @param leadMillis how far this server's clock was ahead; if not positive, the saved clock's lead is used
+     */
+    public void forget(String account, long leadMillis) {
+        long now = clocks.service().now();
+        long saved =
+                repository.remove(account).map(clock -> clock.time(now) - now).orElse(0L);
+        long lead = leadMillis > 0 ? leadMillis : saved;
+        if (lead > 0) {
+            pendingWork.forEach(work -> work.finish(account));
+            repository.moveBack(account, now, lead);
+        }
+    }
+}

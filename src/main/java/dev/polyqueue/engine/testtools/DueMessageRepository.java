@@ -1,0 +1,183 @@
+package dev.polyqueue.engine.testtools;
+
+import static dev.polyqueue.engine.sql.SqlArrays.booleans;
+import static dev.polyqueue.engine.sql.SqlArrays.ints;
+import static dev.polyqueue.engine.sql.SqlArrays.longs;
+import static dev.polyqueue.engine.sql.SqlArrays.texts;
+
+import dev.polyqueue.engine.message.MessageObserver;
+import dev.polyqueue.engine.message.fifo.MessageGroupKey;
+import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
+import dev.polyqueue.engine.transaction.CommitOrder;
+import dev.polyqueue.engine.transaction.Shard;
+import dev.polyqueue.engine.transaction.Shards;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
+import org.springframework.stereotype.Repository;
+
+/**
+ * Counts and removes an account's messages by age. The statements read all of the account's messages, so unlike those
+ * of {@link dev.polyqueue.engine.message.maintenance.MessageMaintenanceService} they find every expired one.
+ */
+@Repository
+class DueMessageRepository {
+
+    /**
+     * Counts the messages that become visible by {@code :until} without expiring, and those that have expired by then.
+     * Each consumer group is looked up in only one table, depending on whether its queue is FIFO.
+     */
+    private static final String COUNT = """
+            SELECT count(*) FILTER (WHERE message.visible_at > :now AND message.visible_at <= :until
+                                      AND message.sent_at > :until - kept.retention) AS visible,
+                   count(*) FILTER (WHERE message.sent_at <= :until - kept.retention) AS expired
+            FROM unnest(:consumerGroupId::int4[], :fifo::bool[], :retention::int8[]) AS kept(consumer_group_id, fifo, retention)
+            CROSS JOIN LATERAL (
+              SELECT visible_at, sent_at FROM delivery
+              WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND NOT kept.fifo AND consumer_group_id = kept.consumer_group_id
+              UNION ALL
+              SELECT visible_at, sent_at FROM fifo_delivery
+              WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND kept.fifo AND consumer_group_id = kept.consumer_group_id
+              ) AS message
+            """;
+
+    /**
+     * Deletes the expired messages of standard queues, and returns their IDs by queue. Skips messages that another
+     * transaction has locked. The inner query finds and locks the rows, and the DELETE addresses them by {@code ctid},
+     * their physical position.
+     */
+    private static final String REMOVE_EXPIRED = """
+            WITH gone AS (
+              DELETE FROM delivery WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND ctid = ANY (ARRAY(
+                SELECT expired.row_id
+                FROM unnest(:consumerGroupId::int4[], :fifo::bool[], :retention::int8[]) AS kept(consumer_group_id, fifo, retention)
+                CROSS JOIN LATERAL (
+                  SELECT ctid AS row_id FROM delivery
+                  WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+                    AND NOT kept.fifo AND consumer_group_id = kept.consumer_group_id AND sent_at <= :now - kept.retention
+                  FOR UPDATE SKIP LOCKED) AS expired))
+              RETURNING queue_id, id)
+            SELECT queue_id, array_agg(id) AS ids FROM gone GROUP BY queue_id
+            """;
+
+    /**
+     * Locks the FIFO message groups that contain an expired message. Locks them in name order, like all other
+     * transactions, to avoid deadlocks.
+     */
+    private static final String LOCK_EXPIRED_GROUPS = """
+            SELECT locked.*, :now - kept.retention AS expired_until
+            FROM unnest(:consumerGroupId::int4[], :fifo::bool[], :retention::int8[]) AS kept(consumer_group_id, fifo, retention)
+            CROSS JOIN LATERAL (
+              SELECT queue_id, consumer_group_id, message_group FROM fifo_message_group AS candidate
+              WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+                AND kept.fifo AND consumer_group_id = kept.consumer_group_id AND (
+                  SELECT true FROM fifo_delivery
+                  WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND consumer_group_id = candidate.consumer_group_id
+                    AND message_group = candidate.message_group AND sent_at <= :now - kept.retention LIMIT 1)
+              ORDER BY message_group FOR UPDATE) AS locked
+            """;
+
+    /**
+     * Deletes the expired messages of the message groups that {@link #LOCK_EXPIRED_GROUPS} has locked, and returns
+     * their IDs by queue.
+     */
+    private static final String REMOVE_EXPIRED_FIFO = """
+            WITH gone AS (
+              DELETE FROM fifo_delivery WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND ctid = ANY (ARRAY(
+                SELECT expired.row_id
+                FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :expiredUntil::int8[])
+                     AS locked(consumer_group_id, message_group, expired_until)
+                CROSS JOIN LATERAL (
+                  SELECT ctid AS row_id FROM fifo_delivery
+                  WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND consumer_group_id = locked.consumer_group_id
+                    AND message_group = locked.message_group AND sent_at <= locked.expired_until
+                  FOR UPDATE) AS expired))
+              RETURNING queue_id, id)
+            SELECT queue_id, array_agg(id) AS ids FROM gone GROUP BY queue_id
+            """;
+
+    private final JdbcClient jdbc;
+    private final Shards shards;
+    private final MessageGroupRepository messageGroups;
+    private final CommitOrder commitOrder;
+    private final MessageObserver observer;
+
+    DueMessageRepository(
+            JdbcClient jdbc,
+            Shards shards,
+            MessageGroupRepository messageGroups,
+            CommitOrder commitOrder,
+            MessageObserver observer) {
+        this.jdbc = jdbc;
+        this.shards = shards;
+        this.messageGroups = messageGroups;
+        this.commitOrder = commitOrder;
+        this.observer = observer;
+    }
+
+    /** The IDs of the messages that were removed from a queue. */
+    record Expired(long queueId, List<Long> ids) {
+
+        private static Expired of(ResultSet row) throws SQLException {
+            return new Expired(row.getLong("queue_id"), List.of((Long[])
+                    row.getArray("ids").getArray()));
+        }
+    }
+
+    /** @param expiredUntil messages that were sent at this time or earlier have expired */
+    private record Locked(MessageGroupKey key, long expiredUntil) {}
+
+    Due count(String account, long now, long until) {
+        return shardsOf(account).stream()
+                .map(shard -> sql(COUNT, shard, now)
+                        .param("until", until)
+                        .query((row, n) -> new Due(row.getLong("visible"), row.getLong("expired")))
+                        .single())
+                .reduce(
+                        new Due(0, 0),
+                        (sum, due) -> new Due(sum.visible() + due.visible(), sum.expired() + due.expired()));
+    }
+
+    void removeExpired(String account, long now) {
+        List<Expired> removed = new ArrayList<>();
+        for (Shard<AccountConsumerGroup> shard : shardsOf(account)) {
+            removed.addAll(sql(REMOVE_EXPIRED, shard, now)
+                    .query((row, n) -> Expired.of(row))
+                    .list());
+            List<Locked> locked = sql(LOCK_EXPIRED_GROUPS, shard, now)
+                    .query((row, n) -> new Locked(
+                            new MessageGroupKey(
+                                    row.getLong("queue_id"),
+                                    row.getInt("consumer_group_id"),
+                                    row.getString("message_group")),
+                            row.getLong("expired_until")))
+                    .list();
+            if (!locked.isEmpty()) {
+                List<MessageGroupKey> groups = locked.stream().map(Locked::key).toList();
+                removed.addAll(shard.sql(jdbc, REMOVE_EXPIRED_FIFO)
+                        .param("consumerGroupId", ints(groups, MessageGroupKey::consumerGroupId))
+                        .param("messageGroup", texts(groups, MessageGroupKey::name))
+                        .param("expiredUntil", longs(locked, Locked::expiredUntil))
+                        .query((row, n) -> Expired.of(row))
+                        .list());
+                messageGroups.updateHeads(groups, now);
+            }
+        }
+        commitOrder.afterCommit(() -> removed.forEach(queue -> observer.expired(queue.queueId(), queue.ids())));
+    }
+
+    private List<Shard<AccountConsumerGroup>> shardsOf(String account) {
+        return shards.split(AccountConsumerGroup.of(jdbc, account), AccountConsumerGroup::queueId);
+    }
+
+    private StatementSpec sql(String statement, Shard<AccountConsumerGroup> shard, long now) {
+        return shard.sql(jdbc, statement)
+                .param("consumerGroupId", ints(shard.rows(), AccountConsumerGroup::id))
+                .param("fifo", booleans(shard.rows(), AccountConsumerGroup::fifo))
+                .param("retention", longs(shard.rows(), AccountConsumerGroup::retention))
+                .param("now", now);
+    }
+}

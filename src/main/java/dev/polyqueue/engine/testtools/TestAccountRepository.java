@@ -1,0 +1,68 @@
+package dev.polyqueue.engine.testtools;
+
+import static dev.polyqueue.engine.sql.SqlArrays.texts;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/** Stores test accounts and their queue files. */
+@Repository
+class TestAccountRepository {
+
+    private static final String DECLARE = """
+            INSERT INTO test_account (account, queues, temporary, used_at) VALUES (:account, :queues, :temporary, :now)
+            ON CONFLICT (account) DO UPDATE SET queues = EXCLUDED.queues, used_at = EXCLUDED.used_at
+            """;
+
+    private static final String QUEUES = "SELECT queues FROM test_account WHERE account = :account";
+
+    private static final String MARK_USED =
+            "UPDATE test_account SET used_at = :now WHERE account = ANY (:accounts::text[])";
+
+    private static final String UNUSED = "SELECT account FROM test_account WHERE temporary AND used_at <= :since";
+
+    private static final String REMOVE = "DELETE FROM test_account WHERE account = :account";
+
+    private final JdbcClient jdbc;
+
+    TestAccountRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    void declare(String account, String queues, boolean temporary, long now) {
+        jdbc.sql(DECLARE)
+                .param("account", account)
+                .param("queues", queues)
+                .param("temporary", temporary)
+                .param("now", now)
+                .update();
+    }
+
+    Optional<String> queues(String account) {
+        return jdbc.sql(QUEUES)
+                .param("account", account)
+                .query((row, n) -> row.getString("queues"))
+                .optional();
+    }
+
+    void markUsed(Collection<String> accounts, long now) {
+        jdbc.sql(MARK_USED)
+                .param("accounts", texts(List.copyOf(accounts), account -> account))
+                .param("now", now)
+                .update();
+    }
+
+    List<String> unusedSince(long since) {
+        return jdbc.sql(UNUSED)
+                .param("since", since)
+                .query((row, n) -> row.getString("account"))
+                .list();
+    }
+
+    void remove(String account) {
+        jdbc.sql(REMOVE).param("account", account).update();
+    }
+}

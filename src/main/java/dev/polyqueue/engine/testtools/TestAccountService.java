@@ -1,0 +1,53 @@
+package dev.polyqueue.engine.testtools;
+
+import dev.polyqueue.engine.time.Clocks;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Stores test accounts and their queue files in the database, so that all servers know them. */
+@Service
+@Transactional
+public class TestAccountService {
+
+    private final TestAccountRepository repository;
+    private final Clocks clocks;
+
+    TestAccountService(TestAccountRepository repository, Clocks clocks) {
+        this.repository = repository;
+        this.clocks = clocks;
+    }
+
+    /**
+     * Registers an account, or replaces its queue file.
+     *
+     * @param queues the text of a queue file
+     * @param temporary whether the account is deleted once it is no longer used; ignored if it is already registered
+     */
+    public void declare(String account, String queues, boolean temporary) {
+        repository.declare(account, queues, temporary, clocks.service().now());
+    }
+
+    /** Returns the text of the account's queue file; empty if the account is not registered. */
+    public Optional<String> queues(String account) {
+        return repository.queues(account);
+    }
+
+    /** Records that the accounts were just used. */
+    public void markUsed(Collection<String> accounts) {
+        repository.markUsed(accounts, clocks.service().now());
+    }
+
+    /** Lists the temporary accounts that have been unused for at least the given time. */
+    public List<String> unusedFor(Duration time) {
+        return repository.unusedSince(clocks.service().now() - time.toMillis());
+    }
+
+    /** Unregisters an account, without deleting its queues or topics. */
+    public void remove(String account) {
+        repository.remove(account);
+    }
+}

@@ -1,0 +1,5 @@
+/** The database side of the test tools: resetting an account, its snapshots, and moving its clock. */
+@NullMarked
+package dev.polyqueue.engine.testtools;
+
+import org.jspecify.annotations.NullMarked;

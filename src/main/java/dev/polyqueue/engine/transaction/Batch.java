@@ -1,0 +1,35 @@
+package dev.polyqueue.engine.transaction;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The jobs that share a transaction. A method that takes a batch is not repeated by {@link TransactionRetry}, because the executor has
+ * a better way.
+ *
+ * @param lockTimeout how long to wait for a lock, see {@link LockTimeout}; null for the configured time
+ * @param latecomers removes jobs that fulfil a condition from those that wait for the next batch, and returns them
+ */
+public record Batch<J>(List<J> jobs, @Nullable Duration lockTimeout, Function<Predicate<J>, List<J>> latecomers) {
+
+    /** A batch that no other job can join. */
+    Batch(List<J> jobs, @Nullable Duration lockTimeout) {
+        this(jobs, lockTimeout, condition -> List.of());
+    }
+
+    /**
+     * Adds waiting jobs, at most as many as fit into a batch of their own. They overtake the other waiting jobs of their keys. A batch
+     * of keys that are set aside admits none.
+     */
+    public void admit(Predicate<J> condition) {
+        latecomers.apply(condition).forEach(jobs::add);
+    }
+
+    /** The jobs of one kind, in their order. */
+    public <K> List<K> jobs(Class<K> kind) {
+        return jobs.stream().filter(kind::isInstance).map(kind::cast).toList();
+    }
+}

@@ -1,0 +1,390 @@
+package dev.polyqueue.engine.transaction;
+
+import dev.polyqueue.engine.EngineException;
+import dev.polyqueue.engine.OverloadedException;
+import dev.polyqueue.engine.StoreUnavailableException;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Group commit: a worker takes the jobs that have queued up while its previous batch was running, runs them in one transaction, and
+ * completes their futures after the commit. There is no timer, so a single job never waits.
+ *
+ * <p>One job must neither fail nor hold up the others. If a batch is rolled back, its keys are set aside: a further worker takes them
+ * in turn and runs the jobs of each in a transaction of their own, until they get their locks or their time is up. If that fails for
+ * another reason than a lock, it runs the jobs one by one. A batch whose commit has failed never runs again, because it may have taken
+ * effect.
+ *
+ * @param <J> the jobs
+ */
+public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger(BatchExecutor.class);
+    private static final int MAX_BATCH_ROWS = 500;
+    private static final long MAX_BATCH_BYTES = 1 << 20;
+    private static final int MAX_WAITING_JOBS = 20_000;
+
+    private final Consumer<Batch<J>> transaction;
+    private final DatabaseTimeouts timeouts;
+    private final LongPredicate reachable;
+    private final List<Writer> writers = new ArrayList<>();
+    private final Retrier retrier;
+
+    /** Guards the waiting jobs of all workers. */
+    private final Lock lock = new ReentrantLock();
+
+    /** The waiting jobs of the keys that are set aside, in the order in which the keys get their turn. */
+    private final Map<Long, Deque<J>> setAside = new LinkedHashMap<>();
+
+    private volatile boolean closed;
+
+    /**
+     * @param name for threads and metrics
+     * @param writerCount the number of batches that can run at once; those of one key never do
+     * @param reachable whether the rows of a key can be reached. If not, its jobs fail without a transaction
+     * @param transaction runs a batch in one transaction, and sets the result of each job
+     */
+    public BatchExecutor(
+            String name,
+            int writerCount,
+            DatabaseTimeouts timeouts,
+            LongPredicate reachable,
+            Consumer<Batch<J>> transaction) {
+        this.reachable = reachable;
+        this.transaction = transaction;
+        this.timeouts = timeouts;
+        for (int i = 1; i <= writerCount; i++) {
+            writers.add(new Writer(name + "-" + i));
+        }
+        this.retrier = new Retrier(name + "-retry");
+        workers().forEach(worker -> worker.thread.start());
+    }
+
+    /** Queues a job. It fails with {@link OverloadedException} if too many wait, and with {@link StoreUnavailableException} if it waits too long. */
+    public void submit(J job) {
+        job.submittedAt = System.nanoTime();
+        EngineException refusal = locked(() -> enqueue(job));
+        if (refusal != null) {
+            job.fail(refusal);
+        }
+    }
+
+    private @Nullable EngineException enqueue(J job) {
+        if (closed) {
+            return StoreUnavailableException.stopping();
+        }
+        Deque<J> aside = setAside.get(job.key());
+        Worker worker = aside == null ? writerOf(job.key()) : retrier;
+        if (worker.waitingJobs() >= MAX_WAITING_JOBS) {
+            worker.statistics.refused();
+            return new OverloadedException();
+        }
+        (aside == null ? writerOf(job.key()).waiting : aside).add(job);
+        worker.hasWork.signal();
+        return null;
+    }
+
+    /** One key for each writer, which no queue or topic has. */
+    public List<Long> probeKeys() {
+        return LongStream.rangeClosed(-writers.size(), -1).boxed().toList();
+    }
+
+    private Writer writerOf(long key) {
+        return writers.get(Math.floorMod(key, writers.size()));
+    }
+
+    private Stream<Worker> workers() {
+        return Stream.concat(writers.stream(), Stream.of(retrier));
+    }
+
+    private <T extends @Nullable Object> T locked(Supplier<T> action) {
+        lock.lock();
+        try {
+            return action.get();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        workers().forEach(worker -> worker.statistics.bindTo(registry));
+    }
+
+    /** Fails the waiting jobs. Batches that have begun run to their end. */
+    @Override
+    public void close() {
+        closed = true;
+        workers().forEach(worker -> worker.thread.interrupt());
+    }
+
+    /** A thread that runs batches. An {@link Error} ends it, and with it the process. */
+    private abstract class Worker {
+
+        final Condition hasWork = lock.newCondition();
+        final BatchStatistics statistics;
+        final Thread thread;
+        private volatile List<J> running = List.of();
+
+        Worker(String name) {
+            this.statistics = new BatchStatistics(name, () -> locked(this::waitingJobs), this::stalledNanos);
+            this.thread = new Thread(this::work, name);
+            thread.setDaemon(true);
+        }
+
+        /** The queues of its waiting jobs. This and the following methods are called with the lock. */
+        abstract Collection<Deque<J>> queues();
+
+        /** Removes the next batch from the waiting jobs; null if there are none. */
+        abstract @Nullable Batch<J> nextBatch();
+
+        /** @param again the jobs of the batch that must run again; empty if all are over */
+        abstract void finish(Batch<J> batch, List<J> again, boolean lockConflict);
+
+        final int waitingJobs() {
+            int count = 0;
+            for (Deque<J> queue : queues()) {
+                count += queue.size();
+            }
+            return count;
+        }
+
+        private long stalledNanos() {
+            long now = System.nanoTime();
+            return locked(() -> Stream.concat(
+                            running.stream(),
+                            queues().stream().flatMap(queue -> queue.stream().limit(1)))
+                    .mapToLong(job -> now - job.submittedAt)
+                    .max()
+                    .orElse(0));
+        }
+
+        private void work() {
+            try {
+                while (!closed) {
+                    run(awaitBatch());
+                }
+            } catch (InterruptedException stop) {
+                Thread.currentThread().interrupt();
+            }
+            List<J> left = new ArrayList<>();
+            locked(() -> {
+                for (Batch<J> batch = nextBatch(); batch != null; batch = nextBatch()) {
+                    left.addAll(batch.jobs());
+                    finish(batch, List.of(), false);
+                }
+                return left;
+            });
+            left.forEach(job -> job.fail(StoreUnavailableException.stopping()));
+        }
+
+        private Batch<J> awaitBatch() throws InterruptedException {
+            lock.lock();
+            try {
+                Batch<J> batch;
+                while ((batch = nextBatch()) == null) {
+                    hasWork.await();
+                }
+                running = batch.jobs();
+                return batch;
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        private void run(Batch<J> batch) {
+            List<J> jobs = withoutHopeless(batch.jobs());
+            RuntimeException failure =
+                    jobs.isEmpty() ? null : attempt(new Batch<>(jobs, batch.lockTimeout(), batch.latecomers()));
+            boolean again = failure != null && !closed && isWorthRepeating(jobs, failure);
+            if (again) {
+                jobs.forEach(Job::rolledBack);
+            }
+            boolean lockConflict = failure != null && TransactionRetry.isLockConflict(failure);
+            boolean queued = locked(() -> {
+                running = List.of();
+                boolean repeat = again && !closed; // else the other workers may have ended
+                finish(batch, repeat ? jobs : List.of(), lockConflict);
+                return repeat;
+            });
+            if (failure == null) {
+                jobs.forEach(Job::complete);
+            } else if (!queued) {
+                EngineException answer = answer(failure, jobs.size());
+                jobs.forEach(job -> job.fail(answer));
+            }
+        }
+
+        final List<J> withoutHopeless(List<J> jobs) {
+            long oldest = System.nanoTime() - timeouts.request().toNanos();
+            List<J> timely = new ArrayList<>(jobs.size());
+            for (J job : jobs) {
+                if (job.submittedAt - oldest < 0) {
+                    job.fail(StoreUnavailableException.timedOut());
+                } else if (!reachable.test(job.key())) {
+                    job.fail(StoreUnavailableException.unreachable());
+                } else {
+                    timely.add(job);
+                }
+            }
+            return timely;
+        }
+
+        private @Nullable RuntimeException attempt(Batch<J> batch) {
+            long startedAt = System.nanoTime();
+            RuntimeException failure = null;
+            try {
+                transaction.accept(batch);
+            } catch (RuntimeException e) {
+                failure = e;
+            }
+            statistics.ran(batch.jobs().size(), System.nanoTime() - startedAt, failure != null);
+            return failure;
+        }
+
+        private boolean isWorthRepeating(List<J> jobs, RuntimeException failure) {
+            if (jobs.stream().allMatch(Job::hasResult)) {
+                return false; // it was the commit that failed
+            }
+            Outage outage = Outage.of(failure);
+            // On a full disk, deletions may work. Without one Citus worker, the queues on the others do.
+            boolean hitsEveryJob = outage != null && outage != Outage.DISK_FULL && !Outage.isOnOtherNode(failure);
+            return TransactionRetry.isLockConflict(failure) || jobs.size() > 1 && !hitsEveryJob;
+        }
+
+        private EngineException answer(RuntimeException failure, int jobs) {
+            if (failure instanceof EngineException known) {
+                return known;
+            }
+            SQLException sql = Outage.sql(failure);
+            if (sql == null) {
+                log.error("Cannot execute a batch of {} requests", jobs, failure);
+            } else if (Outage.of(failure) == null && !closed) { // the connection pool reports outages, once for all
+                log.warn("The database failed to execute a batch of {} requests: {}", jobs, sql.getMessage());
+            }
+            return new StoreUnavailableException(failure);
+        }
+
+        /** Removes as many jobs as fit into a batch. */
+        final List<J> take(Deque<J> queue, Predicate<J> condition) {
+            List<J> jobs = new ArrayList<>();
+            int rows = 0;
+            long bytes = 0;
+            for (Iterator<J> each = queue.iterator();
+                    each.hasNext() && rows < MAX_BATCH_ROWS && bytes < MAX_BATCH_BYTES; ) {
+                J job = each.next();
+                if (condition.test(job)) {
+                    each.remove();
+                    jobs.add(job);
+                    rows += job.rows();
+                    bytes += job.bytes();
+                }
+            }
+            return jobs;
+        }
+    }
+
+    /** Runs the jobs of many keys together. */
+    private final class Writer extends Worker {
+
+        final Deque<J> waiting = new ArrayDeque<>();
+        private final List<Deque<J>> queues = List.of(waiting);
+
+        Writer(String name) {
+            super(name);
+        }
+
+        @Override
+        Collection<Deque<J>> queues() {
+            return queues;
+        }
+
+        @Override
+        @Nullable
+        Batch<J> nextBatch() {
+            return waiting.isEmpty() ? null : new Batch<>(take(waiting, job -> true), null, this::latecomers);
+        }
+
+        private List<J> latecomers(Predicate<J> condition) {
+            return withoutHopeless(locked(() -> take(waiting, condition)));
+        }
+
+        @Override
+        void finish(Batch<J> batch, List<J> again, boolean lockConflict) {
+            if (again.isEmpty()) {
+                return;
+            }
+            again.forEach(job -> setAside.computeIfAbsent(job.key(), key -> new ArrayDeque<>())
+                    .add(job));
+            waiting.removeIf(job -> {
+                Deque<J> aside = setAside.get(job.key());
+                return aside != null && aside.add(job);
+            });
+            retrier.hasWork.signal();
+        }
+    }
+
+    /** Runs the jobs of the keys that are set aside, one key at a time. */
+    private final class Retrier extends Worker {
+
+        Retrier(String name) {
+            super(name);
+        }
+
+        @Override
+        Collection<Deque<J>> queues() {
+            return setAside.values();
+        }
+
+        @Override
+        @Nullable
+        Batch<J> nextBatch() {
+            if (setAside.isEmpty()) {
+                return null;
+            }
+            Deque<J> queue = setAside.values().iterator().next();
+            // The keys share the lock timeout, so that each gets its turn soon, however many are locked.
+            return new Batch<>(
+                    queue.element().suspect ? List.of(queue.remove()) : take(queue, job -> true),
+                    timeouts.lock().dividedBy(setAside.size()));
+        }
+
+        @Override
+        void finish(Batch<J> batch, List<J> again, boolean lockConflict) {
+            long key = batch.jobs().get(0).key();
+            Deque<J> queue = Objects.requireNonNull(setAside.remove(key));
+            for (int i = again.size() - 1; i >= 0; i--) {
+                again.get(i).suspect |= !lockConflict;
+                queue.addFirst(again.get(i));
+            }
+            if (!queue.isEmpty() && (!again.isEmpty() || queue.element().suspect || closed)) {
+                setAside.put(key, queue);
+            } else {
+                writerOf(key).waiting.addAll(queue);
+                writerOf(key).hasWork.signal();
+            }
+        }
+    }
+}

@@ -1,0 +1,16 @@
+package dev.polyqueue.engine.transaction;
+
+/** Keeps new messages from filling the database's disk, so that there is always room to receive and delete old ones. */
+@FunctionalInterface
+public interface DiskSpace {
+
+    /** For an external database, whose disk this server cannot see. PostgreSQL's own error then refuses a send. */
+    DiskSpace UNKNOWN = bytes -> {};
+
+    /**
+     * Checks that there is room for new data. Call it in the transaction that stores the data.
+     *
+     * @throws org.springframework.dao.DataAccessException for {@link Outage#DISK_FULL} if there is none
+     */
+    void require(long bytes);
+}

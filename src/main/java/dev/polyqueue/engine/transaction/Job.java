@@ -1,0 +1,80 @@
+package dev.polyqueue.engine.transaction;
+
+import dev.polyqueue.engine.EngineException;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one caller wants from a {@link BatchExecutor}. A job may run several times, but only one of these transactions commits.
+ *
+ * @param <T> the result
+ */
+public abstract class Job<T> {
+
+    private final long key;
+    private final CompletableFuture<T> future = new CompletableFuture<>();
+    private @Nullable T result;
+
+    /** When it was submitted, on the scale of {@link System#nanoTime}. */
+    long submittedAt;
+
+    /** Whether it was part of a batch that failed, and must show in a transaction of its own whether it was the cause. */
+    boolean suspect;
+
+    /** @param key the ID of its queue or topic. Of two jobs with the same key, the later one never runs in an earlier batch, except by {@link Batch#admit} */
+    protected Job(long key) {
+        this.key = key;
+    }
+
+    /** Completes after the commit, on the thread of the executor. Fails with an {@link EngineException}. */
+    public final CompletableFuture<T> future() {
+        return future;
+    }
+
+    /** Sets the result, after the job's last statement. */
+    public final void setResult(T value) {
+        result = value;
+    }
+
+    /** The result of the current attempt, which must have been set. */
+    protected final T result() {
+        return Objects.requireNonNull(result);
+    }
+
+    /** About how many rows it changes. */
+    protected int rows() {
+        return 1;
+    }
+
+    /** About how many bytes it writes. */
+    protected long bytes() {
+        return 0;
+    }
+
+    /** Called after each attempt: when it was rolled back, or when the future and what depends on it have completed. */
+    protected void afterAttempt() {}
+
+    final long key() {
+        return key;
+    }
+
+    final boolean hasResult() {
+        return result != null;
+    }
+
+    final void rolledBack() {
+        result = null;
+        afterAttempt();
+    }
+
+    final void complete() {
+        future.complete(result());
+        afterAttempt();
+    }
+
+    final void fail(EngineException failure) {
+        rolledBack();
+        future.completeExceptionally(failure);
+    }
+}

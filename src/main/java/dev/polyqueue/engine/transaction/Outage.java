@@ -1,0 +1,155 @@
+package dev.polyqueue.engine.transaction;
+
+import java.sql.SQLException;
+import java.sql.SQLWarning;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Why the database fails although the statement is correct. Only this class interprets the error codes of outages. */
+public enum Outage {
+    UNREACHABLE("The database cannot be reached", "Requests work again as soon as it responds"),
+    WORKER_UNREACHABLE(
+            "A Citus worker cannot be reached",
+            "The queues on it work again as soon as it responds, and the others are not affected"),
+    DISK_FULL(
+            "The database has no disk space left",
+            "Messages cannot be sent until there is: free or add space on the disk of PostgreSQL, which is that of "
+                    + "POLYQUEUE_DATA_DIR if it is the bundled one"),
+    OUT_OF_MEMORY("The database is out of memory", "Give the PostgreSQL server more memory, or let it use less"),
+    TOO_MANY_CONNECTIONS(
+            "The database accepts no more connections",
+            "Raise max_connections of PostgreSQL to at least 25 for each Polyqueue server"),
+    READ_ONLY(
+            "The database is read-only",
+            "Let POLYQUEUE_DATABASE_URL lead to the primary server, or promote this standby; if it is the primary, turn off "
+                    + "default_transaction_read_only"),
+    LOGIN_REFUSED(
+            "The database refuses the login",
+            "Check POLYQUEUE_DATABASE_URL, POLYQUEUE_DATABASE_USER and POLYQUEUE_DATABASE_PASSWORD"),
+    PERMISSION_MISSING(
+            "The database user lacks a permission",
+            "Grant it, or let POLYQUEUE_DATABASE_USER be the owner of the tables"),
+    PREPARED_STATEMENTS_LOST(
+            "The connection pooler in front of the database does not keep prepared statements",
+            "Add prepareThreshold=0 to the parameters of POLYQUEUE_DATABASE_URL"),
+    SYSTEM_ERROR("The database has trouble with its files", "Look at the log of PostgreSQL and at its disk");
+
+    private static final String INCOMPLETE_COMMIT = "failed to commit transaction on ";
+
+    /** Citus has no error code of its own for these, and does not translate them. */
+    private static final Pattern WORKER_LOST = Pattern.compile("(ERROR: )?(connection to the remote node"
+            + "|could not establish any connections to the node|connection establishment for node"
+            + "|failure on connection marked as essential|could not commit transaction for shard|failed to execute task"
+            + "|" + INCOMPLETE_COMMIT + ")");
+
+    private static final String RELAYED = "while executing command on ";
+
+    private final String summary;
+    private final String advice;
+
+    Outage(String summary, String advice) {
+        this.summary = summary;
+        this.advice = advice;
+    }
+
+    /** Returns the outage that caused a failure, or null if the failure has another cause. */
+    public static @Nullable Outage of(Throwable failure) {
+        SQLException sql = sql(failure);
+        if (sql == null) {
+            return null;
+        }
+        Outage outage = of(sql.getSQLState());
+        // A worker's connection that breaks within a result is reported as an internal error
+        boolean lost = isRelayed(sql)
+                ? outage == UNREACHABLE || "XX000".equals(sql.getSQLState())
+                : WORKER_LOST.matcher(String.valueOf(sql.getMessage())).lookingAt();
+        return lost ? WORKER_UNREACHABLE : outage;
+    }
+
+    /** Whether a failure is that of another Citus node than the one that the connection leads to. */
+    public static boolean isOnOtherNode(Throwable failure) {
+        SQLException sql = sql(failure);
+        return sql != null && (isRelayed(sql) || of(sql) == WORKER_UNREACHABLE);
+    }
+
+    /** Whether Citus warns that a worker has not confirmed a commit, which may have taken effect on the other nodes. */
+    public static boolean isIncompleteCommit(SQLWarning warning) {
+        return String.valueOf(warning.getMessage()).startsWith(INCOMPLETE_COMMIT);
+    }
+
+    private static boolean isRelayed(SQLException failure) {
+        return String.valueOf(failure.getMessage()).contains(RELAYED);
+    }
+
+    /** @param state an SQLSTATE; a connection pool without connections gives none */
+    private static @Nullable Outage of(@Nullable String state) {
+        if (state == null) {
+            return UNREACHABLE;
+        }
+        return switch (state) {
+            case "08004" -> LOGIN_REFUSED; // no password, or no TLS
+            case "25006" -> READ_ONLY;
+            case "25P03", "25P04" -> UNREACHABLE; // closed because this server was halted for long
+            case "26000", "42P05" -> PREPARED_STATEMENTS_LOST;
+            case "3D000" -> LOGIN_REFUSED;
+            case "42501" -> PERMISSION_MISSING;
+            case "53100" -> DISK_FULL;
+            case "53200" -> OUT_OF_MEMORY;
+            case "53300" -> TOO_MANY_CONNECTIONS;
+            default -> ofClass(state);
+        };
+    }
+
+    private static @Nullable Outage ofClass(String state) {
+        if (state.startsWith("08") || state.startsWith("57P")) { // the latter while PostgreSQL starts or stops
+            return UNREACHABLE;
+        }
+        if (state.startsWith("28")) {
+            return LOGIN_REFUSED;
+        }
+        return state.startsWith("53") || state.startsWith("58") ? SYSTEM_ERROR : null;
+    }
+
+    /** Whether the outage may end without a change of settings. */
+    public boolean isTemporary() {
+        return this != LOGIN_REFUSED
+                && this != PERMISSION_MISSING
+                && this != READ_ONLY
+                && this != PREPARED_STATEMENTS_LOST;
+    }
+
+    /** What has happened and what to do. */
+    public String explanation() {
+        return summary + ". " + advice + ".";
+    }
+
+    /** Like {@link #explanation()}, but includes PostgreSQL's error message. */
+    public String explanation(Throwable failure) {
+        return summary + ": " + reason(failure) + ". " + advice + ".";
+    }
+
+    /** The first line of PostgreSQL's error message. */
+    public static String reason(Throwable failure) {
+        SQLException sql = sql(failure);
+        Throwable cause = sql == null ? failure : sql;
+        while (cause.getCause() instanceof SQLException deeper) { // the pool's exception wraps that of PostgreSQL
+            cause = deeper;
+        }
+        String message = String.valueOf(cause.getMessage());
+        return message.lines()
+                .findFirst()
+                .orElse(message)
+                .replaceFirst("^(ERROR|FATAL): ", "")
+                .replaceFirst("\\.+$", "");
+    }
+
+    /** The first failure of the database among the causes, or null. */
+    public static @Nullable SQLException sql(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof SQLException sql) {
+                return sql;
+            }
+        }
+        return null;
+    }
+}

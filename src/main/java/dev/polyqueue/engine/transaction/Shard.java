@@ -1,0 +1,40 @@
+package dev.polyqueue.engine.transaction;
+
+import dev.polyqueue.engine.sql.SqlArrays;
+import java.util.List;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
+
+/**
+ * The rows for one execution of a statement that serves all queues of a shard, see {@link Shards}.
+ *
+ * <p>Such a statement has {@code (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))} for each table. Citus finds the shard
+ * by it. The second term adds no queue, but keeps the planner from using the condition for an index, which would lose that index's order.
+ *
+ * @param queueIds the queues or topics of the rows; empty on plain PostgreSQL, where one execution serves all
+ */
+public record Shard<R>(List<R> rows, List<Long> queueIds) {
+
+    /** The only shard of plain PostgreSQL. */
+    public static <R> Shard<R> whole(List<R> rows) {
+        return new Shard<>(rows, List.of());
+    }
+
+    /** The rows of one queue or topic. */
+    public static <R> Shard<R> of(long queueId, List<R> rows) {
+        return new Shard<>(rows, List.of(queueId));
+    }
+
+    /** For statements on a table whose indexes begin with the distribution column, which must not be read by that column alone. */
+    public static <R> Shard<R> of(Part<R> part) {
+        return part.anyQueue() ? whole(part.rows()) : of(part.queueId(), part.rows());
+    }
+
+    /** Begins a statement with the parameters {@code anyQueue}, {@code queueId} and {@code queueIds}. */
+    public StatementSpec sql(JdbcClient jdbc, String statement) {
+        return jdbc.sql(statement)
+                .param("anyQueue", queueIds.isEmpty())
+                .param("queueId", queueIds.isEmpty() ? 0L : queueIds.get(0))
+                .param("queueIds", SqlArrays.longs(queueIds, Long::longValue));
+    }
+}

@@ -1,0 +1,85 @@
+package dev.polyqueue.engine.transaction;
+
+import dev.polyqueue.engine.EngineException;
+import dev.polyqueue.engine.StoreUnavailableException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.core.retry.RetryException;
+import org.springframework.core.retry.RetryPolicy;
+import org.springframework.core.retry.RetryTemplate;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Runs a transaction again if it has lost a conflict over a lock, or another one has just taken the same name, which it then finds.
+ * It does so until the request timeout is over. Between attempts it holds no
+ * connection, so callers that wait for a frozen server cannot drain the pool.
+ *
+ * <p>Throws {@link StoreUnavailableException} in place of the failures that an outage or a timeout causes.
+ */
+public final class TransactionRetry implements MethodInterceptor {
+
+    /** A lock timeout, a deadlock, and a shard that Citus has split while the statement waited for it. */
+    private static final Set<String> LOCK_CONFLICTS = Set.of("55P03", "40P01", "40001");
+
+    private static final String UNIQUE_VIOLATION = "23505";
+    private static final String STATEMENT_TIMEOUT = "57014";
+
+    private final RetryTemplate retry;
+
+    public TransactionRetry(DatabaseTimeouts timeouts) {
+        this.retry = new RetryTemplate(RetryPolicy.builder()
+                .predicate(failure -> isLockConflict(failure) || UNIQUE_VIOLATION.equals(state(failure)))
+                .maxRetries(Long.MAX_VALUE)
+                .delay(Duration.ofMillis(20))
+                .jitter(Duration.ofMillis(15))
+                .multiplier(2)
+                .maxDelay(Duration.ofSeconds(1))
+                .timeout(timeouts.request())
+                .build());
+    }
+
+    @Override
+    public @Nullable Object invoke(MethodInvocation call) throws Throwable {
+        if (TransactionSynchronizationManager.isActualTransactionActive()) {
+            return call.proceed(); // only the whole transaction can be repeated
+        }
+        try {
+            return retry.execute(() -> Optional.ofNullable(
+                            ((ProxyMethodInvocation) call).invocableClone().proceed()))
+                    .orElse(null);
+        } catch (RetryException failed) {
+            throw isUnavailability(failed.getCause()) ? new StoreUnavailableException(failed.getCause()) : failed.getCause();
+        }
+    }
+
+    /** Runs a transaction that is not the method of a bean. */
+    <T> T call(Supplier<T> transaction) {
+        try {
+            return retry.invoke(transaction);
+        } catch (RuntimeException failure) {
+            throw isUnavailability(failure) ? new StoreUnavailableException(failure) : failure;
+        }
+    }
+
+    /** Whether the database has rolled a transaction back because another one held a lock. */
+    static boolean isLockConflict(Throwable failure) {
+        return LOCK_CONFLICTS.contains(state(failure));
+    }
+
+    private static boolean isUnavailability(Throwable failure) {
+        return !(failure instanceof EngineException)
+                && (Outage.of(failure) != null || isLockConflict(failure) || STATEMENT_TIMEOUT.equals(state(failure)));
+    }
+
+    private static String state(Throwable failure) {
+        SQLException sql = Outage.sql(failure);
+        return sql == null ? "" : String.valueOf(sql.getSQLState());
+    }
+}

@@ -1,0 +1,44 @@
+package dev.polyqueue.engine.transaction;
+
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.springframework.transaction.support.TransactionOperations;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Transactions for services that need several in one method, or none on their fast path. They behave like those of {@code @Transactional}
+ * methods: they join the current one, and otherwise are repeated as {@link TransactionRetry} says.
+ */
+public final class Transactions {
+
+    private final TransactionOperations template;
+    private final TransactionRetry retry;
+
+    public Transactions(TransactionOperations template, DatabaseTimeouts timeouts) {
+        this.template = template;
+        this.retry = new TransactionRetry(timeouts);
+    }
+
+    /** Runs statements in one transaction. */
+    public <T> T call(Supplier<T> statements) {
+        Supplier<T> transaction = () -> Objects.requireNonNull(template.execute(status -> statements.get()));
+        return TransactionSynchronizationManager.isActualTransactionActive()
+                ? transaction.get()
+                : retry.call(transaction);
+    }
+
+    /** Runs an action when the current transaction has committed, or at once if there is none. For caches and listeners. */
+    public static void afterCommit(Runnable action) {
+        if (!TransactionSynchronizationManager.isActualTransactionActive()) {
+            action.run();
+            return;
+        }
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCommit() {
+                action.run();
+            }
+        });
+    }
+}

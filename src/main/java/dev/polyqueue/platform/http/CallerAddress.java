@@ -1,0 +1,104 @@
+package dev.polyqueue.platform.http;
+
+import org.jspecify.annotations.Nullable;
+
+/** The address at which a caller has reached the server. */
+public final class CallerAddress {
+
+    private CallerAddress() {}
+
+    /**
+     * Returns path and query as the caller wrote and signed them, with the prefix that a proxy says it has removed.
+     *
+     * @param trustProxies whether to trust forwarding headers of proxies
+     */
+    public static String target(ApiRequest request, boolean trustProxies) {
+        String prefix = trustProxies ? Forwarded.in(request).prefix() : null;
+        String path = prefix == null ? request.path() : Forwarded.normalizedPrefix(prefix) + request.path();
+        return request.query() == null ? path : path + "?" + request.query();
+    }
+
+    /**
+     * Returns scheme, host and port as the caller wrote them, without a slash at the end.
+     *
+     * @param trustProxies whether to trust forwarding headers of proxies, including a path prefix
+     */
+    public static String of(ApiRequest request, boolean trustProxies) {
+        String host = request.header("Host");
+        if (host == null || host.isEmpty()) {
+            host = request.localAddress();
+        }
+        Forwarded forwarded = trustProxies ? Forwarded.in(request) : Forwarded.NOTHING;
+        return forwarded.base(request.isSecure() ? "https" : "http", host);
+    }
+
+    /**
+     * What proxies report about the original request. Components are null if not reported.
+     *
+     * @param port used if the host includes no port
+     */
+    private record Forwarded(
+            @Nullable String scheme,
+            @Nullable String host,
+            @Nullable String port,
+            @Nullable String prefix) {
+
+        static final Forwarded NOTHING = new Forwarded(null, null, null, null);
+
+        /** Reads the standard header (RFC 7239) if present, else the older {@code X-Forwarded} headers. */
+        static Forwarded in(ApiRequest request) {
+            String prefix = first(request.header("X-Forwarded-Prefix"));
+            String standard = first(request.header("Forwarded"));
+            if (standard != null) {
+                return new Forwarded(parameter(standard, "proto"), parameter(standard, "host"), null, prefix);
+            }
+            return new Forwarded(
+                    first(request.header("X-Forwarded-Proto")),
+                    first(request.header("X-Forwarded-Host")),
+                    first(request.header("X-Forwarded-Port")),
+                    prefix);
+        }
+
+        String base(String ownScheme, String ownHost) {
+            String base = (scheme == null ? ownScheme : scheme) + "://" + (host == null ? ownHost : host);
+            if (port != null && !hasPort(base)) {
+                base += isDefaultPort(base, port) ? "" : ":" + port;
+            }
+            return prefix == null || prefix.equals("/") ? base : base + normalizedPrefix(prefix);
+        }
+
+        private static boolean hasPort(String base) {
+            return base.lastIndexOf(':') > Math.max(base.indexOf("://"), base.lastIndexOf(']'));
+        }
+
+        private static boolean isDefaultPort(String base, String port) {
+            return port.equals(base.startsWith("https:") ? "443" : "80");
+        }
+
+        private static String normalizedPrefix(String prefix) {
+            String slashed = prefix.startsWith("/") ? prefix : "/" + prefix;
+            return slashed.endsWith("/") ? slashed.substring(0, slashed.length() - 1) : slashed;
+        }
+
+        /** Returns the first of the comma-separated values that several proxies have added. */
+        private static @Nullable String first(@Nullable String values) {
+            if (values == null || values.isBlank()) {
+                return null;
+            }
+            int comma = values.indexOf(',');
+            return (comma < 0 ? values : values.substring(0, comma)).trim();
+        }
+
+        private static @Nullable String parameter(String element, String name) {
+            for (String pair : element.split(";", -1)) {
+                int equals = pair.indexOf('=');
+                if (equals > 0 && pair.substring(0, equals).trim().equalsIgnoreCase(name)) {
+                    String value = pair.substring(equals + 1).trim();
+                    boolean quoted = value.length() > 1 && value.startsWith("\"") && value.endsWith("\"");
+                    return quoted ? value.substring(1, value.length() - 1) : value;
+                }
+            }
+            return null;
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package dev.polyqueue.platform.http;
+
+import dev.polyqueue.platform.settings.PolyqueueSettings;
+import org.springframework.util.unit.DataSize;
+
+/**
+ * How many requests the heap has room for. Tomcat's buffers take the same memory for every request in progress, whether it waits for
+ * a message, for its body or for its client to read.
+ *
+ * @param connections the default of {@code server.tomcat.max-connections}
+ */
+record ConnectionLimits(int connections) {
+
+    /** What the server takes without requests, with room for the garbage collector. */
+    private static final long BASE_BYTES = DataSize.ofMegabytes(100).toBytes();
+
+    /** Measured with a long poll, without the buffer for its headers. */
+    private static final long REQUEST_BYTES = DataSize.ofKilobytes(80).toBytes();
+
+    private static final long TLS_BYTES = DataSize.ofKilobytes(85).toBytes();
+    private static final int MIN_CONNECTIONS = 200;
+    private static final int MAX_CONNECTIONS = 20_000;
+
+    /**
+     * @param heap in bytes
+     * @param headers the maximum size of a request's headers
+     */
+    static ConnectionLimits of(long heap, PolyqueueSettings settings, DataSize headers, boolean tls) {
+        long history = settings.hasTestTools() ? settings.historyBytes() : 0;
+        long free = heap - BASE_BYTES - settings.memoryBudgetBytes() - history;
+        long each = REQUEST_BYTES + headers.toBytes() + (tls ? TLS_BYTES : 0);
+        return new ConnectionLimits((int) Math.max(MIN_CONNECTIONS, Math.min(free / each, MAX_CONNECTIONS)));
+    }
+
+    /** Long polls. They leave connections for those who send what they wait for. */
+    int longPolls() {
+        return connections * 3 / 4;
+    }
+
+    /** Requests whose client has not sent the whole body, and as many again whose client does not read the response. */
+    int slowClients() {
+        return Math.max(1, connections / 6);
+    }
+
+    /** Requests to the console and the test tools. More than {@link #slowClients}, so that those cannot take them all. */
+    int serverRequests() {
+        return Math.max(2, connections / 4);
+    }
+}

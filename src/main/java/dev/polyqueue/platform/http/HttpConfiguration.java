@@ -1,0 +1,65 @@
+package dev.polyqueue.platform.http;
+
+import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.platform.settings.PolyqueueSettings;
+import jakarta.servlet.Filter;
+import java.util.ArrayList;
+import java.util.List;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.http.converter.autoconfigure.ServerHttpMessageConvertersCustomizer;
+import org.springframework.boot.web.server.Ssl;
+import org.springframework.boot.web.server.autoconfigure.ServerProperties;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+import org.springframework.http.converter.FormHttpMessageConverter;
+
+/** The connection limits and the first servlet filter. */
+@Configuration(proxyBeanMethods = false)
+class HttpConfiguration {
+
+    @Bean
+    ConnectionLimits connectionLimits(PolyqueueSettings settings, ServerProperties server, Environment environment) {
+        return Binder.get(environment)
+                .bind("server.tomcat.max-connections", Integer.class)
+                .map(ConnectionLimits::new)
+                .orElseGet(() -> ConnectionLimits.of(
+                        Runtime.getRuntime().maxMemory(),
+                        settings,
+                        server.getMaxHttpRequestHeaderSize(),
+                        Ssl.isEnabled(server.getSsl())));
+    }
+
+    @Bean
+    ClientLimits clientLimits(ConnectionLimits limits, PolyqueueSettings settings, MemoryBudget budget) {
+        return ClientLimits.of(limits, settings.transferTimeout(), budget);
+    }
+
+    @Bean
+    FilterRegistrationBean<Filter> nonBlockingIoFilter(
+            ClientLimits limits, PolyqueueSettings settings, AccessControl access, Environment environment) {
+        WebPages pages = new WebPages(allowedHosts(settings, environment), access.isSecured());
+        return EarlyFilter.NON_BLOCKING_IO.register(new NonBlockingIoFilter(limits, pages));
+    }
+
+    /** The names in the settings, and those in the public URLs of the APIs. */
+    private static AllowedHosts allowedHosts(PolyqueueSettings settings, Environment environment) {
+        List<String> names = new ArrayList<>(settings.allowedHosts());
+        for (String api : List.of("sqs", "oci", "mns")) {
+            String url = environment.getProperty("polyqueue." + api + ".public-base-url");
+            if (url != null) {
+                names.add(url.replaceFirst("^https?://([^/:]+).*", "$1"));
+            }
+        }
+        return new AllowedHosts(names);
+    }
+
+    /** No controller takes a form. Spring would read JSON as one if it comes from curl, which calls everything a form. */
+    @Bean
+    ServerHttpMessageConvertersCustomizer withoutForms() {
+        return builder -> builder.configureMessageConvertersList(
+                converters -> converters.removeIf(FormHttpMessageConverter.class::isInstance));
+    }
+
+}

@@ -1,8 +1,0 @@
-package dev.polyqueue.platform.web;
-
-/** Tells the filters in front of Spring Security whether callers are authenticated behind them. */
-public interface AccessControl {
-
-    /** Whether callers need a key or a login. */
-    boolean isSecured();
-}

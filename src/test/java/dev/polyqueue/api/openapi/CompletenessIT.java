@@ -1,0 +1,39 @@
+package dev.polyqueue.api.openapi;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.api.aws.AwsActionHandlerMapping;
+import dev.polyqueue.api.aws.sns.action.SnsActions;
+import dev.polyqueue.testing.TestServer;
+import org.junit.jupiter.api.Test;
+
+/** The documents of SQS and SNS describe exactly the actions that exist. Each other dialect has a {@code RoutesDescribedIT}. */
+class CompletenessIT {
+
+    private static AwsActionHandlerMapping mapping(String service) {
+        return TestServer.shared().bean(service + "HandlerMapping", AwsActionHandlerMapping.class);
+    }
+
+    @Test
+    void theSnsDocumentDescribesExactlyTheExistingActions() {
+        assertThat(Document.of(ApiDocument.SNS).operations())
+                .extracting(Operation::id)
+                .containsExactlyInAnyOrderElementsOf(mapping("sns").actions());
+        assertThat(mapping("sns").awsActions())
+                .filteredOn(action -> !action.equals(SnsActions.GET_CALLER_IDENTITY))
+                .containsExactlyInAnyOrderElementsOf(SnsActions.SUPPORTED);
+    }
+
+    @Test
+    void theSqsDocumentDescribesExactlyTheExistingActions() {
+        assertThat(Document.of(ApiDocument.SQS).operations())
+                .extracting(Operation::id)
+                .containsExactlyInAnyOrderElementsOf(mapping("sqs").awsActions());
+        assertThat(Document.of(ApiDocument.SQS).operations()).allSatisfy(operation -> {
+            assertThat(operation.path()).isEqualTo("/#X-Amz-Target=AmazonSQS." + operation.id());
+            assertThat(operation.method()).isEqualTo("post");
+            assertThat(operation.parameters())
+                    .contains(new Operation.Parameter("header", "X-Amz-Target", "AmazonSQS." + operation.id()));
+        });
+    }
+}

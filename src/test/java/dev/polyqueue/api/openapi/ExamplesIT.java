@@ -1,0 +1,108 @@
+package dev.polyqueue.api.openapi;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.testing.SharedServer;
+import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.UsesExclusiveServer;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Sends every example in the documents to a server and checks the responses against the documents. */
+@UsesExclusiveServer
+class ExamplesIT {
+
+    private static final List<String> JSON_NONSENSE =
+            List.of("{", "[]", "{\"QueueUrl\":7,\"QueueName\":7,\"SourceArn\":7,\"TaskHandle\":7}");
+    private static final List<String> XML_NONSENSE =
+            List.of("<Queue", "{}", "<Nothing/>", "<!DOCTYPE Queue [<!ENTITY a 'b'>]><Queue>&a;</Queue>");
+
+    private static TestServer server;
+
+    @BeforeAll
+    static void start() {
+        server = SharedServer.EXCLUSIVE.get(); // other tests may use the same queue names
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void everyExampleIsAnsweredAsDocumented(ApiDocument name) {
+        Document document = Document.of(name);
+        Caller caller = new Caller(server.url());
+        Story story = Story.of(name, caller);
+        Set<String> succeeded = new TreeSet<>();
+
+        for (Operation operation : inOrder(document)) {
+            story.prepare(operation);
+            sendInvalidBodies(caller, operation);
+            for (Operation.Example example : operation.examples()) {
+                sendUnfilled(caller, story, operation, example);
+                Answer answer = caller.send(operation, example, story::fill);
+                answer.check(operation);
+                assertThat(answer.status())
+                        .as("%s %s: %s", operation.id(), example, answer)
+                        .matches(example::expects, "is the status expected");
+                if (!example.refused()) {
+                    succeeded.add(operation.id());
+                    story.learnFrom(operation, example, answer);
+                }
+            }
+            if (operation.hasBody()) {
+                caller.send(operation, emptyDocument(operation), UnaryOperator.identity())
+                        .check(operation);
+            }
+        }
+
+        assertThat(succeeded).hasSameSizeAs(document.operations());
+    }
+
+    /** Sends the example with its placeholders, as a user who has not replaced them would. */
+    private static void sendUnfilled(Caller caller, Story story, Operation operation, Operation.Example example) {
+        String all = operation.parameters() + " " + example;
+        if (!story.fill(all).equals(all)) {
+            caller.send(operation, example, UnaryOperator.identity()).check(operation);
+        }
+    }
+
+    /** Sends bodies that are malformed or of the wrong kind. */
+    private static void sendInvalidBodies(Caller caller, Operation operation) {
+        if (operation.hasBody()) {
+            for (String body : isXml(operation) ? XML_NONSENSE : JSON_NONSENSE) {
+                Answer answer = caller.send(operation, body, UnaryOperator.identity());
+                answer.check(operation);
+                assertThat(answer.status()).as("%s of %s", body, operation.id()).isBetween(200, 499);
+            }
+        }
+    }
+
+    /** An empty document. */
+    private static String emptyDocument(Operation operation) {
+        return isXml(operation) ? "<" + new XmlContent(operation.document()).root(operation.bodySchema()) + "/>" : "{}";
+    }
+
+    private static boolean isXml(Operation operation) {
+        return operation.bodyType().endsWith("/xml");
+    }
+
+    /** Sorts operations that delete what the others need to the end. */
+    static List<Operation> inOrder(Document document) {
+        return document.operations().stream()
+                .sorted(Comparator.comparingInt(ExamplesIT::rank))
+                .toList();
+    }
+
+    /** 0 unless the operation deletes what others need. */
+    static int rank(Operation operation) {
+        return switch (operation.id()) {
+            case "DeleteQueue", "DeleteTopic" -> 2;
+            case "DeleteConsumerGroup", "Unsubscribe", "removeFaults" -> 1;
+            default -> 0;
+        };
+    }
+}

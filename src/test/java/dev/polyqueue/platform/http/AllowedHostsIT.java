@@ -1,0 +1,130 @@
+package dev.polyqueue.platform.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.polyqueue.platform.settings.InvalidSettingException;
+import dev.polyqueue.testing.TestServer;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The names by which the server may be reached. {@link WebPagesIT} tries them in a browser. */
+class AllowedHostsIT {
+
+    private final AllowedHosts hosts = new AllowedHosts(List.of("Queues.example", "*.team.example"));
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "localhost:9324",
+                "app.localhost",
+                "127.0.0.1:9324",
+                "203.0.113.7",
+                "[2001:db8::1]:9324",
+                "polyqueue:9324",
+                "host.docker.internal:9324",
+                "polyqueue.default.svc.cluster.local",
+                "polyqueue.default.svc:9324",
+                "sqs.eu-west-1.amazonaws.com",
+                "sns.us-gov-west-1.amazonaws.com",
+                "sqs.cn-north-1.amazonaws.com.cn",
+                "eu-west-1.queue.amazonaws.com",
+                "cell-1.queue.messaging.eu-frankfurt-1.oci.oraclecloud.com",
+                "77.mns.cn-hangzhou-internal.aliyuncs.com",
+                "sqs.us-east-1.localhost.localstack.cloud:4566",
+                "queues.example:443",
+                "QUEUES.example.",
+                "a.b.team.example"
+            })
+    void namesThatNobodyElseCanOwnAndThoseOfTheSettingsAreAllowed(String host) {
+        assertThat(hosts.allow(host)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "elsewhere.example:9324",
+                "ec2-203-0-113-7.compute-1.amazonaws.com",
+                "sqs.s3-website-us-east-1.amazonaws.com",
+                "sqs.us-east-1.elb.amazonaws.com",
+                "sqs.us-east-1.amazonaws.com.elsewhere.example",
+                "77.mns.oss-cn-hangzhou.aliyuncs.com",
+                "a.queues.example",
+                "team.example",
+                "localhost.elsewhere.example",
+                "127.0.0.1.elsewhere.example",
+                "queues.example.elsewhere.example"
+            })
+    void otherNamesAreNot(String host) {
+        assertThat(hosts.allow(host)).isFalse();
+        assertThat(new AllowedHosts(List.of("*")).allow(host)).isTrue();
+    }
+
+    @Test
+    void anEntryWithAPortIsRefused() {
+        assertThatThrownBy(() -> new AllowedHosts(List.of("queues.example:443")))
+                .isInstanceOf(InvalidSettingException.class)
+                .hasMessageContaining("without a port, but contains \"queues.example:443\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/console/",
+                "/_polyqueue/queues",
+                "/_polyqueue/events",
+                "/actuator/prometheus",
+                "/?Action=ListQueues",
+                "/queues/a/messages",
+                "/20210201/queues?compartmentId=c"
+            })
+    void withoutKeysNobodyReadsAnythingUnderAForeignName(String path) throws Exception {
+        HttpResponse<String> refused = get(path, "Host", "elsewhere.example");
+
+        assertThat(refused.statusCode()).isEqualTo(403);
+        assertThat(refused.body()).contains("POLYQUEUE_ALLOWED_HOSTS");
+        assertThat(get(path, "Host", "polyqueue.default.svc").statusCode()).isNotEqualTo(403);
+    }
+
+    /** The headers are those of Node's {@code fetch} and of PowerShell. */
+    @Test
+    void programsThatResembleBrowsersAreServed() throws Exception {
+        String list = "/?Action=ListQueues";
+
+        assertThat(get(list, "Accept-Language", "*", "Sec-Fetch-Mode", "cors").statusCode())
+                .isEqualTo(200);
+        assertThat(get(list, "User-Agent", "Mozilla/5.0 (Windows NT; Windows NT 10.0; en-US) WindowsPowerShell/5.1")
+                        .statusCode())
+                .isEqualTo(200);
+    }
+
+    @Test
+    void withKeysOnlyProgramsMayUseAForeignName() {
+        WebPages secured = new WebPages(hosts, true);
+        TestExchange exchange = new TestExchange("GET", "/", 9324);
+        exchange.header("Host", "elsewhere.example");
+        assertThat(secured.refusal(exchange.request())).isEmpty();
+
+        exchange.header("Accept-Language", "*");
+        assertThat(secured.refusal(exchange.request())).contains(WebPages.HOST_NOT_ALLOWED);
+
+        exchange.header("Sec-Fetch-Mode", "cors");
+        assertThat(secured.refusal(exchange.request())).as("Node's fetch").isEmpty();
+    }
+
+    private static HttpResponse<String> get(String path, String... headers) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create(TestServer.shared().url() + path))
+                .headers(headers)
+                .build();
+        return HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
+    }
+}
