@@ -2,7 +2,6 @@ package dev.polyqueue.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.admin.testtools.PoolThreadFactory;
 import dev.polyqueue.testing.Slow;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

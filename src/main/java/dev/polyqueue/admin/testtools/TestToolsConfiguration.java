@@ -1,6 +1,7 @@
 package dev.polyqueue.admin.testtools;
 
 import dev.polyqueue.api.openapi.ApiDocument;
+import dev.polyqueue.platform.PoolThreadFactory;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.springdoc.core.models.GroupedOpenApi;

@@ -1,4 +1,4 @@
-package dev.polyqueue.admin.testtools;
+package dev.polyqueue.platform;
 
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
  * Creates daemon threads for a pool that serves requests. The pool replaces a thread whose task has failed, so that failure is only
  * logged. The death of other threads ends the process.
  */
-final class PoolThreadFactory implements ThreadFactory {
+public final class PoolThreadFactory implements ThreadFactory {
 
     private static final Logger log = LoggerFactory.getLogger(PoolThreadFactory.class);
 
@@ -17,7 +17,7 @@ final class PoolThreadFactory implements ThreadFactory {
     private final AtomicInteger numbers = new AtomicInteger();
 
     /** @param name what the names of the threads begin with */
-    PoolThreadFactory(String name) {
+    public PoolThreadFactory(String name) {
         this.name = name;
     }
 
