@@ -2,7 +2,6 @@ package dev.polyqueue.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.engine.QueueNotFoundException;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 

@@ -1,6 +1,5 @@
 package dev.polyqueue.security.keys;
 
-import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.platform.metrics.DepthCache;
 import org.springframework.beans.factory.ObjectProvider;

@@ -1,6 +1,5 @@
 package dev.polyqueue.security.keys;
 
-import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
